@@ -44,9 +44,10 @@ struct err_info {
     char text[400];
 };
 
-#define err_info_say(self, ...) ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
-/* The same with the value `err`: return err_say(info, ERR_WRITE, "cannot write %s", path); */
-#define err_say(self, err, ...) (err_info_say(self, __VA_ARGS__), (err))
+#define err_info_describe(self, ...)                                                               \
+    ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
+/* The same with the value `err`: return err_describe(info, ERR_WRITE, "cannot write %s", path); */
+#define err_describe(self, err, ...) (err_info_describe(self, __VA_ARGS__), (err))
 
 const char *err_text(enum err err);
 enum exit_code err_exit_code(enum err err);

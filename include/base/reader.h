@@ -74,4 +74,4 @@ bool reader_fail_with(struct reader *self, const char *message);
 bool reader_failf(struct reader *self, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* "one of kill, revive, ..." */
-void reader_say_wanted(const struct reader *self, struct text *out);
+void reader_describe_wanted(const struct reader *self, struct text *out);

@@ -6,15 +6,15 @@
 
 /* xoshiro256** 1.0, seeded through SplitMix64 (Blackman & Vigna, 2018; both in the public domain).
  * Written here because the same seed must give the same run on every libc. */
-struct chooser {
+struct rng {
     uint64_t state[4];
 };
 
-void chooser_init(struct chooser *self, uint64_t seed);
-uint64_t chooser_next(struct chooser *self);
+void rng_init(struct rng *self, uint64_t seed);
+uint64_t rng_next(struct rng *self);
 /* A value in [0, bound).  Requires bound > 0. */
-uint32_t choose(struct chooser *self, uint32_t bound);
+uint32_t rng_below(struct rng *self, uint32_t bound);
 /* True with a probability of ppm in a million; draws nothing for 0 and a million. */
-bool choose_ppm(struct chooser *self, uint32_t ppm);
+bool rng_chance_ppm(struct rng *self, uint32_t ppm);
 /* One SplitMix64 step; also good for deriving one seed from another. */
-uint64_t choose_splitmix64(uint64_t *state);
+uint64_t rng_splitmix64(uint64_t *state);

@@ -18,7 +18,7 @@
 #include "base/time.h"
 
 struct text {
-    char *at;      /* borrowed */
+    char *data;    /* borrowed */
     size_t bytes;  /* its size, >= 1 */
     size_t length; /* without the NUL */
     bool cut;      /* something did not fit */
@@ -53,9 +53,9 @@ static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
 
-/* For use as arguments: text_addf(out, "for %s", short_time(us).at). */
+/* For use as arguments: text_addf(out, "for %s", short_time(us).data). */
 struct short_text {
-    char at[32];
+    char data[32];
 };
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */

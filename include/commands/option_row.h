@@ -66,7 +66,7 @@ struct option_row {
 extern const char *const property_words[];
 
 /* Tables that several commands have. */
-extern const struct option_row log_options[];       /* all that recording_take() needs */
+extern const struct option_row log_options[];       /* all that trace_source_take() needs */
 extern const struct option_row screen_options[];    /* size, colours, characters */
 extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
 

@@ -15,26 +15,27 @@
 #include "election/config.h"
 #include "election/elect.h"
 
-struct duty {
+struct write_schedule {
     int64_t next_us; /* on the node's clock; TIME_PAST: as soon as it leads */
     uint32_t term;   /* of the duties counted; a new term starts at 1 */
     uint32_t count;
 };
 
 /* One write on its way to the resource. */
-struct duty_write {
+struct leader_write {
     uint8_t node;
     uint32_t term; /* fencing token */
     uint32_t count;
 };
 
-void duty_init(struct duty *self);
+void leader_write_init(struct write_schedule *self);
 /* True when the node leads and a duty is due at now_us: *out is the write to
  * make, and the duty is counted. */
-bool duty_step(struct duty *self, const struct elect_config *config, const struct elect *elect,
-               int64_t now_us, struct duty_write *out);
-/* When duty_step should be called next; TIME_NEVER unless the node leads. */
-int64_t duty_deadline(const struct duty *self, const struct elect *elect, int64_t now_us);
+bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
+                       const struct elect *elect, int64_t now_us, struct leader_write *out);
+/* When leader_write_step should be called next; TIME_NEVER unless the node leads. */
+int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
+                              int64_t now_us);
 
 /* The resource: accepts a write unless a greater fencing token was accepted before. */
 struct fence {

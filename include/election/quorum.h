@@ -23,10 +23,10 @@ enum quorum_policy {
 
 extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
-/* Is `signatures` a quorum?  `members` is the active list, read only with
+/* Is `votes` a quorum?  `members` is the active list, read only with
  * QUORUM_ACTIVE; an empty list has no quorum. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                  struct node_set signatures);
+                  struct node_set votes);
 /* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom
  * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,

@@ -11,15 +11,15 @@
  * name in traces (fixed: scripts and old traces rely on it), words for people. */
 #define REASONS(X)                                                                                 \
     X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
-    X(TOKEN_HOME, 2, "its ELECTION token came home with a quorum while it was free",               \
+    X(PRE_VOTE_WON, 2, "its ELECTION token came home with a quorum while it was free",             \
       "a quorum is free to vote for it")                                                           \
-    X(QUORUM_SIGNED, 4, "its LEADER token came home in time, signed by a quorum in its term",      \
+    X(QUORUM_VOTED, 4, "its LEADER token came home in time, signed by a quorum in its term",       \
       "a quorum voted for it in time")                                                             \
     X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to sign",                       \
       "a node that is free to vote needs a higher term")                                           \
     X(TERM_SPENT, 4, "the active list has granted its term, or a later one, to another node",      \
       "another node has led in its term, or in a later one")                                       \
-    X(SIGNED_ANOTHER, 3, "it signed the LEADER token of another node",                             \
+    X(VOTED_FOR_ANOTHER, 3, "it signed the LEADER token of another node",                          \
       "it voted for another node")                                                                 \
     X(BETTER_LEADER, 3, "it met the LEADER token of a better node (quorum none)",                  \
       "it met a better leader (quorum none)")                                                      \
@@ -31,7 +31,7 @@
     X(RETRY, 1, "free, its turn, and somebody has stood in vain since it last signed",             \
       "free to vote, its turn, and a candidacy has failed since it last voted")                    \
     X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
-    X(NOT_HOME, 8, "its last LEADER token did not come home with a quorum",                        \
+    X(NOT_RETURNED, 8, "its last LEADER token did not come home with a quorum",                    \
       "its last heartbeat did not bring the votes of a quorum")                                    \
     X(BETTER, 2, "free, and a better candidate's token", "free to vote, and a better candidate")   \
     X(VOTED, 3, "voted for it before, and the token's term is not lower",                          \
@@ -41,7 +41,7 @@
       "votes whatever the term: rule term-order is broken")                                        \
     X(SECOND_VOTE, 3, "signs a second time in a term: rule vote-once is broken",                   \
       "votes a second time in a term: rule vote-once is broken")                                   \
-    X(BOUND, 3, "not signed: bound by a promise", "no vote: it is promised to another")            \
+    X(PROMISED, 3, "not signed: bound by a promise", "no vote: it is promised to another")         \
     X(LOW_TERM, 3, "not signed: free, but the token's term is not higher",                         \
       "no vote: free, but the term is not higher")                                                 \
     X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
@@ -73,7 +73,7 @@ static inline bool reason_gives_up(enum reason why) {
 }
 /* Rule 3: the node does not vote for a LEADER token. */
 static inline bool reason_refuses(enum reason why) {
-    return why == WHY_BOUND || why == WHY_LOW_TERM;
+    return why == WHY_PROMISED || why == WHY_LOW_TERM;
 }
 
 /* Why a message had no effect, or less than it could.  Expected on real
@@ -91,7 +91,7 @@ static inline bool reason_refuses(enum reason why) {
     X(NOT_FREE, "not-free", true, "the receiver has promised its vote to another")                 \
     X(WORSE, "worse", true, "the receiver is the better candidate")                                \
     X(NOT_FOLLOWER, "not-follower", true, "back, but its node asks for votes or leads already")    \
-    X(HOME_BOUND, "home-bound", true, "back, but its node has promised its vote meanwhile")        \
+    X(RETURNED_PROMISED, "home-bound", true, "back, but its node has promised its vote meanwhile") \
     X(GAVE_WAY, "gave-way", true, "back, but its node has let a better candidate pass")            \
     X(NO_QUORUM, "no-quorum", true, "back without a quorum")                                       \
     X(NOT_LEADING, "not-leading", true, "back, but its node has given up")                         \

@@ -20,24 +20,24 @@
     X(LEASE_WITHIN_PROMISE, 3, "lease-within-promise", "the promise is shorter than the lease",    \
       "S2")                                                                                        \
     X(TERM_ORDER, 3, "term-order", "rule 3 votes whatever the term", "S3")                         \
-    X(HOME_TERM, 4, "home-term", "rule 4 takes votes of another term", "S4")                       \
-    X(HOME_QUORUM, 4, "home-quorum", "rule 4 takes too few votes", "S2")                           \
+    X(RETURNED_TERM, 4, "home-term", "rule 4 takes votes of another term", "S4")                   \
+    X(RETURNED_QUORUM, 4, "home-quorum", "rule 4 takes too few votes", "S2")                       \
     X(GRANTED_TERM, 4, "granted-term", "rule 4 takes a term granted to another node", "S3/S8")     \
     X(HOLD_OFF, -1, "hold-off", "the active list changes at once", "S2")                           \
     X(EXTINCTION, 2, "extinction", "rule 2 forwards worse candidates", "livelock")                 \
     X(FREE_TO_PASS, 2, "free-to-pass", "rule 2 passes candidates on though promised", "livelock")  \
-    X(ELECTED_TIMEOUT, 6, "elected-timeout", "a candidate never gives up", "livelock")             \
+    X(CANDIDATE_TIMEOUT, 6, "elected-timeout", "a candidate never gives up", "livelock")           \
     X(NEED, 3, "need", "nobody asks for a higher term", "livelock")                                \
     X(NEED_WHEN_FREE, 3, "need-when-free", "a higher term is asked for though promised",           \
       "terms race")                                                                                \
-    X(ELECTION_QUORUM, 2, "election-quorum", "rule 2 counts no quorum", "terms race")              \
+    X(PRE_VOTE_QUORUM, 2, "election-quorum", "rule 2 counts no quorum", "terms race")              \
     X(HOP_SKIP, 7, "hop-skip", "rule 7 does not skip a silent node", "livelock")                   \
     X(DIRECTLY, 1, "directly", "nobody asks directly", "livelock")                                 \
     X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
     X(RELEASE, 6, "release", "a node that gives up keeps its own promise", "L1")                   \
     X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \
     X(RELEASE_TERM, 9, "release-term", "a release ends promises of later terms, too", "S5")        \
-    X(STAND_LAST, 9, "stand-last", "a resigned node stops worse candidates", "L1")
+    X(RESIGNED_GOES_LAST, 9, "stand-last", "a resigned node stops worse candidates", "L1")
 
 enum rule {
 #define X(symbol, number, name, change, caught) RULE_##symbol,

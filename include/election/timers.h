@@ -25,16 +25,16 @@
     X(HEARTBEAT, heartbeat_us, "heartbeat", "time between heartbeats, H")                          \
     X(LEASE, lease_us, "lease", "a leader's lease from the sending of its heartbeat, L")           \
     X(PROMISE, promise_us, "promise", "how long a vote is promised, P")                            \
-    X(STAND, stand_us, "stand", "time between two candidacies of a node, E")
+    X(PRE_VOTE_INTERVAL, pre_vote_interval_us, "stand", "time between two candidacies of a node, E")
 
 struct timers {
 #define X(symbol, field, word, help) int64_t field;
     TIMERS(X)
 #undef X
-    int64_t stagger_us; /* D: node i waits i*D longer before it stands */
-    int64_t ring_us;    /* R, always derived */
-    int64_t duty_us;    /* interval of the leader's duty, always derived */
-    int64_t drift_ppm;  /* rho: how wrong a node's clock rate may be */
+    int64_t stagger_us;      /* D: node i waits i*D longer before it stands */
+    int64_t ring_us;         /* R, always derived */
+    int64_t leader_write_us; /* interval of the leader's duty, always derived */
+    int64_t drift_ppm;       /* rho: how wrong a node's clock rate may be */
 };
 
 enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
@@ -47,7 +47,7 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
     X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)", "safety: a lease ends before its promises")  \
     X(TIMEOUT_COVERS_HOP, "TH > 2*d", "a healthy node must not be skipped")                        \
     X(LEASE_COVERS_HEARTBEAT, "L > H + R", "a leader must renew before its lease runs out")        \
-    X(STAND_COVERS_RING, "E > R", "a candidacy must be back before its node stands again")         \
+    X(PRE_VOTE_COVERS_RING, "E > R", "a candidacy must be back before its node stands again")      \
     X(HEARTBEAT_COVERS_RING, "H >= R", "one heartbeat under way at a time")
 
 enum timer_inequality {

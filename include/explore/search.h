@@ -18,7 +18,7 @@ struct search_stats {
     uint64_t states, transitions;
     uint64_t expanded, judged; /* states whose moves were made; and those that L1 has judged */
     uint64_t beyond_terms;     /* moves not followed because a term got too high */
-    uint64_t no_room;          /* messages that did not fit into a state */
+    uint64_t overflows;        /* messages that did not fit into a state */
     uint32_t depth;            /* of the last level begun: all paths so long have been judged */
     size_t bytes;              /* peak memory */
     enum search_limit limit;   /* what ended the search early */
@@ -48,7 +48,7 @@ struct successors {
     struct successor *next;
     uint8_t *states; /* back to back */
     size_t count, used;
-    uint64_t beyond_terms, no_room; /* as in search_stats */
+    uint64_t beyond_terms, overflows; /* as in search_stats */
     uint32_t violation; /* 0: no move violates anything; else a rank, the lowest being reported */
 };
 

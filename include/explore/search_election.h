@@ -19,7 +19,7 @@ uint64_t explore_starts(const struct explore_config *config);
 enum { EXPLORE_PATH_MAX = 4096 };
 
 struct explore_path {
-    struct explore_config config; /* explore_shorten() may lower its nodes and bounds */
+    struct explore_config config; /* explore_shrink() may lower its nodes and bounds */
     struct violation violation;
     uint32_t start;
     int length;
@@ -51,7 +51,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
                  struct explore_result *out);
 /* Replaces the path by a shorter one to the same property, with fewer faults or nodes, if a few
  * short searches find one. */
-void explore_shorten(struct explore_result *result, const struct search_limits *limits);
+void explore_shrink(struct explore_result *result, const struct search_limits *limits);
 
 struct explore_step {
     int number; /* 0: the start; beyond path->length: the loop is being repeated */

@@ -17,18 +17,18 @@
 
 struct judged_node {
     uint32_t term;
-    uint8_t voted;                         /* in `term`, or NODE_NONE */
-    uint8_t promised_to;                   /* by its last promise, or NODE_NONE */
-    int64_t promise_us;                    /* the end of that promise */
-    int64_t lease_us;                      /* the end of its lease; TIME_PAST: it holds none */
-    uint32_t lease_term;                   /* the fencing token that its writes must show */
-    struct node_set members;               /* the active list that its lease was counted by */
-    struct node_set overlaps;              /* S2 has been reported against these */
-    bool uncovered;                        /* S5 has been reported for this lease */
-    struct term_set led;                   /* terms it has led */
-    struct term_set announced;             /* terms in which it sent a heartbeat */
-    struct term_set worked;                /* fencing tokens it has written under */
-    struct term_set signed_for[NODES_MAX]; /* [leader]: terms in which it voted for that node */
+    uint8_t voted;                        /* in `term`, or NODE_NONE */
+    uint8_t promised_to;                  /* by its last promise, or NODE_NONE */
+    int64_t promise_us;                   /* the end of that promise */
+    int64_t lease_us;                     /* the end of its lease; TIME_PAST: it holds none */
+    uint32_t lease_term;                  /* the fencing token that its writes must show */
+    struct node_set members;              /* the active list that its lease was counted by */
+    struct node_set overlaps;             /* S2 has been reported against these */
+    bool uncovered;                       /* S5 has been reported for this lease */
+    struct term_set led;                  /* terms it has led */
+    struct term_set announced;            /* terms in which it sent a heartbeat */
+    struct term_set worked;               /* fencing tokens it has written under */
+    struct term_set voted_for[NODES_MAX]; /* [leader]: terms in which it voted for that node */
 };
 
 struct judge_safety {

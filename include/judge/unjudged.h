@@ -47,6 +47,6 @@ const char *unjudged_reason(enum unjudged_reason why); /* requires why != UNJUDG
 /* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted);
 /* "S1, S3 (no node tells a term), L1 (give --recover)"; nothing if all were judged. */
-void unjudged_say(const struct unjudged *self, struct text *out);
+void unjudged_describe(const struct unjudged *self, struct text *out);
 /* Keeps only what neither of two runs could judge. */
 void unjudged_add(struct unjudged *self, const struct unjudged *other);

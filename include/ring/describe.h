@@ -19,24 +19,24 @@ struct envelope {
     uint8_t to;
 };
 
-void describe(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node);
-void describe_start(struct event *out, int64_t t_us, const struct elect *elect,
-                    const struct node_clock *clock, bool revived);
-void describe_command(struct event *out, int64_t t_us, const struct command *command);
-void describe_list(struct event *out, int64_t t_us, const struct active *active);
+void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node);
+void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
+                      const struct node_clock *clock, bool revived);
+void make_event_command(struct event *out, int64_t t_us, const struct command *command);
+void make_event_membership(struct event *out, int64_t t_us, const struct active *active);
 /* origin: the clock of the message's origin.  The caller adds `reordered` and `copy_of`. */
-void describe_send(struct event *out, int64_t t_us, const struct message *message,
-                   struct envelope envelope, const struct node_clock *origin);
-void describe_deliver(struct event *out, int64_t t_us, const struct message *message,
-                      struct envelope envelope);
-void describe_drop(struct event *out, int64_t t_us, const struct message *message,
-                   struct envelope envelope, uint8_t node, enum drop_reason reason);
-void describe_duty(struct event *out, int64_t t_us, const struct duty_write *write);
+void make_event_send(struct event *out, int64_t t_us, const struct message *message,
+                     struct envelope envelope, const struct node_clock *origin);
+void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
+                        struct envelope envelope);
+void make_event_drop(struct event *out, int64_t t_us, const struct message *message,
+                     struct envelope envelope, uint8_t node, enum drop_reason reason);
+void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write);
 /* highest: the greatest fencing token accepted so far. */
-void describe_write(struct event *out, int64_t t_us, const struct duty_write *write, bool accepted,
-                    uint32_t highest);
+void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
+                      bool accepted, uint32_t highest);
 /* False, and *out untouched, for PERSIST and SEND.
  *   version   of the active list; 0 unless the policy is `active`
  *   envelope  of the message that an EFFECT_DROP is about */
-bool describe_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
-                     const struct node_clock *clock, uint32_t version, struct envelope envelope);
+bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
+                       const struct node_clock *clock, uint32_t version, struct envelope envelope);

@@ -26,7 +26,7 @@ struct node_kind {
     void (*time)(struct ring *ring, uint8_t node);
     /* Every command that names the node, after the ring has done its own part. */
     void (*command)(struct ring *ring, uint8_t node, const struct command *command);
-    bool has_duty; /* see ring_duty() */
+    bool has_leader_write; /* see ring_leader_write() */
 
     /* ---- Called by the simulator, for nodes that answer after take() has returned. */
     /* After start(), take() and time(): waits for the answer and carries it out. */

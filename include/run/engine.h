@@ -29,7 +29,7 @@ struct engine {
     /* The source of events: exactly one is set, and owned. */
     struct sim *sim;
     struct cluster *cluster;
-    struct recording *recording;
+    struct trace_source *recording;
     struct follow *follow;
 
     struct ring *ring;      /* of sim or cluster */
@@ -50,10 +50,10 @@ struct engine {
 /* On failure self->info says why.  engine_close() is due in any case. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
-/* Opens a trace or logs, and sets *header.  Errors as recording_take(), in self->info.
+/* Opens a trace or logs, and sets *header.  Errors as trace_source_take(), in self->info.
  * engine_close() is due in any case. */
-enum err engine_open_recording(struct engine *self, const struct recording_source *source,
-                               struct trace_header *header);
+enum err engine_open_trace_source(struct engine *self, const struct recording_source *source,
+                                  struct trace_header *header);
 void engine_close(struct engine *self);
 
 /* The next event up to until_us, which a recording ignores.  With `wait` it blocks, but answers

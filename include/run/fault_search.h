@@ -15,17 +15,22 @@
 #include "sim/fault_plan.h"
 #include "sim/sim.h"
 
-enum { WAYS_STEPS_MAX = NODES_MAX * (NODES_MAX + 4), WAYS_DEPTH_MAX = 32 };
+enum { FAULT_SEARCH_STEPS_MAX = NODES_MAX * (NODES_MAX + 4), FAULT_SEARCH_DEPTH_MAX = 32 };
 
 /* Zero it and set the first five members; at the end, close `session`.  Large; must not move. */
-struct ways {
+struct fault_search {
     const struct session *parent; /* these four as for session_fork(); borrowed */
     const struct history *past;
     size_t count;
     int64_t t_us;
     uint32_t ignored; /* a bit for each property that does not count */
 
-    enum { WAYS_SEARCHING, WAYS_SHORTENING, WAYS_FOUND, WAYS_FAILED } stage; /* see session.info */
+    enum {
+        FAULT_SEARCH_SEARCHING,
+        FAULT_SEARCH_SHRINKING,
+        FAULT_SEARCH_FOUND,
+        FAULT_SEARCH_FAILED
+    } stage;                     /* see session.info */
     uint64_t tried, drawn;       /* all ways; the random ones */
     uint64_t work, drawn_work;   /* for those; the unit is an event of the built-in election */
     int depth, covered;          /* steps of the ways being tried; up to so many, all ways hold */
@@ -37,11 +42,11 @@ struct ways {
     struct session session;      /* on which ways are played */
     struct sim sim;              /* its ring and its judges at the moment */
     struct monitor monitor;
-    struct fault step[WAYS_STEPS_MAX]; /* to choose from; a NOTE waits for at_us */
-    int step_count, chosen[WAYS_DEPTH_MAX];
+    struct fault step[FAULT_SEARCH_STEPS_MAX]; /* to choose from; a NOTE waits for at_us */
+    int step_count, chosen[FAULT_SEARCH_DEPTH_MAX];
 };
 
 /* Tries one more way.  Requires: it is searching or shortening. */
-void ways_try(struct ways *self);
+void fault_search_try(struct fault_search *self);
 /* The best one: "stall A, wait 1.2 s, cut B > C, wait 30 ms". */
-void ways_say(const struct ways *self, struct text *out);
+void fault_search_describe(const struct fault_search *self, struct text *out);

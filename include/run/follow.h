@@ -34,4 +34,4 @@ bool follow_next(struct follow *self, struct event *out);
 int64_t follow_now_us(const struct follow *self);
 
 /* What is wrong with the logs, preferably with those of the selected member.  False: nothing. */
-bool follow_say(const struct follow *self, uint8_t selected, struct text *out);
+bool follow_describe(const struct follow *self, uint8_t selected, struct text *out);

@@ -15,7 +15,7 @@
 #include "trace/header.h"
 
 /* Must not move while it is open. */
-struct recording {
+struct trace_source {
     struct lines lines; /* of logs only `path` and `line_no`, which counts events */
     struct trace_header header;
     bool has_verdict;
@@ -27,39 +27,39 @@ struct recording {
     /* Of logs; all owned, and NULL for a trace. */
     struct log_reader *reader;
     struct analysis *analysis;
-    struct log_recording *events;
+    struct log_events *events;
     char name[NAME_BYTES];
 };
 
 /* Opens a trace and reads its header.  On ERR_READ, ERR_TRACE or ERR_NO_MEMORY nothing stays open.
  */
-enum err recording_open(struct recording *self, const char *path, struct err_info *info);
-/* Opens the source's first trace, or reads all its logs.  Errors as recording_open(), and
+enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info);
+/* Opens the source's first trace, or reads all its logs.  Errors as trace_source_open(), and
  * ERR_USAGE.
  */
-enum err recording_take(struct recording *self, const struct recording_source *source,
-                        struct err_info *info);
+enum err trace_source_take(struct trace_source *self, const struct recording_source *source,
+                           struct err_info *info);
 /* Reads the source's logs as far as self->analysis.  ERR_USAGE if it is a trace.  After an error
  * nothing stays open. */
-enum err recording_take_logs(struct recording *self, const struct recording_source *source,
-                             struct err_info *info);
-/* After recording_take_logs(): makes the header, and the events for recording_next().
+enum err trace_source_take_logs(struct trace_source *self, const struct recording_source *source,
+                                struct err_info *info);
+/* After trace_source_take_logs(): makes the header, and the events for trace_source_next().
  * ERR_NO_MEMORY. */
-enum err recording_make_events(struct recording *self);
+enum err trace_source_make_events(struct trace_source *self);
 
 /* Checks the order of the lines.  At END *err is ERR_CUT_SHORT if the verdict is missing. */
-enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
-                                  struct err_info *info);
+enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
+                                     struct err_info *info);
 /* Harmless on a recording that is closed already. */
-void recording_close(struct recording *self);
+void trace_source_close(struct trace_source *self);
 
 /* "12.345 s"; of logs "2026-12-23 22:03:11.4 UTC". */
-void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out);
+void trace_source_add_time(const struct trace_header *header, int64_t t_us, struct text *out);
 /* at_us, or with a note on `out` last_us if the recording ends earlier. */
-int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
-                        const char *command, FILE *out);
+int64_t trace_source_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
+                           const char *command, FILE *out);
 
 /* If `text` is a time of day, sets *us to that time of the recording, at least 0.  For any other
  * text, and for NULL, *us stays.  ERR_USAGE, which names the option: these are no logs. */
-enum err recording_moment(const struct trace_header *header, const char *option, const char *text,
-                          int64_t *us, struct err_info *info);
+enum err trace_source_moment(const struct trace_header *header, const char *option,
+                             const char *text, int64_t *us, struct err_info *info);

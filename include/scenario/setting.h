@@ -25,7 +25,8 @@
     X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats, H")  \
     X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "lease of a leader, L")                    \
     X(PROMISE, timers.promise_us, TIMER, "promise", 0, "DUR", "how long a vote is promised, P")    \
-    X(STAND, timers.stand_us, TIMER, "stand", 0, "DUR", "time between candidacies, E")             \
+    X(PRE_VOTE_INTERVAL, timers.pre_vote_interval_us, TIMER, "stand", 0, "DUR",                    \
+      "time between candidacies, E")                                                               \
     X(HOP_TIMEOUT, timers.hop_timeout_us, TIMER, "hop-timeout", 0, "DUR",                          \
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(DRIFT, timers.drift_ppm, OTHER, "drift", 0, "PPM",                                           \
@@ -71,7 +72,7 @@ enum setting {
 /* Those that only the built-in election has, and those that only real systems have. */
 #define SETTINGS_OF_ELECTION                                                                       \
     (1u << SETTING_QUORUM | 1u << SETTING_HEARTBEAT | 1u << SETTING_LEASE |                        \
-     1u << SETTING_PROMISE | 1u << SETTING_STAND | 1u << SETTING_HOP_TIMEOUT |                     \
+     1u << SETTING_PROMISE | 1u << SETTING_PRE_VOTE_INTERVAL | 1u << SETTING_HOP_TIMEOUT |         \
      1u << SETTING_BREAK | 1u << SETTING_UNSAFE | 1u << SETTING_DRIFT)
 #define SETTINGS_OF_SYSTEMS                                                                        \
     (1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_TIMEOUTS |                         \

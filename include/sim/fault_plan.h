@@ -33,7 +33,7 @@ enum {
 #define FAULT_KINDS(X)                                                                             \
     X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
     X(STALL, "stall", BY_QUORUM, "stall and wake")                                                 \
-    X(MID_DUTY, "mid-duty", BY_QUORUM, "stall between the test of the lease and the write")        \
+    X(MID_WRITE, "mid-duty", BY_QUORUM, "stall between the test of the lease and the write")       \
     X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
     X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
     X(CUT, "cut", BY_QUORUM, "links cut one way or both, healed one by one or all")                \

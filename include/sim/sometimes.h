@@ -18,10 +18,11 @@
       "a leader cut off with a minority lost its lease")                                           \
     X(HALF_CONNECTED, leader_kept_in_a_half_connected_ring, BY_QUORUM,                             \
       "a leader was kept although the ring was half-connected")                                    \
-    X(TWO_ELECTED, two_elected_at_once, BY_QUORUM, "two nodes were ELECTED at once")               \
+    X(TWO_CANDIDATES, two_elected_at_once, BY_QUORUM, "two nodes were ELECTED at once")            \
     X(TWO_ROLES, two_leader_roles, BY_QUORUM,                                                      \
       "one was granted a lease while another, its lease over, had not noticed")                    \
-    X(AT_HOME, token_discarded_at_home, BY_QUORUM, "a message came back and was of no use")        \
+    X(RETURNED_UNUSED, token_discarded_at_home, BY_QUORUM,                                         \
+      "a message came back and was of no use")                                                     \
     X(EXTINCT, worse_candidate_discarded, BY_ALL, "a better node discarded a worse candidate")     \
     X(NEVER_LED, elected_never_led, BY_QUORUM, "an ELECTED node gave up without a quorum")         \
     X(TERM_NEEDED, higher_term_needed, BY_QUORUM, "somebody free to vote asked for a higher term") \
@@ -32,7 +33,7 @@
     X(LIST_JOIN, revived_node_joined_list, BY_ACTIVE, "a revived node joined the active list")     \
     X(ALL_DEAD, everybody_dead, BY_QUORUM, "all nodes were dead at once")                          \
     X(LATE_WRITE, late_write_refused, BY_QUORUM, "the resource refused a late write")              \
-    X(MID_DUTY, frozen_mid_duty, BY_QUORUM, "a leader froze between test and write")               \
+    X(MID_WRITE, frozen_mid_duty, BY_QUORUM, "a leader froze between test and write")              \
     X(WOKE_LATE, leader_woke_without_lease, BY_QUORUM,                                             \
       "a stalled leader woke with its lease over")                                                 \
     X(HANDED_OVER, leader_handed_over, BY_ALL, "a leader resigned, and its followers were free")   \
@@ -72,9 +73,9 @@ struct sometimes {
     struct sometimes_copy {
         uint64_t id, other; /* a message and its duplicate */
         bool delivered;
-    } copy[SOMETIMES_COPIES_MAX]; /* recent ones, at id % SOMETIMES_COPIES_MAX */
-    struct node_set duty_node;    /* who did the last duty, and when */
-    int64_t duty_us;
+    } copy[SOMETIMES_COPIES_MAX];      /* recent ones, at id % SOMETIMES_COPIES_MAX */
+    struct node_set leader_write_node; /* who did the last duty, and when */
+    int64_t leader_write_us;
 };
 
 void sometimes_event(struct sometimes *self, const struct state *before, const struct event *event);

@@ -92,7 +92,7 @@ struct command {
     enum command_kind kind;
     struct node_set who; /* SHAPE_WHO SHAPE_DRIFT SHAPE_DISK SHAPE_MESSAGE */
     union {
-        bool mid_duty;   /* STALL: between the next check of the lease and the write */
+        bool mid_write;  /* STALL: between the next check of the lease and the write */
         bool mid_answer; /* KILL: between two lines of a program's next answer */
     };
     uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
@@ -111,7 +111,7 @@ struct command {
 
 /* Does it take effect only later, in the middle of a write or of an answer? */
 static inline bool command_is_midway(const struct command *command) {
-    return (command->kind == COMMAND_STALL && command->mid_duty) ||
+    return (command->kind == COMMAND_STALL && command->mid_write) ||
            (command->kind == COMMAND_KILL && command->mid_answer);
 }
 static inline const char *command_word(enum command_kind kind) {

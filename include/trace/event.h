@@ -24,20 +24,20 @@ enum event_trait {
     X(STOP, "stop", 0, "the node was killed; its thread is gone")                                  \
     X(STALL, "stall", 0, "the node froze")                                                         \
     X(WAKE, "wake", 0, "the node wakes up")                                                        \
-    X(STAND, "stand", OF_STEP, "the node stood for election (rule 1)")                             \
+    X(PRE_VOTE, "stand", OF_STEP, "the node stood for election (rule 1)")                          \
     X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
-    X(SIGN, "sign", OF_STEP | IS_ROUTINE, "the node voted, and promised its vote")                 \
+    X(VOTE, "sign", OF_STEP | IS_ROUTINE, "the node voted, and promised its vote")                 \
     X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
     X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
     X(RELEASE, "release", OF_STEP,                                                                 \
       "the node's promise ended early: its leader has resigned (rule 9)")                          \
-    X(DUTY, "duty", IS_ROUTINE, "the leader sent a write, while its lease ran")                    \
+    X(LEADER_WRITE, "duty", IS_ROUTINE, "the leader sent a write, while its lease ran")            \
     X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
     X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
     X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
     X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
-    X(LIST, "list", OF_RING, "the active list changed, or what waits to change it")                \
+    X(MEMBERSHIP, "list", OF_RING, "the active list changed, or what waits to change it")          \
     X(COMMAND, "command", 0, "a statement was carried out")                                        \
     X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
     X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
@@ -48,7 +48,7 @@ enum event_trait {
       "a node's program waits for a disk that hangs, until its next `store`")                      \
     X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
     X(READY, "ready", OF_RING, "a real system has started: scenarios and measurements begin")      \
-    X(CONFIRM, "confirm", IS_ROUTINE, "a real system confirmed writes to its clients")             \
+    X(ACKNOWLEDGED, "confirm", IS_ROUTINE, "a real system confirmed writes to its clients")        \
     X(LOST, "lost", 0, "confirmed writes are gone")                                                \
     X(READ, "read", OF_RING, "clients have read back what was confirmed")                          \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
@@ -145,7 +145,8 @@ struct event {
         uint32_t highest_token; /* WRITE: the highest fencing token accepted so far */
         uint32_t term_after;    /* LOG: the term of `node` after the event, or TERM_NONE */
     };
-    uint32_t list_version; /* LIST, and LEASE ROLE with the quorum `active`: of the active list */
+    uint32_t
+        membership_version; /* LIST, and LEASE ROLE with the quorum `active`: of the active list */
     union {
         uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
         uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property */
@@ -177,8 +178,8 @@ struct event {
 
     /* Sets of nodes */
     union {
-        struct node_set signatures; /* LEASE SEND: the votes that were collected */
-        struct node_set readers;    /* READ: the nodes whose clients have read */
+        struct node_set votes;   /* LEASE SEND: the votes that were collected */
+        struct node_set readers; /* READ: the nodes whose clients have read */
     };
     struct node_set members, joining, leaving; /* LIST */
 
@@ -209,9 +210,9 @@ struct event_sink {
 static inline const char *event_name(enum event_kind kind) {
     return event_info[kind].name;
 }
-/* A program's role: `leader`, `candidate` (ROLE_ELECTED), or anything else for a follower. */
+/* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);
 /* "B votes for A in term 1 (promised for 270 ms)" */
-void event_say(const struct event *event, struct text *out);
+void event_describe(const struct event *event, struct text *out);
 /* The same, without claiming the checks that a broken rule skips. */
-void event_say_broken(const struct event *event, struct rule_set broken, struct text *out);
+void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out);

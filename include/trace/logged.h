@@ -148,8 +148,8 @@ void header_of_logs(struct trace_header *self, uint8_t members);
 /* These take any event of such a trace; a violation has WEIGHT_MARK. */
 enum logged_weight logged_weight(const struct event *event);
 const char *logged_sign(const struct event *event);
-void logged_say(const struct trace_header *header, const struct names *names,
-                const struct event *event, bool brief, struct text *out);
+void logged_describe(const struct trace_header *header, const struct names *names,
+                     const struct event *event, bool brief, struct text *out);
 /* Its time with the digits that are known, after a space, or after ~ if it is uncertain. */
 void logged_add_time(const struct logs_header *logs, const struct event *event, struct text *out);
 enum { LOGGED_TIME_COLS = 13 };
@@ -160,7 +160,7 @@ static inline struct duration_range logged_duration(const struct event *event) {
 }
 
 /* "5.4 to 7.3 s", "up to 40 ms", "at least 3 min 38 s": never more exact than it is known. */
-void duration_range_say(struct duration_range range, struct text *out);
+void duration_range_describe(struct duration_range range, struct text *out);
 int64_t duration_grain_us(int64_t us); /* what a duration of that size is rounded to */
 
 /* Times of the trace as the logs write them. */

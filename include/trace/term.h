@@ -31,4 +31,4 @@ static inline uint8_t term_name(uint32_t term) {
 }
 struct short_text short_term(uint32_t term); /* "3", "3/B" */
 /* `before` and "term 3"; nothing for TERM_NONE. */
-void term_say(const char *before, uint32_t term, struct text *out);
+void term_describe(const char *before, uint32_t term, struct text *out);

@@ -34,9 +34,9 @@ struct writes {
     int64_t last_us;    /* the last confirmation */
     int64_t checked_us; /* everything confirmed until then was read back, or TIME_PAST */
     int64_t asked_us;   /* the last `read` command, or TIME_NEVER */
-    uint64_t confirmed, gone;
+    uint64_t acknowledged, gone;
     struct node_writes {
-        uint64_t confirmed, gone;
+        uint64_t acknowledged, gone;
         struct write_span lost; /* from its first lost write to its last */
     } node[NODES_MAX];
     struct write_cost past; /* of the spans that are no longer kept */
@@ -54,12 +54,12 @@ static inline bool writes_read_back(const struct writes *self) {
 /* For how long no write has been confirmed; 0 while they are, and during the start. */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
 /* What became of the writes that a node confirmed in [from, until); GONE if any is lost. */
-enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_GONE };
+enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
 enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
                             int64_t until_us);
 /* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
 /* "6,665 confirmed, 1,616 of them gone, written to A from 16.0 s to 51.2 s" */
-void writes_say(const struct writes *self, struct text *out);
+void writes_describe(const struct writes *self, struct text *out);
 struct short_text short_count(uint64_t count); /* "6,665" */
 struct short_text short_seconds(int64_t us);   /* "16.0 s": clients measure no finer */

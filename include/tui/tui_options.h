@@ -23,7 +23,7 @@ struct tui_options {
 
     /* Where it begins. */
     const char *do_lines; /* commands with their times, which have happened by then */
-    const char *at_text;  /* a moment as it was typed: see recording_moment() */
+    const char *at_text;  /* a moment as it was typed: see trace_source_moment() */
     int64_t at_us;        /* that moment, if it is a duration */
     const char *mark;     /* of a link: what link_mark() must say at that moment */
     const char *view;     /* the name of the page that is open */

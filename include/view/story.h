@@ -31,8 +31,8 @@
     X(LAPSE, "☆", WARN, false, "$'s lease is over", "$'s lease is over: it leads nobody")          \
     X(FREE, "·", FOLLOWER, false, "promises over", "votes are no longer promised to $")            \
     X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
-    X(STAND, "◇", TOKEN_ELECTION, false, "@ {stands|stand}", "")                                   \
-    X(ASK, "◉", TOKEN_LEADER, false, "", "") /* for votes */                                       \
+    X(PRE_VOTE, "◇", PRE_VOTE, false, "@ {stands|stand}", "")                                      \
+    X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
     X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
     X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
     X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
@@ -44,7 +44,7 @@
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
     X(LOST, "✗", BAD, false, "", "") /* of confirmed writes */                                     \
     X(VIOLATION, "!", BAD, false, "", "")                                                          \
-    X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_say() on the event `first` */
+    X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_describe() on the event `first` */
 
 enum story_kind {
 #define X(symbol, ...) STORY_##symbol,
@@ -104,7 +104,7 @@ void story_time(struct story *self, const struct state *state, int64_t now_us);
 bool story_step_is_cause(const struct story_step *step);
 const char *story_step_sign(const struct story_step *step); /* one column */
 /* At most 35 columns, or if `brief` 18. */
-void story_step_say(const struct story_step *step, bool brief, struct text *out);
+void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 
 /* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.
  */

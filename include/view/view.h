@@ -51,7 +51,7 @@ struct side_clients {
     bool cut; /* it still is */
     struct side_client {
         struct node_set side; /* of the last cut; empty: there was none */
-        enum side_write { SIDE_UNCONFIRMED, SIDE_CONFIRMED, SIDE_KEPT, SIDE_GONE } write;
+        enum side_write { SIDE_UNACKNOWLEDGED, SIDE_ACKNOWLEDGED, SIDE_KEPT, SIDE_LOST } write;
         uint8_t leader; /* that confirmed it */
     } client[SIDE_CLIENTS];
 };

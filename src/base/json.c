@@ -245,7 +245,7 @@ bool json_string_is(const char *string, const char *word) {
     if (string[same + 1] != '\\') return string[same + 1] == '"' && word[same] == '\0';
     struct text decoded = text_local(256); /* seldom needed */
     json_string(string, &decoded);
-    return !decoded.cut && text_equal(decoded.at, word);
+    return !decoded.cut && text_equal(decoded.data, word);
 }
 
 bool json_name_is(const char *string, const char *word) {

@@ -75,7 +75,7 @@ static void quote(const struct reader *self, size_t end, struct text *out) {
     text_add(out, stop < end ? "...`" : "`");
 }
 
-void reader_say_wanted(const struct reader *self, struct text *out) {
+void reader_describe_wanted(const struct reader *self, struct text *out) {
     const int count = self->wanted_count;
     if (count > 2) text_add(out, "one of ");
     for (int i = 0; i < count; i++) {
@@ -115,7 +115,7 @@ static void check_names(struct reader *self) {
         if (word[i] < 'A' || word[i] > last) return;
         text_addf(&apart, "%s%c", i > 0 ? " " : "", word[i]);
     }
-    (void)reader_failf(self, "separate the names: `%s`", apart.at);
+    (void)reader_failf(self, "separate the names: `%s`", apart.data);
 }
 
 bool reader_fail(struct reader *self) {
@@ -125,25 +125,25 @@ bool reader_fail(struct reader *self) {
         return reader_failf(self, "expected a node, but all are named already");
     struct text wanted = text_local(STATEMENT_MESSAGE_BYTES),
                 word = text_local(STATEMENT_MESSAGE_BYTES);
-    reader_say_wanted(self, &wanted);
+    reader_describe_wanted(self, &wanted);
     if (!reader_more(self))
-        return reader_failf(self, "the line ends here, but expected %s", wanted.at);
+        return reader_failf(self, "the line ends here, but expected %s", wanted.data);
     quote(self, self->end, &word);
     if (self->wanted_count == 1 && wants(self, WANT_END))
-        return reader_failf(self, "unexpected %s: expected the end of the line", word.at);
+        return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
     /* the first failure counts, so the most specific message comes first */
     if (wants(self, WANT_NODE)) check_names(self);
     int64_t number;
     if (wants(self, WANT_DURATION) &&
         text_parse_int(self->text + self->at, self->end - self->at, &number))
-        return reader_failf(self, "%s %s", word.at,
+        return reader_failf(self, "%s %s", word.data,
                             number < 0 ? "is not a duration: it cannot be negative"
                                        : "needs a unit: us, ms, s or m");
     const char *guess = guess_word(self);
-    if (guess == NULL) return reader_failf(self, "expected %s, not %s", wanted.at, word.at);
-    return reader_failf(self, "unknown word %s; did you mean `%s`? expected %s", word.at, guess,
-                        wanted.at);
+    if (guess == NULL) return reader_failf(self, "expected %s, not %s", wanted.data, word.data);
+    return reader_failf(self, "unknown word %s; did you mean `%s`? expected %s", word.data, guess,
+                        wanted.data);
 }
 
 /* ---- words ----------------------------------------------------------------------------------- */
@@ -348,7 +348,7 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
         self->at += wrong;
         if (!reader_more(self)) return reader_failf(self, "this is not JSON: it ends too early");
         quote(self, self->length, &rest);
-        return reader_failf(self, "this is not JSON: unexpected %s", rest.at);
+        return reader_failf(self, "this is not JSON: unexpected %s", rest.data);
     }
     const char *type = json_find(text, "type");
     if (type != NULL && json_type_of(type) == JSON_STRING && !json_string_is(type, ""))

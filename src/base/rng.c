@@ -4,7 +4,7 @@
 #include "base/require.h"
 #include "base/time.h"
 
-uint64_t choose_splitmix64(uint64_t *state) {
+uint64_t rng_splitmix64(uint64_t *state) {
     *state += UINT64_C(0x9e3779b97f4a7c15);
     uint64_t mixed = *state;
     mixed = (mixed ^ (mixed >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
@@ -16,7 +16,7 @@ static uint64_t rotate_left(uint64_t value, unsigned by) {
     return value << by | value >> (64 - by);
 }
 
-uint64_t chooser_next(struct chooser *self) {
+uint64_t rng_next(struct rng *self) {
     uint64_t *s = self->state;
     const uint64_t result = rotate_left(s[1] * 5, 7) * 9;
     const uint64_t shifted = s[1] << 17;
@@ -31,18 +31,18 @@ uint64_t chooser_next(struct chooser *self) {
 
 /* Multiply-shift: the bias is below bound / 2^32, and no loop means that every
  * pick consumes exactly one draw (a trace stays aligned with its seed). */
-uint32_t choose(struct chooser *self, uint32_t bound) {
+uint32_t rng_below(struct rng *self, uint32_t bound) {
     REQUIRE(bound > 0);
-    const uint64_t high = chooser_next(self) >> 32;
+    const uint64_t high = rng_next(self) >> 32;
     return (uint32_t)(high * bound >> 32);
 }
 
-void chooser_init(struct chooser *self, uint64_t seed) {
-    for (int i = 0; i < 4; i++) self->state[i] = choose_splitmix64(&seed);
+void rng_init(struct rng *self, uint64_t seed) {
+    for (int i = 0; i < 4; i++) self->state[i] = rng_splitmix64(&seed);
 }
 
-bool choose_ppm(struct chooser *self, uint32_t ppm) {
+bool rng_chance_ppm(struct rng *self, uint32_t ppm) {
     if (ppm == 0) return false;
     if (ppm >= PPM_PER_ONE) return true;
-    return choose(self, (uint32_t)PPM_PER_ONE) < ppm;
+    return rng_below(self, (uint32_t)PPM_PER_ONE) < ppm;
 }

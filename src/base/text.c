@@ -18,7 +18,7 @@
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
     buffer[0] = '\0';
-    return (struct text){ .at = buffer, .bytes = bytes };
+    return (struct text){ .data = buffer, .bytes = bytes };
 }
 
 void text_add_n(struct text *self, const char *string, size_t length) {
@@ -26,9 +26,9 @@ void text_add_n(struct text *self, const char *string, size_t length) {
         for (size_t i = 0; i < length; i++) text_add_char(self, string[i]);
         return;
     }
-    if (length > 0) memmove(self->at + self->length, string, length);
+    if (length > 0) memmove(self->data + self->length, string, length);
     self->length += length;
-    self->at[self->length] = '\0';
+    self->data[self->length] = '\0';
 }
 
 void text_add(struct text *self, const char *string) {
@@ -38,14 +38,15 @@ void text_add(struct text *self, const char *string) {
 /* A character that does not fit is left out as a whole, and so is all that comes after. */
 void text_add_char(struct text *self, char c) {
     if (!self->cut && self->length + 1 < self->bytes) {
-        self->at[self->length++] = c;
-        self->at[self->length] = '\0';
+        self->data[self->length++] = c;
+        self->data[self->length] = '\0';
         return;
     }
     if (!self->cut && text_is_continuation(c)) {
-        while (self->length > 0 && text_is_continuation(self->at[self->length - 1])) self->length--;
+        while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
+            self->length--;
         if (self->length > 0) self->length--;
-        self->at[self->length] = '\0';
+        self->data[self->length] = '\0';
     }
     self->cut = true;
 }
@@ -208,12 +209,12 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
         const char letter = *format++;
         if (letter == 's') {
             const char *string = va_arg(arguments, const char *);
-            add_string(self, spec.at, string != NULL ? string : "(null)");
+            add_string(self, spec.data, string != NULL ? string : "(null)");
             continue;
         }
         if (letter == 'c' || letter == '%') {
             value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
-            add_string(self, spec.at, value);
+            add_string(self, spec.data, value);
             continue;
         }
         if (letter != 'f' && letter != 'g') text_add_char(&spec, 'j');
@@ -221,7 +222,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
         if (letter == 'f' || letter == 'g') {
-            (void)snprintf(value, sizeof value, spec.at, va_arg(arguments, double));
+            (void)snprintf(value, sizeof value, spec.data, va_arg(arguments, double));
         } else {
             uintmax_t number;
             if (longs == 2) number = va_arg(arguments, unsigned long long);
@@ -229,7 +230,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             else if (longs == 1) number = va_arg(arguments, unsigned long);
             else if (letter == 'd') number = (uintmax_t)va_arg(arguments, int);
             else number = va_arg(arguments, unsigned);
-            (void)snprintf(value, sizeof value, spec.at, number);
+            (void)snprintf(value, sizeof value, spec.data, number);
         }
 #pragma GCC diagnostic pop
         text_add(self, value);
@@ -278,7 +279,7 @@ void text_add_separator(struct text *self, int index, int count, const char *las
 
 static struct short_text join(struct node_set set, const char *between, const char *last) {
     struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
+    struct text text = text_in(out.data, sizeof out.data);
     for (uint8_t node; (node = set_first(set)) != NODE_NONE;) {
         set = set_without(set, node);
         if (text.length > 0) text_add(&text, set_is_empty(set) ? last : between);
@@ -311,7 +312,7 @@ static const struct {
     { "H", 1000, DURATION_HEARTBEAT },
     { "L", 1000, DURATION_LEASE },
     { "P", 1000, DURATION_PROMISE },
-    { "E", 1000, DURATION_STAND },
+    { "E", 1000, DURATION_PRE_VOTE_INTERVAL },
     { "R", 1000, DURATION_RING },
     { "ms", US_PER_MS, DURATION_US },
     { "s", US_PER_S, DURATION_US },
@@ -326,12 +327,13 @@ struct short_text short_duration(int64_t us) {
 
 struct short_text short_counted(struct duration duration) {
     if (duration.unit == DURATION_US) return short_duration(duration.amount);
-    return short_format("%s%s", short_decimal(duration.amount, 1000).at, units[duration.unit].name);
+    return short_format("%s%s", short_decimal(duration.amount, 1000).data,
+                        units[duration.unit].name);
 }
 
 struct short_text short_format(const char *format, ...) {
     struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
+    struct text text = text_in(out.data, sizeof out.data);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);

@@ -31,7 +31,7 @@ enum {
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE) return 0;
     if (text == NULL) text = "out of memory for the search";
-    self->err = err_say(&self->info, err, "%s", text);
+    self->err = err_describe(&self->info, err, "%s", text);
     return 0;
 }
 
@@ -101,13 +101,13 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
     const bool string = type == JSON_STRING;
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
-        if (json_string_is(value, peer_name(self->header, node).at))
-            text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).at);
+        if (json_string_is(value, peer_name(self->header, node).data))
+            text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).data);
     }
     if (out->length == start) { /* a number may be the whole text, and end with its NUL */
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
     }
-    return search_fingerprint(out->at + start, out->length - start);
+    return search_fingerprint(out->data + start, out->length - start);
 }
 
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
@@ -120,7 +120,7 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
                           "the nodes send more than 65,000 different values: keep clocks and "
                           "counters out of messages and `memory`");
     }
-    char *copy = strdup(text.at);
+    char *copy = strdup(text.data);
     if (copy == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
     self->value[++self->values] = copy;
     self->bytes += text.length + 1 + sizeof copy;
@@ -295,7 +295,7 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
     }
     text_add_char(&line, '}');
     REQUIRE(!line.cut);
-    if (!process_write_line(&self->process[local->node], line.at, line.length))
+    if (!process_write_line(&self->process[local->node], line.data, line.length))
         cache_fail(self, ERR_NO_MEMORY, NULL);
 }
 
@@ -330,7 +330,7 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     if (step->end == ANSWER_ENDED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
-        step->exit = strdup(exit.at);
+        step->exit = strdup(exit.data);
         if (step->exit == NULL) step->end = ANSWER_NO_MEMORY;
     }
     if (step->end == ANSWER_NO_MEMORY) cache_fail(self, ERR_NO_MEMORY, NULL);
@@ -427,7 +427,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
         for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
             if (json_string_is(member.name, "type")) json_quote(member.value, &out);
         }
-        text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).at);
+        text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).data);
     }
 }
 
@@ -503,13 +503,13 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
         }
     }
 
-    struct chooser chooser;
-    chooser_init(&chooser, 0);
+    struct rng rng;
+    rng_init(&rng, 0);
     for (int i = 0; i < RANDOM_STEPS; i++) {
         uint32_t step = tour->first[local_after(self, tour->step[tour->count - 1])], choices = 0;
         for (uint32_t each = step; each != 0; each = tour->next[each]) choices++;
         if (choices == 0) return;
-        for (uint32_t skip = choose(&chooser, choices); skip > 0; skip--) step = tour->next[step];
+        for (uint32_t skip = rng_below(&rng, choices); skip > 0; skip--) step = tour->next[step];
         tour->step[tour->count++] = step;
     }
 }

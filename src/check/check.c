@@ -28,39 +28,40 @@ static enum err search_election(struct check *self, struct err_info *info) {
     struct explore_result *result = &self->election;
     const bool no_quorum = config->elect.policy == QUORUM_NONE;
     if (config->whole_answers)
-        return err_say(info, ERR_USAGE,
-                       "check: --whole-answers needs a program for the nodes: -- PROGRAM");
+        return err_describe(info, ERR_USAGE,
+                            "check: --whole-answers needs a program for the nodes: -- PROGRAM");
     if (config->liveness && no_quorum) {
-        return err_say(
+        return err_describe(
             info, ERR_USAGE,
             "check: --liveness: nothing is promised with quorum none; use active or majority");
     }
     if (!explore_configure(config, EXPLORE_UNIT_US)) {
-        return err_say(info, ERR_USAGE,
-                       "check: these times are too long: a hop takes at most %d ticks, "
-                       "everything else less than %d",
-                       DELAY_TICKS_MAX, config->drift ? 50 : 250);
+        return err_describe(info, ERR_USAGE,
+                            "check: these times are too long: a hop takes at most %d ticks, "
+                            "everything else less than %d",
+                            DELAY_TICKS_MAX, config->drift ? 50 : 250);
     }
     const enum timer_inequality broken = timers_broken(&config->elect.timers);
     if (broken != INEQUALITY_COUNT && !self->request.settings.unsafe) {
         struct text text = text_local(300);
         timers_explain(&config->elect.timers, broken, config->tick_us, &text);
-        return err_say(info, ERR_USAGE, "check: %s (--unsafe allows it)", text.at);
+        return err_describe(info, ERR_USAGE, "check: %s (--unsafe allows it)", text.data);
     }
     if (explore_starts(config) > self->request.limits.states_max) {
-        return err_say(info, ERR_USAGE,
-                       "check: --start any: %" PRIu64 " ways to begin with these bounds, more than "
-                       "the limit of %" PRIu64 " states; fewer nodes, or shorter times",
-                       explore_starts(config), self->request.limits.states_max);
+        return err_describe(info, ERR_USAGE,
+                            "check: --start any: %" PRIu64
+                            " ways to begin with these bounds, more than "
+                            "the limit of %" PRIu64 " states; fewer nodes, or shorter times",
+                            explore_starts(config), self->request.limits.states_max);
     }
 
     if (!explore_run(config, &self->request.limits, result))
-        return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
+        return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
     self->stats = result->stats;
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
     /* without --terms, no move was meant to be left out */
-    self->complete = self->stats.limit == LIMIT_NONE && self->stats.no_room == 0 &&
+    self->complete = self->stats.limit == LIMIT_NONE && self->stats.overflows == 0 &&
                      (self->stats.beyond_terms == 0 || self->request.bounds_terms);
     const enum unjudged_reason why = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
     if (check_is_asked(self, PROPERTY_L1) && !result->liveness.judged)
@@ -71,12 +72,12 @@ static enum err search_election(struct check *self, struct err_info *info) {
 static enum err search_programs(struct check *self, struct err_info *info) {
     struct program_check *check = &self->program;
     struct settings settings = self->request.settings;
-    struct complaints complaints;
+    struct diagnostics complaints;
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
     if (!setup_header(&settings, NULL, NULL, &check->header, &complaints))
-        return err_say(info, ERR_USAGE, "%s", complaints.first.text);
+        return err_describe(info, ERR_USAGE, "%s", complaints.first.text);
     check->header.engine = ENGINE_CHECK;
     check->config = self->config;
 
@@ -117,7 +118,7 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     self->walked = self->election.path.walked || self->program.walked;
 
     if (self->searched && self->election.violated && !request->as_found)
-        explore_shorten(&self->election, &self->request.limits);
+        explore_shrink(&self->election, &self->request.limits);
     progress_end();
 
     if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets)

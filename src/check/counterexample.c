@@ -50,11 +50,11 @@ struct path_writer {
 
 /* Describes an event that is worth a line below its step's heading; else adds nothing. */
 static void describe_event(const struct event *event, bool last, struct text *out) {
-    const bool leader = event->message == MESSAGE_LEADER;
+    const bool leader = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
-    case EVENT_DUTY: return;
+    case EVENT_LEADER_WRITE: return;
     case EVENT_DELIVER: /* if anything follows, that says the rest */
         if (!last || !event->direct || !leader || event->origin == event->to) return;
         text_addf(out, "%s does not answer", node_name(event->node));
@@ -63,7 +63,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
             return;
         text_addf(out, "%s %s%s%s", node_name(event->from),
-                  event->message == MESSAGE_ELECTION ? "has no objection and " : "",
+                  event->message == MESSAGE_PRE_VOTE ? "has no objection and " : "",
                   event->direct ? "sends it back" : "passes it on",
                   leader ? " without a vote" : "");
         if (leader && event->need != 0) text_addf(out, ", asking for term %u", event->need);
@@ -81,7 +81,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         break;
     default: break;
     }
-    event_say(event, out);
+    event_describe(event, out);
 }
 
 /* Other events give their own reason or need none, unless a broken rule made a difference. */
@@ -90,9 +90,9 @@ static bool needs_reason(const struct event *event, const struct why *why) {
         if (why->line[i].kind == WHY_IS_BROKEN) return true;
     }
     const enum event_kind kind = event->kind;
-    return kind == EVENT_STAND || kind == EVENT_SIGN || kind == EVENT_LEASE || kind == EVENT_SEND ||
-           kind == EVENT_DELIVER || kind == EVENT_SKIP ||
-           (kind == EVENT_ROLE && event->role == ROLE_ELECTED);
+    return kind == EVENT_PRE_VOTE || kind == EVENT_VOTE || kind == EVENT_LEASE ||
+           kind == EVENT_SEND || kind == EVENT_DELIVER || kind == EVENT_SKIP ||
+           (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
 }
 
 /*     13     30 ms  A > C heartbeat of B, term 1 arrives
@@ -101,18 +101,18 @@ static bool needs_reason(const struct event *event, const struct why *why) {
 static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
     static struct why why; /* large */
     const struct history *history = &self->history;
-    print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).at, step->heading);
+    print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data, step->heading);
     for (size_t i = first; i < history->count; i++) {
         struct event event;
         struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
         describe_event(history_get(history, i, &event), i + 1 == history->count, &line);
         if (line.length == 0) continue;
-        print(self->text, "          %s\n", line.at);
+        print(self->text, "          %s\n", line.data);
         if (step->number == 0) continue;
         why_look(history, i, &why);
         if (!needs_reason(&event, &why)) continue;
         why_add_short(&why, &reason);
-        print(self->text, "            because %s\n", reason.at);
+        print(self->text, "            because %s\n", reason.data);
     }
     if (step->number == self->path.loop)
         fputs("----- what follows can repeat for ever -----\n", self->text);
@@ -138,7 +138,7 @@ static void take_step(void *context, const struct explore_step *step) {
         text_format(note.note, sizeof note.note, "from here on no further fault%s",
                     path->race ? ", and yet terms keep rising" : "");
     }
-    describe_command(&event, step->now_us, &note);
+    make_event_command(&event, step->now_us, &note);
     monitor_event(&self->monitor, &event);
 }
 
@@ -155,9 +155,9 @@ static void print_shortened(const struct check *check, FILE *out) {
         text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
     }
     if (path->race) text_add(&changes, ", the first rounds of the race of terms");
-    if (changes.length > 0) changes.at[0] = ':';
+    if (changes.length > 0) changes.data[0] = ':';
     print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
-          check->steps_found, path->length, changes.at);
+          check->steps_found, path->length, changes.data);
 }
 
 static void print_walked(const struct check *check, FILE *out) {
@@ -179,7 +179,8 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     for (uint8_t i = 0; i < header->elect.nodes; i++) header->ring[i] = i;
     /* a hop within its tick takes some time, though none that the model sees */
     if (header->elect.timers.hop_us == 0) header->elect.timers.hop_us = 1;
-    if (!history_open(&self->history, header)) return err_say(info, ERR_NO_MEMORY, "out of memory");
+    if (!history_open(&self->history, header))
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
     if (out != NULL) {
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
@@ -194,16 +195,16 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
     trace_file_begin(&self->trace, header, trace);
     explore_replay(path, take_step, self);
-    const bool confirmed = self->found || liveness;
+    const bool acknowledged = self->found || liveness;
     if (!self->found) monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
     if (self->text != NULL && path->race)
         fputs("----- and so on: the search followed it until terms were too far apart -----\n",
               out);
-    if (confirmed) return ERR_NONE;
-    return err_say(info, ERR_TRACE,
-                   "the trace's judge does not find this violation: a bug of the explorer");
+    if (acknowledged) return ERR_NONE;
+    return err_describe(info, ERR_TRACE,
+                        "the trace's judge does not find this violation: a bug of the explorer");
 }
 
 /* The first line of a step says what happened, the others what came of it. */
@@ -220,9 +221,9 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER) return;
     struct text line = text_local(LINE_BYTES);
     if (kind == EVENT_COMMAND) text_add(&line, "--- ");
-    event_say(event, &line);
-    if (self->lines++ > 0) print(self->text, "          %s\n", line.at);
-    else print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).at, line.at);
+    event_describe(event, &line);
+    if (self->lines++ > 0) print(self->text, "          %s\n", line.data);
+    else print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
 }
 
 static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
@@ -231,7 +232,7 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     if (out != NULL)
         print(out, "\ncounterexample, %u step%s\n", check->steps, plural(check->steps));
     print_walked(self->check, out);
-    if (self->text != NULL) print(out, "   0  %8s  all start at once\n", short_time(0).at);
+    if (self->text != NULL) print(out, "   0  %8s  all start at once\n", short_time(0).data);
     self->lines = 1;
     monitor_init(&self->monitor, &check->header, &self->judged);
     self->monitor.judged = UINT32_C(1) << check->broken;
@@ -241,7 +242,7 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
     if (open_us != TIME_PAST) monitor_time(&self->monitor, open_us + 1);
     trace_file_end(&self->trace, &self->monitor.verdict);
-    return replayed ? ERR_NONE : err_say(info, ERR_NO_MEMORY, "out of memory");
+    return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
 static void take_judged_event(struct event_sink *sink, const struct event *event) {
@@ -279,7 +280,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
         text_add_shell_word(&file, path != NULL ? path : "FILE");
         print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
               path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
-              file.at, program_version);
+              file.data, program_version);
     }
     fputs("\n", out);
     return err;

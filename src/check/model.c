@@ -207,7 +207,7 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     if (self->next[budget] != self->state[budget]) sort = FAULT;
     if (sort == self->scope.wanted) sort = WANTED;
     if (action->broken != PROPERTY_COUNT) sort = VIOLATION;
-    const uint32_t rank = sort << 24 | (1 + choose(self->scope.chance, 1 << 16));
+    const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.chance, 1 << 16));
     if (rank > self->rank) self->rank = rank;
     return rank == self->rank;
 }
@@ -316,7 +316,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
             add_message(self, action.node, step->send[i]);
         const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action);
-        if (lost != 0) self->out->no_room += (uint64_t)__builtin_popcountll(lost);
+        if (lost != 0) self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
         if (calm && step->claims &&
@@ -488,7 +488,7 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     self.broken = ANY_MOVE;
     if (from == NODE_NONE) expand_node(&self, node);
     else expand_link(&self, from, node);
-    *lost |= none.no_room > 0;
+    *lost |= none.overflows > 0;
     return self.found == NULL;
 }
 

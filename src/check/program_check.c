@@ -41,8 +41,8 @@ enum {
     SET_STATES = 1 << 20,     /* with message sets, in the first pass */
     PASS_GROWTH = 8,          /* each further one allows so many times more */
     WALK_STEPS_MAX = 50,
-    SHORTEN = 50000, /* steps of walks after one has found something, then states of a search */
-    ROUNDS_MAX = 8,  /* of wakes, in which a stuck ring may come back to a state */
+    SHRINK = 50000, /* steps of walks after one has found something, then states of a search */
+    ROUNDS_MAX = 8, /* of wakes, in which a stuck ring may come back to a state */
 };
 
 /* ---- the path to a violation ---- */
@@ -120,9 +120,9 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
         if (reported_leads(&self->cache.local[state[node]].reported)) return true;
     }
     pthread_mutex_lock(&self->lock);
-    const bool room = buffer_room(&self->quiet, quiet_bytes(self));
+    const bool room = buffer_reserve(&self->quiet, quiet_bytes(self));
     if (room) {
-        struct quiet_state *quiet = (struct quiet_state *)(self->quiet.at + self->quiet.end);
+        struct quiet_state *quiet = (struct quiet_state *)(self->quiet.data + self->quiet.end);
         *quiet = (struct quiet_state){ search_fingerprint(state, size), depth, number };
         memset(quiet->state, 0, size);
         memcpy(quiet->state, state, (size_t)self->links * sizeof *state);
@@ -208,7 +208,7 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
 static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
     const size_t stride = quiet_bytes(self), count = self->quiet.end / stride;
-    if (count > 0) qsort(self->quiet.at, count, stride, compare_quiet);
+    if (count > 0) qsort(self->quiet.data, count, stride, compare_quiet);
     bool timers = false; /* without them, a node cannot notice that something was lost */
     for (uint32_t i = 1; i <= cache->locals; i++) timers |= cache->local[i].waits;
 
@@ -216,7 +216,8 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
     enum search_limit *limit = &self->check->stats.limit;
     uint32_t stuck = STATE_NONE, suspects = 0;
     for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
-        const struct quiet_state *quiet = (const struct quiet_state *)(self->quiet.at + i * stride);
+        const struct quiet_state *quiet =
+            (const struct quiet_state *)(self->quiet.data + i * stride);
         const uint16_t *state = quiet->state;
         const uint64_t key = search_fingerprint(state, (size_t)self->nodes * sizeof *state);
         if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0)) continue;
@@ -325,26 +326,26 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
                              struct search_stats seen) {
     struct program_check *check = self->check;
     struct transition way[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
-    struct chooser chance;
+    struct rng chance;
     struct scope scope = { .explorer = self, .chance = &chance };
-    chooser_init(&chance, steps);
+    rng_init(&chance, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
     for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
         if (limits.interrupted != NULL && limits.interrupted()) break;
-        const uint32_t pace = 3 + choose(&chance, 2u << choose(&chance, 4));
+        const uint32_t pace = 3 + rng_below(&chance, 2u << rng_below(&chance, 4));
         if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
         for (uint32_t i = 1; i < length; i++, done++) {
-            scope.wanted = choose(&chance, pace);
+            scope.wanted = rng_below(&chance, pace);
             if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0)) break;
             if (way[i].action.broken == PROPERTY_COUNT) continue;
             memcpy(best, way, sizeof best);
             mark_way(self, best, length = i);
-            steps = done + SHORTEN;
+            steps = done + SHRINK;
             scope.guided = true;
         }
     }
     if (!scope.guided) return false;
-    (void)search_states(self, limits, SHORTEN, GUIDED);
+    (void)search_states(self, limits, SHRINK, GUIDED);
     check->stats = seen;
     check->stats.limit = LIMIT_NONE;
     check->walked = true;
@@ -515,7 +516,7 @@ static void summarize(struct explorer *self) {
 static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
                     const struct search_limits *limits, struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
-    if (self == NULL) return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
+    if (self == NULL) return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
     struct cache *cache = &self->cache;
     check->broken = PROPERTY_COUNT;
     check->explorer = self;
@@ -537,7 +538,7 @@ static enum err run(struct program_check *check, const char *command, struct lau
         explore(self, limits);
         /* A message that found no room may be to blame.  A slower search can tell. */
         again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
-                (check->stats.no_room > 0 || check->walked) && !self->tracks_full;
+                (check->stats.overflows > 0 || check->walked) && !self->tracks_full;
         self->tracks_full |= again;
         /* it may turn out on the way that terms have names: then states need room for them */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
@@ -567,7 +568,7 @@ void program_check_close(struct program_check *self) {
     cache_close(&explorer->cache);
     pthread_mutex_destroy(&explorer->lock);
     free(explorer->path);
-    free(explorer->quiet.at);
+    free(explorer->quiet.data);
     free(explorer);
     self->explorer = NULL;
 }

@@ -48,14 +48,14 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     } else if (shrunk > 0) {
         const double by_levels = (double)now->depth / (double)(now->expanded - then->expanded);
         const double left = seconds * queue * (by_levels < 1 / shrunk ? by_levels : 1 / shrunk);
-        text_addf(out, "; %s to %s left", roughly(left / 4).at, roughly(left * 4 + 1).at);
+        text_addf(out, "; %s to %s left", roughly(left / 4).data, roughly(left * 4 + 1).data);
     } else {
         text_add(out, wide ? "; still growing" : "; growing");
         if (!wide || now->bytes <= then->bytes || progress.check->request.time_limit_us > 0) return;
         const double free_bytes =
             (double)progress.check->request.limits.memory_max - (double)now->bytes;
         text_addf(out, ", memory lasts %s",
-                  roughly(seconds * free_bytes / (double)(now->bytes - then->bytes)).at);
+                  roughly(seconds * free_bytes / (double)(now->bytes - then->bytes)).data);
     }
 }
 
@@ -87,12 +87,12 @@ void progress_show(const struct search_stats *stats) {
     struct text line = text_local(200);
     text_addf(&line, "%" PRIu64 " states", stats->states);
     if (columns >= 100)
-        text_addf(&line, " in %s", roughly((double)(now_us - progress.began_us) / US_PER_S).at);
+        text_addf(&line, " in %s", roughly((double)(now_us - progress.began_us) / US_PER_S).data);
     if (columns >= 80) text_addf(&line, ", all paths of %" PRIu32 " steps", stats->depth);
     else if (columns >= 50) text_addf(&line, ", depth %" PRIu32, stats->depth);
     add_outlook(stats, now_us, columns >= 80, &line);
-    if (progress.terminal) print(stderr, "\r%.*s\033[K", columns - 1, line.at);
-    else print(stderr, "%s\n", line.at);
+    if (progress.terminal) print(stderr, "\r%.*s\033[K", columns - 1, line.data);
+    else print(stderr, "%s\n", line.data);
     fflush(stderr);
 }
 

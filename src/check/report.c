@@ -61,7 +61,7 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     writer_put(out, "bytes", self->stats.bytes);
     writer_put(out, "answers", check->answers);
     writer_put(out, "beyond_terms", self->stats.beyond_terms);
-    writer_put(out, "full", self->stats.no_room);
+    writer_put(out, "full", self->stats.overflows);
     writer_put(out, "led", check->led);
     if (check->forgets) {
         writer_put(out, "detail", "`memory` leaves out something that changes an answer");
@@ -156,7 +156,7 @@ static void print_setup(const struct check *self, FILE *out) {
     const double tick = (double)c->tick_us;
     print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", t->hop_us / tick,
           t->hop_timeout_us / tick, t->heartbeat_us / tick, t->lease_us / tick,
-          t->promise_us / tick, t->stand_us / tick, t->ring_us / tick);
+          t->promise_us / tick, t->pre_vote_interval_us / tick, t->ring_us / tick);
     print_broken_rules(out, c->elect.broken);
 }
 
@@ -261,13 +261,13 @@ static void print_verdict(const struct check *self, struct writer *writer) {
         print(out,
               "NOT complete: %" PRIu64 " moves led to a term too far ahead, %" PRIu64
               " found no room for a message",
-              stats->beyond_terms, stats->no_room);
+              stats->beyond_terms, stats->overflows);
     } else if (self->fails) {
         print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
               self->detail);
         if (stats->beyond_terms > 0)
             print(out, "; or does it take a term above %d (--terms)?", self->config.highest_term);
-        if (stats->no_room > 0) {
+        if (stats->overflows > 0) {
             print(out, "; or does a link have to hold more than %d messages (--channel)?",
                   self->config.channel);
         }

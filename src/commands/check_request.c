@@ -71,7 +71,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
         "memory time jobs trace format force quiet no-reduction judge whole-answers ";
     for (int i = 0; i < options->value_count; i++) {
         if (strstr(allowed, text_temp(" %s ", options->value[i].name)) != NULL) continue;
-        return err_say(
+        return err_describe(
             info, ERR_USAGE,
             "check: --%s is about the built-in election; of programs every order of "
             "messages and wakes is explored, with --kills, --losses, --duplicates and --resigns",
@@ -81,8 +81,8 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     const uint64_t judged =
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
     if ((options_word_bits(options, "property", 0) & ~judged) != 0)
-        return err_say(info, ERR_USAGE,
-                       "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
+        return err_describe(info, ERR_USAGE,
+                            "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
     return ERR_NONE;
 }
 

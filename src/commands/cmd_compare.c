@@ -170,7 +170,7 @@ static void print_medians(const struct comparison *self, const struct variant *w
         qsort(values, (size_t)count, sizeof values[0], by_value);
         const int64_t median = values[(count - 1) / 2];
         if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
-            print(stdout, "%*s", figures[figure].width, short_time(median).at);
+            print(stdout, "%*s", figures[figure].width, short_time(median).data);
         else print(stdout, "%*" PRId64, figures[figure].width, median);
     }
     for (int i = 0; i < count; i++) holding += world->runs[i].holds;
@@ -213,7 +213,7 @@ static void put_csv_field(struct writer *out, const char *string) {
         if (*at == '"') text_add_char(&field, '"');
         text_add_char(&field, *at);
     }
-    writer_text(out, strpbrk(string, ",\"") != NULL ? "\"%s\"," : "%s,", field.at);
+    writer_text(out, strpbrk(string, ",\"") != NULL ? "\"%s\"," : "%s,", field.data);
 }
 
 static void put_run(struct writer *out, const struct comparison *self, const struct variant *world,
@@ -296,7 +296,7 @@ static int read_worlds(struct comparison *self, const struct options *options) {
 static int make_header(const struct options *options, const struct scenario *scenario,
                        struct variant *world) {
     struct settings all = options->settings;
-    struct complaints wrong;
+    struct diagnostics wrong;
     settings_override(&all, &world->settings);
     const uint32_t given = all.given | scenario->header.given;
     if ((given & SETTING_BIT(ENGINE)) == 0)
@@ -304,16 +304,16 @@ static int make_header(const struct options *options, const struct scenario *sce
     if ((given & SETTING_BIT(SEED)) == 0) all.seed = 1;
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
     (void)setup_header(&all, scenario, options->operands[0], &world->header, &wrong);
-    if (setup_say(&wrong) == EXIT_HOLDS) return EXIT_HOLDS;
+    if (diagnostics_print(&wrong) == EXIT_HOLDS) return EXIT_HOLDS;
     return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
 }
 
 static int compare_main(const struct options *options) {
     static struct comparison self; /* large */
-    struct complaints wrong;
+    struct diagnostics wrong;
     if (read_worlds(&self, options) != EXIT_HOLDS) return EXIT_USAGE;
     struct scenario *scenario = setup_load(options->operands[0], &wrong);
-    int code = setup_say(&wrong);
+    int code = diagnostics_print(&wrong);
     if (scenario == NULL) return code;
     for (int i = 0; i < self.world_count; i++) {
         code = exit_code_worse(code, make_header(options, scenario, &self.world[i]));

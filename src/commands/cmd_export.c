@@ -60,16 +60,16 @@ static struct window {
 static void refuse_late_window(void) {
     const int64_t last_us = input->recording.t_us;
     struct text end = text_local(64);
-    recording_add_time(header, last_us, &end);
-    input->err = err_say(&input->info, ERR_USAGE, "export: --from: the %s at %s",
-                         header->subject == SUBJECT_LOGS ? "logs end" : "trace ends",
-                         subject->has_wall_clock ? end.at : short_time(last_us).at);
+    trace_source_add_time(header, last_us, &end);
+    input->err = err_describe(&input->info, ERR_USAGE, "export: --from: the %s at %s",
+                              header->subject == SUBJECT_LOGS ? "logs end" : "trace ends",
+                              subject->has_wall_clock ? end.data : short_time(last_us).data);
 }
 
 /* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
 static void add_node(uint8_t node, struct text *out) {
     text_add(out, subject->has_member_names ? names.of[node] : node_name(node));
-    if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).at);
+    if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).data);
 }
 
 /* A program's message by its type, or "heartbeat of A". */
@@ -172,7 +172,7 @@ static struct short_text id_of(uint8_t node) {
 static void draw_line(struct chart *self, const struct text *line) {
     self->full |= self->out.length + line->length + self->reserve_bytes > self->out.bytes;
     if (self->full) return;
-    text_add(&self->out, line->at);
+    text_add(&self->out, line->data);
     text_add(&self->out, "\n");
 }
 
@@ -181,14 +181,14 @@ static void draw_line(struct chart *self, const struct text *line) {
 static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint8_t to,
                        const char *label, const char *remark) {
     struct text line = text_local(LINE_BYTES);
-    text_addf(&line, "    %s%s%s: ", id_of(from).at, shape, id_of(to).at);
+    text_addf(&line, "    %s%s%s: ", id_of(from).data, shape, id_of(to).data);
     add_label(&line, label);
     if (remark != NULL) {
         text_add(&line, "<br/>");
         add_label(&line, remark);
     }
-    const char *at = strstr(self->out.at + self->after_note, line.at);
-    while (at != NULL && at[line.length] != '\n') at = strstr(at + 1, line.at);
+    const char *at = strstr(self->out.data + self->after_note, line.data);
+    while (at != NULL && at[line.length] != '\n') at = strstr(at + 1, line.data);
     if (at != NULL) return;
     self->full |= self->arrows++ >= ARROWS_MAX;
     draw_line(self, &line);
@@ -197,7 +197,7 @@ static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint
 /* The time since the start; or the time of day, with the date unless that is the first day. */
 static void add_note_time(int64_t t_us, struct text *out) {
     if (!subject->has_wall_clock) {
-        text_add(out, words_moment(t_us).at);
+        text_add(out, words_moment(t_us).data);
         return;
     }
 
@@ -214,8 +214,8 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     int first = 0, last = header->elect.nodes - 1;
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first])) first++;
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last])) last--;
-    text_addf(&line, "    Note over %s", id_of(header->ring[first]).at);
-    if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).at);
+    text_addf(&line, "    Note over %s", id_of(header->ring[first]).data);
+    if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).data);
     text_add(&line, ": ");
     add_note_time(t_us, &line);
     text_add(&line, "<br/>");
@@ -231,8 +231,8 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
         const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
         if (step->t_us > t_us || (step->t_us == t_us && later)) break;
         struct text words = text_local(120);
-        story_step_say(step, false, &words);
-        draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.at);
+        story_step_describe(step, false, &words);
+        draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.data);
     }
 }
 
@@ -244,7 +244,7 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
         if (!event->routine &&
             !view_is_routine(view, event->from, event->message_type, event->t_us))
             return true;
-    } else if (event->message != MESSAGE_LEADER ||
+    } else if (event->message != MESSAGE_HEARTBEAT ||
                !state_leads(state, event->origin, event->t_us)) {
         return event->message != MESSAGE_HOPACK;
     } else if (!lost && state_acknowledged(state, event->to, event->t_us) != event->origin) {
@@ -274,20 +274,20 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return;
     struct text words = text_local(200);
     const bool names_messages = subject->names_messages;
-    if (!names_messages && event->message == MESSAGE_LEADER &&
+    if (!names_messages && event->message == MESSAGE_HEARTBEAT &&
         !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = state_flight(state, event->id);
         text_addf(&words, "votes for %s: %s", node_name(event->origin),
-                  flight != NULL ? short_letters(flight->signatures).at : "");
+                  flight != NULL ? short_letters(flight->votes).data : "");
     } else {
         add_message(event, &words);
     }
-    if (names_messages) term_say(", ", event->term, &words);
+    if (names_messages) term_describe(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
     if (remark == NULL && !state->node[event->from].live) remark = "sent before it died";
-    const bool dotted = !names_messages && event->message == MESSAGE_ELECTION;
+    const bool dotted = !names_messages && event->message == MESSAGE_PRE_VOTE;
     const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");
-    draw_arrow(self, event->from, shape, event->to, words.at, remark);
+    draw_arrow(self, event->from, shape, event->to, words.data, remark);
 }
 
 static void draw_run_event(struct chart *self, size_t number, const struct event *event) {
@@ -297,8 +297,8 @@ static void draw_run_event(struct chart *self, size_t number, const struct event
     }
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
-    event_say(event, &note);
-    if (note.length > 0) draw_note(self, SET_EMPTY, event->t_us, note.at);
+    event_describe(event, &note);
+    if (note.length > 0) draw_note(self, SET_EMPTY, event->t_us, note.data);
 }
 
 /* A message is an arrow only if both of its ends are logged. */
@@ -313,10 +313,10 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
     if (logged_weight(event) < WEIGHT_STORY) return;
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
-    logged_say(header, &names, event, false, &note);
+    logged_describe(header, &names, event, false, &note);
     if (is_line && event->logged.inferred) text_add(&note, " (inferred)");
     if (note.length > 0)
-        draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.at);
+        draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.data);
 }
 
 static void add_run_title(struct text *out) {
@@ -356,14 +356,14 @@ static void draw_participants(struct text *out) {
     struct text title = text_local(200);
     chart_style()->add_title(&title);
     text_add(out, "sequenceDiagram\n    title ");
-    add_label(out, title.at);
+    add_label(out, title.data);
     for (const uint8_t *node = header->ring; node < header->ring + header->elect.nodes; node++) {
         struct text name = text_local(200);
         add_node(*node, &name);
-        text_addf(out, "\n    participant %s", id_of(*node).at);
+        text_addf(out, "\n    participant %s", id_of(*node).data);
         if (!subject->has_member_names && header->programs.names[0] == '\0') continue;
         text_add(out, " as ");
-        add_label(out, name.at);
+        add_label(out, name.data);
     }
     text_add(out, "\n");
 }
@@ -371,7 +371,7 @@ static void draw_participants(struct text *out) {
 /* In the form that --from takes. */
 static void add_exact_time(int64_t t_us, struct text *out) {
     if (!subject->has_wall_clock) {
-        text_add(out, short_duration(t_us).at);
+        text_add(out, short_duration(t_us).data);
         return;
     }
 
@@ -389,7 +389,7 @@ static void end_full_chart(struct chart *self, int64_t rest_us) {
     print(stderr,
           "ringleader: export: GitHub draws no more than %d characters, and nobody reads more "
           "than %d messages: --from %s has the rest\n",
-          CHART_BYTES_MAX, ARROWS_MAX, rest.at);
+          CHART_BYTES_MAX, ARROWS_MAX, rest.data);
 }
 
 static void draw_events(struct chart *self) {
@@ -430,7 +430,7 @@ static void export_mermaid(void) {
     draw_participants(&self.out);
     draw_events(&self);
     fputs("```mermaid\n", stdout);
-    print_lines(stdout, self.out.at);
+    print_lines(stdout, self.out.data);
     fputs("```\n", stdout);
     output_note(stdout);
 }
@@ -507,7 +507,7 @@ static void put_logs_origin(struct writer *out) {
     struct text began = text_local(64);
     logs_add_moment(logs, 0, &began);
     writer_put(out, "logs_of", logs->system);
-    writer_put(out, "began", began.at);
+    writer_put(out, "began", began.data);
 }
 
 static void begin_timeline(struct timeline *self) {
@@ -525,7 +525,7 @@ static void begin_timeline(struct timeline *self) {
         struct text name = text_local(NAME_BYTES);
         if (track > 0) add_node(header->ring[track - 1], &name);
         else text_add(&name, self->style->first_track);
-        put_metadata(out, "thread_name", track, name.at);
+        put_metadata(out, "thread_name", track, name.data);
         put_metadata(out, "thread_sort_index", track, NULL);
     }
 }
@@ -540,7 +540,8 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     if (status == STATUS_LAPSED) status = STATUS_LEADER;
     text_addf(&out[0], "%s",
               status == STATUS_STALLED || reported[0] == '\0' ? status_word(status) : reported);
-    if (status == STATUS_LEADER || status == STATUS_ELECTED) term_say(", ", node->term, &out[0]);
+    if (status == STATUS_LEADER || status == STATUS_CANDIDATE)
+        term_describe(", ", node->term, &out[0]);
     if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER) text_add(&out[1], "lease");
     if (node->role != ROLE_FOLLOWER) return;
     if (t_us < node->promise_us && node->voted != NODE_NONE)
@@ -552,7 +553,7 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
 static void name_run_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
     if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
-        text_addf(&out[0], "%s %s", short_names(leaders).at,
+        text_addf(&out[0], "%s %s", short_names(leaders).data,
                   set_count(leaders) > 1 ? "lead" : "leads");
     } else {
         name_node_slices(&self->view, header->ring[track - 1], self->now_us, out);
@@ -585,7 +586,7 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
         if (!is_end) self->style->name_slices(self, track, name);
         for (int i = 0; i < SLICE_DEPTH; i++) {
             struct open_slice *slice = &self->slice[track][i];
-            ends |= !text_equal(slice->name, name[i].at);
+            ends |= !text_equal(slice->name, name[i].data);
             if (!ends) continue;
             if (slice->name[0] != '\0') {
                 begin_record(&self->out, "X", track, "state", slice->from_us);
@@ -593,7 +594,7 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
                 writer_put(&self->out, "name", slice->name);
                 writer_end(&self->out);
             }
-            text_copy(slice->name, sizeof slice->name, name[i].at);
+            text_copy(slice->name, sizeof slice->name, name[i].data);
             slice->from_us = t_us;
         }
     }
@@ -643,17 +644,17 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
         const char *flow = flight != NULL && flight->sent_us >= window.from_us ? "flow_in" : NULL;
         if (drop) text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
         add_message(event, &name);
-        begin_instant(self, event, sends ? event->from : event->to, name.at,
+        begin_instant(self, event, sends ? event->from : event->to, name.data,
                       sends ? "flow_out" : flow);
-        if (sends && event->message == MESSAGE_LEADER && !set_is_empty(event->signatures))
-            writer_put(out, "votes", short_set(event->signatures).at);
+        if (sends && event->message == MESSAGE_HEARTBEAT && !set_is_empty(event->votes))
+            writer_put(out, "votes", short_set(event->votes).data);
         if (sends && event->why != WHY_NONE) writer_put(out, "why", reason_table[event->why].words);
         if (drop) writer_put(out, "why", drop_table[event->reason].words);
     } else {
         if (history_kind(event) == HISTORY_ROUTINE) return;
-        if (event->kind == EVENT_LIST && elect->policy != QUORUM_ACTIVE) return;
-        event_say_broken(event, elect->broken, &name);
-        begin_instant(self, event, event->node, name.at, NULL);
+        if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE) return;
+        event_describe_broken(event, elect->broken, &name);
+        begin_instant(self, event, event->node, name.data, NULL);
     }
     writer_end(out);
     writer_end(out);
@@ -663,7 +664,7 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
 static void put_source(struct writer *out, const struct event *event) {
     struct text time = text_local(64);
     logs_add_moment(&header->logs, event->t_us, &time);
-    writer_put(out, "time", time.at);
+    writer_put(out, "time", time.data);
     writer_bool(out, "inferred", event->logged.inferred, NULL);
     if (event->logged.text[0] == '\0') return;
     writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->log_line));
@@ -674,8 +675,8 @@ static void put_logged_instant(struct timeline *self, const struct event *event)
     if (history_kind(event) == HISTORY_ROUTINE) return;
 
     struct text name = text_local(SLICE_NAME_BYTES);
-    logged_say(header, &names, event, false, &name);
-    begin_instant(self, event, event->node, name.at, NULL);
+    logged_describe(header, &names, event, false, &name);
+    begin_instant(self, event, event->node, name.data, NULL);
     if (event->kind == EVENT_LOG) put_source(&self->out, event);
     writer_end(&self->out);
     writer_end(&self->out);
@@ -730,8 +731,8 @@ static enum err read_window(const struct options *options, struct err_info *info
     enum err err = options_moment(options, "from", header, &window.from_us, info);
     if (err == ERR_NONE) err = options_moment(options, "to", header, &window.to_us, info);
     if (err != ERR_NONE || window.from_us <= window.to_us) return err;
-    return err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
-                   options_text(options, "from"), options_text(options, "to"));
+    return err_describe(info, ERR_USAGE, "export: --from %s is later than --to %s",
+                        options_text(options, "from"), options_text(options, "to"));
 }
 
 static int export_main(const struct options *options) {

@@ -248,7 +248,7 @@ static void try_failover(struct grading *self, struct finding *out) {
     struct text piped = text_local(sizeof out->command);
     text_addf(&piped, "printf '%%s\\n' '%s' '%s' '%s' | %s", lines[0], lines[1], lines[2],
               out->command);
-    text_copy(out->command, sizeof out->command, piped.at);
+    text_copy(out->command, sizeof out->command, piped.data);
     end_line(self, out);
 }
 
@@ -261,7 +261,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
     text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
     settings_print_options(&settings, &words);
-    const struct options *options = begin_line(self, words.at, NULL, out);
+    const struct options *options = begin_line(self, words.data, NULL, out);
     if (options == NULL) return;
     sweep_request_read(&sum.request, options);
     const struct sweep_options how = options_sweep(options);
@@ -323,7 +323,7 @@ static void search_once(struct grading *self, enum grade_search search) {
         text_addf(&words, " --property %s", property_name(i));
         open |= 1u << i;
     }
-    try_check(self, words.at, &found);
+    try_check(self, words.data, &found);
     if (found.first_term > 0 && search == SEARCH_CALM) self->first_term = found.first_term;
     if ((open >> found.broken & 1) != 0) open = 1u << found.broken;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
@@ -417,7 +417,7 @@ static const struct mark *mark_step(struct grading *self, int step) {
         text_addf(&words, "run -q --engine sim --seed %" PRIu64,
                   seeded ? scenario->header.seed : i);
         if (step > 0) text_addf(&words, " --step %d", step);
-        (void)try_run(self, words.at, scenario, self->options->operands[0], found);
+        (void)try_run(self, words.data, scenario, self->options->operands[0], found);
         end_line(self, found);
         if (found->holds) continue;
         mark->result = MARK_FAILS;
@@ -484,7 +484,7 @@ static void put_wrapped(struct writer *out, const char *words) {
         if (length == 0) length = strcspn(words, " ");
         struct text line = text_local(700);
         text_add_n(&line, words, length);
-        writer_text(out, "%*s%s\n", INDENT, "", line.at);
+        writer_text(out, "%*s%s\n", INDENT, "", line.data);
     }
 }
 
@@ -518,11 +518,11 @@ static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat
         text_addf(&missing, "No points without `%s`", mark->cause->name);
         if (mark->cause->step > 0) text_addf(&missing, " of step %d", mark->cause->step);
         text_add(&missing, ".");
-        put_finding(out, missing.at, &mark->cause->finding, false);
+        put_finding(out, missing.data, &mark->cause->finding, false);
     } else if (mark->result != MARK_HOLDS) {
         text_addf(&missing, "%s%s", mark->result == MARK_UNJUDGED ? "Not judged. " : "",
                   mark->missing);
-        put_finding(out, missing.at, &mark->finding, !is_repeat);
+        put_finding(out, missing.data, &mark->finding, !is_repeat);
     }
     writer_end(out);
 }
@@ -605,7 +605,7 @@ static int put_report(const struct grading *self) {
 static int grade_main(const struct options *options) {
     static struct grading self; /* large */
     struct trace_header header;
-    struct complaints wrong;
+    struct diagnostics wrong;
     const char *source = options->operands[0];
     if (!settings_run_program(&options->settings))
         return setup_refuse("grade: which program? ringleader grade SCENARIO -- python3 node.py");
@@ -613,7 +613,7 @@ static int grade_main(const struct options *options) {
         return setup_refuse("grade: the commands that it prints need a file, not stdin");
     struct scenario *scenario = setup_load(source, &wrong);
     if (scenario != NULL) (void)setup_header(&options->settings, scenario, source, &header, &wrong);
-    int code = setup_say(&wrong);
+    int code = diagnostics_print(&wrong);
     if (scenario != NULL && code == EXIT_HOLDS) {
         self.options = options;
         self.first_term = 1;

@@ -48,7 +48,7 @@ static void list_systems(struct manual *out) {
         struct text version = text_local(300), install = text_local(300);
         systems_describe(row->name, &version, &install);
         print(out->out, "%-15s %s\n   version: %s\n   install: %s\n", row->name, row->title,
-              version.at, install.at);
+              version.data, install.data);
     }
 }
 

@@ -23,7 +23,7 @@ static void print_template(FILE *out, const char *path) {
         text_add_argument(&whole, path);
     }
     text_add(&whole, at);
-    print_lines(out, whole.at);
+    print_lines(out, whole.data);
 }
 
 static int new_main(const struct options *options) {
@@ -37,7 +37,7 @@ static int new_main(const struct options *options) {
         return setup_refuse("new: after -- comes the system to copy (ringleader list systems)");
     if (is_scenario) {
         text_add_n(&name, base, (size_t)(dot - base));
-        original = builtin_find(name.at);
+        original = builtin_find(name.data);
         if (original == NULL)
             return setup_refuse("new: `%.100s`: a copy of a built-in scenario has its name "
                                 "(ringleader list scenarios)",
@@ -58,12 +58,12 @@ static int new_main(const struct options *options) {
     (void)chmod(path, 0755);
     text_add_shell_word(&quoted, path);
     if (original != NULL)
-        print(stdout, "watch it: ringleader -- %s%s\n", path[0] == '/' ? "" : "./", quoted.at);
+        print(stdout, "watch it: ringleader -- %s%s\n", path[0] == '/' ? "" : "./", quoted.data);
     else
         print(stdout,
               "watch it: ringleader -n 3 -- python3 %s\n"
               "test it:  ringleader run leader-dies --engine sim -- python3 %s\n",
-              quoted.at, quoted.at);
+              quoted.data, quoted.data);
     return EXIT_HOLDS;
 }
 

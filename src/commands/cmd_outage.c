@@ -28,18 +28,18 @@ static enum err explain(const struct options *options, struct err_info *info) {
     return err;
 }
 
-static enum err write_trace(struct recording *recording, const struct options *options,
+static enum err write_trace(struct trace_source *recording, const struct options *options,
                             struct err_info *info) {
     static struct event event;
     const char *path = options_text(options, "trace");
     struct trace_file trace;
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (err == ERR_NONE) err = recording_make_events(recording);
+    if (err == ERR_NONE) err = trace_source_make_events(recording);
     if (err != ERR_NONE) return err;
     FILE *file = output_open(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
     if (file == NULL) return ERR_WRITE;
     trace_file_begin(&trace, &recording->header, file);
-    while (trace.file != NULL && recording_next(recording, &event, &err, info) == ENGINE_EVENT)
+    while (trace.file != NULL && trace_source_next(recording, &event, &err, info) == ENGINE_EVENT)
         trace_file_event(&trace, &event);
     trace_file_end(&trace, &recording->verdict);
     errno = trace.failure;
@@ -48,7 +48,7 @@ static enum err write_trace(struct recording *recording, const struct options *o
 }
 
 static int outage_main(const struct options *options) {
-    static struct recording recording;
+    static struct trace_source recording;
     const char *trace = options_text(options, "trace");
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info info = { "" };
@@ -58,11 +58,11 @@ static int outage_main(const struct options *options) {
             "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
 
     const struct recording_source source = options_recording_source(options);
-    enum err err = recording_take_logs(&recording, &source, &info);
+    enum err err = trace_source_take_logs(&recording, &source, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
         outage_json_write(recording.analysis, options_has(options, "all"), &out);
-    recording_close(&recording);
+    trace_source_close(&recording);
     return setup_fail(err, &info);
 }
 

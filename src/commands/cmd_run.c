@@ -99,13 +99,13 @@ static int run_main(const struct options *options) {
     if (jobs == NULL) return setup_fail(ERR_NO_MEMORY, NULL);
 
     for (int i = 0; i < count; i++) {
-        struct complaints wrong;
+        struct diagnostics wrong;
         jobs[i].source = options->operands[i];
         jobs[i].scenario = setup_load(jobs[i].source, &wrong);
         const int prepared = jobs[i].scenario != NULL
                                  ? scenario_job_prepare(options, &jobs[i], &wrong)
-                                 : setup_say(&wrong);
-        if (prepared == EXIT_HOLDS) (void)setup_say(&wrong); /* warnings */
+                                 : diagnostics_print(&wrong);
+        if (prepared == EXIT_HOLDS) (void)diagnostics_print(&wrong); /* warnings */
         code = exit_code_worse(code, prepared);
     }
     if (code == EXIT_HOLDS) code = prepare_outputs(options, jobs, count);

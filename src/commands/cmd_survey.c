@@ -81,7 +81,7 @@ struct row {
     int64_t next_us;                       /* after the fault; TIME_NEVER */
     int64_t figure_us[OVER][FIGURE_COUNT]; /* TIME_NEVER: not measured */
     bool disk_unused, read_back;
-    uint64_t confirmed, gone, elections;
+    uint64_t acknowledged, gone, elections;
     char remark[EVENT_TEXT_BYTES];
 };
 
@@ -140,12 +140,12 @@ static void measure(struct row *row, const struct session *session) {
         figure_us[TWO_LEAD] = to->spent.split_us - from->spent.split_us;
         figure_us[TWO_WRITE] = named ? cost.two_us : TIME_NEVER;
     }
-    row->confirmed = writes->confirmed;
+    row->acknowledged = writes->acknowledged;
     row->gone = writes->gone;
     row->read_back = writes_read_back(writes);
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",
-                  short_seconds(session->now_us - row->mark[AFTER].t_us).at);
+                  short_seconds(session->now_us - row->mark[AFTER].t_us).data);
     else if (session->monitor.warning[0] != '\0') text_add(&remark, session->monitor.warning);
     else if (row->mark[DURING].cost.paused_us > BEFORE_US / 2)
         text_add(&remark, "writes took more than half a second before the fault, too");
@@ -154,8 +154,8 @@ static void measure(struct row *row, const struct session *session) {
         text_addf(&remark, "a leader was elected %d times", (int)row->elections);
     else if (all->paused_us > all->pause_us + 5 * US_PER_S)
         text_addf(&remark, "writes stopped more than once, for %s at most",
-                  short_seconds(all->pause_us).at);
-    if (row->remark[0] == '\0') text_copy(row->remark, sizeof row->remark, remark.at);
+                  short_seconds(all->pause_us).data);
+    if (row->remark[0] == '\0') text_copy(row->remark, sizeof row->remark, remark.data);
 }
 
 /* Returns the exit code of its run; row->phase is OVER if it was measured. */
@@ -169,7 +169,7 @@ static int play(const struct options *options, struct trace_header *header,
     struct statement_error error;
     text_addf(&text, "+%ldus %s\n+%ldus %s\n+%ldus end\n", (long)BEFORE_US, fault->begin,
               (long)lasts_us, fault->end, (long)AFTER_US);
-    ENSURE(scenario_parse(text.at, text.length, fault->name, &scenario, &error, 1) == 0);
+    ENSURE(scenario_parse(text.data, text.length, fault->name, &scenario, &error, 1) == 0);
     text_copy(header->scenario, sizeof header->scenario, fault->name);
     *row = (struct row){ .next = NODE_NONE, .next_us = TIME_NEVER };
     const enum err err =
@@ -179,7 +179,7 @@ static int play(const struct options *options, struct trace_header *header,
     if (session_open(&session, &opening) == ERR_NONE && trace != NULL) {
         output_trace_name(trace, fault->name, &path);
         FILE *file =
-            output_open(options_overwrite_policy(options), path.at, OUTPUT_TRACE, &session.info);
+            output_open(options_overwrite_policy(options), path.data, OUTPUT_TRACE, &session.info);
         if (file != NULL) session_write(&session, file);
         else session.err = ERR_WRITE;
     }
@@ -227,10 +227,10 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
         writer_end(out);
     }
     writer_show(out, "leader", last_leader(row), "%7s");
-    writer_put(out, "confirmed", row->confirmed);
+    writer_put(out, "confirmed", row->acknowledged);
     writer_put(out, "gone", row->gone);
     writer_put(out, "read_back", row->read_back);
-    writer_text(out, "%8s\n", row->read_back || row->gone > 0 ? short_count(row->gone).at : "-");
+    writer_text(out, "%8s\n", row->read_back || row->gone > 0 ? short_count(row->gone).data : "-");
     writer_show(out, "remark", row->remark, row->remark[0] != '\0' ? "             %s\n" : NULL);
     writer_end(out);
 }
@@ -245,16 +245,16 @@ static void begin_table(struct writer *out, const struct trace_header *header, i
     writer_show(out, "program", header->programs.command, "%s");
     writer_put(out, "system", header->programs.system);
     writer_put(out, "timeouts", header->programs.timeouts);
-    if (system.length > 0) writer_text(out, ": %s", system.at);
+    if (system.length > 0) writer_text(out, ": %s", system.data);
     writer_show(out, "nodes", header->elect.nodes, "\n%s nodes, ");
-    writer_show(out, "date", date.at, "%s; ");
+    writer_show(out, "date", date.data, "%s; ");
     writer_put(out, "fault_us", lasts_us);
     writer_text(out,
                 "each fault lasts %s; times in seconds\n"
                 "             ---- during the fault ----- -------- after it ---------\n"
                 "               next     no    two    two     no    two    two    who  writes\n"
                 "             leader %s   lead  write %s   lead  write  leads    gone\n",
-                short_seconds(lasts_us).at, none, none);
+                short_seconds(lasts_us).data, none, none);
     writer_begin(out, "faults", '[');
 }
 
@@ -264,7 +264,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
     const char *trace = options_text(options, "trace");
     struct settings settings = options->settings;
     struct statement_error error;
-    struct complaints wrong;
+    struct diagnostics wrong;
     if (options->operand_count > 0 && options->program != NULL)
         return setup_refuse(
             "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
@@ -279,7 +279,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
     if (!settings_have(&settings, SETTING_TIMEOUTS))
         (void)settings_set(&settings, SETTING_TIMEOUTS, "shipped", &error);
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
-    return setup_say(&wrong);
+    return diagnostics_print(&wrong);
 }
 
 static int survey_main(const struct options *options) {

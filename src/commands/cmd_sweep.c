@@ -89,15 +89,15 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     text_add_shell_word(&scenario, failure->scenario);
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
                 request->as_found ? "" : "shortened to ", failure->faults, plural(failure->faults),
-                failure->nodes, short_time((int64_t)failure->t_us).at);
+                failure->nodes, short_time((int64_t)failure->t_us).data);
     writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
         writer_text(out, "  look:     the same with --out DIR keeps its trace\n");
     else
-        writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.at,
+        writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.data,
                     program_version);
     if (failure->scenario[0] != '\0')
-        writer_text(out, "  scenario: ringleader run %s%s%s\n", scenario.at,
+        writer_text(out, "  scenario: ringleader run %s%s%s\n", scenario.data,
                     programs != NULL ? " -- " : "", programs != NULL ? programs->command : "");
 }
 
@@ -134,8 +134,8 @@ static void put_histogram(struct writer *out, const char *key,
     if (worst.value == 0) writer_text(out, "never");
     else
         writer_text(out, "median %s, 99 of 100 within %s, worst %s (seed %" PRIu64 ")",
-                    short_time(median_us).at, short_time(p99_us).at,
-                    short_time((int64_t)worst.value).at, worst.seed);
+                    short_time(median_us).data, short_time(p99_us).data,
+                    short_time((int64_t)worst.value).data, worst.seed);
     writer_begin(out, key, '{');
     writer_put(out, "median", median_us);
     writer_put(out, "p99", p99_us);
@@ -174,9 +174,9 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
         writer_text(out, "once faults stopped, a node had to lead within %s (--recover)",
-                    short_time(programs->recover_us).at);
+                    short_time(programs->recover_us).data);
         if (slowest_us > 0)
-            writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).at,
+            writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).data,
                         counts->recovery.seed);
         writer_text(out, "\n");
     } else if (counts->recovery.value > 0) {
@@ -275,7 +275,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
 
 /* The first problem is kept in *info, whose text is empty until then.  Reading goes on with empty
  * values. */
-#define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_say(info, __VA_ARGS__) : (void)0)
+#define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_describe(info, __VA_ARGS__) : (void)0)
 
 static const char *member(const char *object, const char *key, struct err_info *info) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
@@ -336,7 +336,7 @@ static void read_request(const char *object, struct sweep_request *out, struct e
          count < WORDS && json_next(&list, &rule); count++) {
         struct text name = text_local(64);
         if (json_type_of(rule.value) == JSON_STRING) json_string(rule.value, &name);
-        argv[count] = text_format(words[count], sizeof words[0], "--break=%s", name.at);
+        argv[count] = text_format(words[count], sizeof words[0], "--break=%s", name.data);
     }
     if (info->text[0] == '\0' && options_parse(&options, count, argv, info) == ERR_NONE)
         sweep_request_read(out, &options);
@@ -446,13 +446,13 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
         a->plan.nodes_min != b->plan.nodes_min || a->plan.nodes_max != b->plan.nodes_max ||
         a->plan.policy != b->plan.policy || a->plan.broken.bits != b->plan.broken.bits ||
         !text_equal(a->options, b->options))
-        return err_say(info, ERR_USAGE,
-                       "this is the sum of another sweep: seeds or options differ");
+        return err_describe(info, ERR_USAGE,
+                            "this is the sum of another sweep: seeds or options differ");
     if (text_equal(sum->version, all->version)) return ERR_NONE;
-    return err_say(info, ERR_USAGE,
-                   "this is a sum of %s, the first one is of %s; a seed is the same run "
-                   "only in the same version",
-                   sum->version, all->version);
+    return err_describe(info, ERR_USAGE,
+                        "this is a sum of %s, the first one is of %s; a seed is the same run "
+                        "only in the same version",
+                        sum->version, all->version);
 }
 
 static enum err read_shards(struct shards *self, struct err_info *info) {
@@ -466,13 +466,13 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
             err = read_shard(self, line + strspn(line, " \t\r"), info);
         } else {
             column = wrong;
-            err = err_say(info, ERR_USAGE,
-                          "expected one object per line, as `sweep --format json` prints it");
+            err = err_describe(info, ERR_USAGE,
+                               "expected one object per line, as `sweep --format json` prints it");
         }
     }
     if (err == ERR_NONE && self->count == 0) {
         in.line_no = 1;
-        err = err_say(info, ERR_USAGE, "there is no sum of a sweep");
+        err = err_describe(info, ERR_USAGE, "there is no sum of a sweep");
     }
     if (err == ERR_USAGE) (void)lines_refuse(&in, (int)column + 1, info->text, info);
     lines_close(&in);
@@ -538,7 +538,7 @@ static int prepare(const struct options *options) {
     const char *folder = options_text(options, "out");
     struct settings settings = options->settings;
     struct trace_header header;
-    struct complaints wrong;
+    struct diagnostics wrong;
     struct stat status;
     if (options->repeated_count > 0 && !settings_run_program(&settings))
         return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
@@ -556,7 +556,7 @@ static int prepare(const struct options *options) {
     settings.nodes = (uint8_t)nodes.first;
     for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
-        if (setup_say(&wrong) != EXIT_HOLDS) return EXIT_USAGE;
+        if (diagnostics_print(&wrong) != EXIT_HOLDS) return EXIT_USAGE;
     }
 
     if (folder == NULL) return EXIT_HOLDS;

@@ -32,7 +32,7 @@
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */
-    struct recording recording;
+    struct trace_source recording;
     struct monitor monitor;
     struct outcome outcome;
     bool prints_notes;  /* violations that do not fail the run */
@@ -67,9 +67,9 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     text_add(&text, ": ");
     text_add(&text, violated ? event->detail : event->statement);
     if (!violated || monitor_fails(&self->monitor, event))
-        outcome_fail(&self->outcome, text.at, NULL);
+        outcome_fail(&self->outcome, text.data, NULL);
     else if (self->prints_notes)
-        print(stdout, "%s (%s)\n", text.at, event->expected ? "expected" : "reported only");
+        print(stdout, "%s (%s)\n", text.data, event->expected ? "expected" : "reported only");
 }
 
 /* Each event is judged only after the violations that follow it are read: they say what was
@@ -78,12 +78,12 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
     static struct event event, next, last; /* large */
     struct monitor *monitor = &self->monitor;
     enum err err;
-    enum engine_answer answer = recording_next(&self->recording, &event, &err, info);
+    enum engine_answer answer = trace_source_next(&self->recording, &event, &err, info);
     for (; answer == ENGINE_EVENT; event = next) {
         last = event;
         self->line_no = self->recording.lines.line_no;
         self->events++;
-        while ((answer = recording_next(&self->recording, &next, &err, info)) == ENGINE_EVENT &&
+        while ((answer = trace_source_next(&self->recording, &next, &err, info)) == ENGINE_EVENT &&
                next.kind == EVENT_VIOLATION) {
             last = next;
             self->events++;
@@ -128,11 +128,11 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
     };
     for (size_t i = 0; self->recording.has_verdict && i < COUNT_OF(counts); i++) {
         if (counts[i].stated == counts[i].counted) continue;
-        return err_say(info, ERR_TRACE,
-                       "%.120s:%" PRIu64 ":1: the verdict counts %" PRIu64
-                       " %s, but the trace has %" PRIu64,
-                       self->recording.lines.path, self->recording.lines.line_no, counts[i].stated,
-                       counts[i].what, counts[i].counted);
+        return err_describe(info, ERR_TRACE,
+                            "%.120s:%" PRIu64 ":1: the verdict counts %" PRIu64
+                            " %s, but the trace has %" PRIu64,
+                            self->recording.lines.path, self->recording.lines.line_no,
+                            counts[i].stated, counts[i].what, counts[i].counted);
     }
     return ERR_NONE;
 }
@@ -149,7 +149,7 @@ static enum err judge_recording(struct verifier *self, const struct options *opt
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE) err = check_counts(self, info);
     self->outcome.cut_short = err == ERR_CUT_SHORT;
-    recording_close(&self->recording);
+    trace_source_close(&self->recording);
     return err;
 }
 
@@ -172,9 +172,9 @@ static enum err refuse_trace_with_logs(const struct options *options, struct err
         log_reader_close(reader);
         if (err == ERR_NO_MEMORY) return err;
         if (err != ERR_NONE) continue;
-        return err_say(info, ERR_USAGE,
-                       "%.150s is a trace and %.150s is not: name either a trace or logs",
-                       options->operands[trace], path);
+        return err_describe(info, ERR_USAGE,
+                            "%.150s is a trace and %.150s is not: name either a trace or logs",
+                            options->operands[trace], path);
     }
     return ERR_NONE;
 }
@@ -187,7 +187,7 @@ static int verify_main(const struct options *options) {
     memset(&self, 0, sizeof self);
     enum err err = refuse_trace_with_logs(options, &info);
     const struct recording_source source = options_recording_source(options);
-    if (err == ERR_NONE) err = recording_take(&self.recording, &source, &info);
+    if (err == ERR_NONE) err = trace_source_take(&self.recording, &source, &info);
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
 
@@ -197,7 +197,7 @@ static int verify_main(const struct options *options) {
         if (i > 0) {
             memset(&self, 0, sizeof self);
             info.text[0] = '\0';
-            err = recording_open(&self.recording, path, &info);
+            err = trace_source_open(&self.recording, path, &info);
         }
         self.prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
         self.outcome.name = self.outcome.source = text_equal(path, "-") ? "stdin" : path;

@@ -44,8 +44,8 @@ static const char *name_of(uint8_t node) {
 
 static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
     struct text time = text_local(64);
-    recording_add_time(header, t_us, &time);
-    writer_text(out, "%s  ", time.at);
+    trace_source_add_time(header, t_us, &time);
+    writer_text(out, "%s  ", time.data);
     writer_put(out, "t_us", t_us);
     writer_show(out, "says", why->line[0].text, "%s\n");
     if (why->rule >= 0) writer_put(out, "rule_number", why->rule);
@@ -88,7 +88,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     const struct view *view = history_view(history, &moment, end);
     if (at_us == TIME_NEVER) at_us = view->state->now_us;
     if (end == history->count)
-        at_us = recording_until(header, view->state->now_us, at_us, "why", stderr);
+        at_us = trace_source_until(header, view->state->now_us, at_us, "why", stderr);
     if (only == NODE_NONE) writer_begin(out, NULL, '[');
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (only != NODE_NONE && node != only) continue;
@@ -125,8 +125,8 @@ static enum err refuse_member(const char *word, struct err_info *info) {
     struct names names;
     names_fit(&names, header, NAME_BYTES);
     names_add(&all, &names, set_all(header->elect.nodes));
-    return err_say(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s", word,
-                   all.at);
+    return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s",
+                        word, all.data);
 }
 
 /* ERR_USAGE. */
@@ -140,17 +140,18 @@ static enum err answer(const struct options *options, struct err_info *info) {
             put_event(&out, NULL, number);
             return ERR_NONE;
         }
-        return err_say(info, ERR_USAGE,
-                       "why: --seq %" PRIu64 ": the trace has %zu events and none with that number",
-                       seq, history->count);
+        return err_describe(info, ERR_USAGE,
+                            "why: --seq %" PRIu64
+                            ": the trace has %zu events and none with that number",
+                            seq, history->count);
     }
     const char *word = options_text(options, "node");
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
         if (subject_info[header->subject].has_member_names) return refuse_member(word, info);
-        return err_say(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
-                       node_name((uint8_t)(header->elect.nodes - 1)));
+        return err_describe(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
+                            node_name((uint8_t)(header->elect.nodes - 1)));
     }
     const enum err err = options_moment(options, "at", header, &at_us, info);
     if (err == ERR_NONE) put_nodes(&out, node, at_us);

@@ -35,7 +35,7 @@ static void put_option(struct manual *out, const struct option_row *row) {
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
     if (row->help == NULL) option_row_join_words(row, &words);
-    manual_row(out, name.at, row->help != NULL ? row->help : words.at);
+    manual_row(out, name.data, row->help != NULL ? row->help : words.data);
 }
 
 /* What follows a command's options, in --help and in the man page. */
@@ -107,7 +107,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
         if (rows[i]->type == TAKES_SETTING) text_addf(&settings, " `--%s`", rows[i]->name);
         else put_option(out, rows[i]);
     }
-    if (settings.length > 0) print(out->out, "\nSettings, see SCENARIOS:%s\n", settings.at);
+    if (settings.length > 0) print(out->out, "\nSettings, see SCENARIOS:%s\n", settings.data);
     put_notes(out, command);
 }
 

@@ -29,8 +29,8 @@ static void narrate_logs_header(FILE *out, const struct trace_header *header) {
     names_add(&text, &names, set_all(header->elect.nodes));
     text_add(&text, "; from ");
     logs_add_moment(&header->logs, 0, &text);
-    print(out, "logs of %s: %s, by the clock of %s; ~: approximate\n", header->logs.system, text.at,
-          names.of[header->logs.clock]);
+    print(out, "logs of %s: %s, by the clock of %s; ~: approximate\n", header->logs.system,
+          text.data, names.of[header->logs.clock]);
 }
 
 static const char *scenario_name(const struct trace_header *header) {
@@ -41,24 +41,24 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
     const struct elect_config *elect = &header->elect;
     print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n",
           scenario_name(header), elect->nodes, header->programs.command,
-          engine_name(header->engine), header->seed, short_duration(elect->timers.hop_us).at);
+          engine_name(header->engine), header->seed, short_duration(elect->timers.hop_us).data);
 
     struct text system = text_local(NAME_BYTES + 200);
     header_add_system(header, &system);
-    if (system.length > 0) print(out, "%s\n", system.at);
+    if (system.length > 0) print(out, "%s\n", system.data);
 }
 
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     struct text timers = text_local(800);
 #define X(symbol, field, word, help)                                                               \
-    text_addf(&timers, ", " word " %s", short_duration(elect->timers.field).at);
+    text_addf(&timers, ", " word " %s", short_duration(elect->timers.field).data);
     TIMERS(X)
 #undef X
 
     print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", scenario_name(header),
           elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
-          timers.at + strlen(", "));
+          timers.data + strlen(", "));
     print_broken_rules(out, elect->broken);
 }
 
@@ -86,7 +86,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (event->role == ROLE_LEADER) return;
     if (!subject_info[self->header->subject].reports_roles) {
-        if (event->role == ROLE_ELECTED)
+        if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
             text_addf(out, "%s: %s.", giving_up, reason_table[event->why].words);
@@ -96,7 +96,8 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     const bool follower = text_equal(event->role_name, "follower");
     if (follower && !led && !self->is_candidate[event->node]) return;
     if (led || follower) text_add(out, giving_up);
-    else text_addf(out, "I am %s", event->role == ROLE_ELECTED ? "a candidate" : event->role_name);
+    else
+        text_addf(out, "I am %s", event->role == ROLE_CANDIDATE ? "a candidate" : event->role_name);
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
@@ -105,7 +106,7 @@ static bool is_routine(const struct event *event) {
     const enum event_kind kind = event->kind;
     uint32_t count = event->write_number;
     while (count > 3 && count % 10 == 0) count /= 10;
-    if (kind == EVENT_DUTY) return count > 3;
+    if (kind == EVENT_LEADER_WRITE) return count > 3;
     if (kind == EVENT_ERROR) return true; /* its violation is printed */
     if (kind == EVENT_RELEASE || kind == EVENT_STORE) return true;
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
@@ -120,10 +121,10 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     switch (event->kind) {
     case EVENT_START:
     case EVENT_STOP:
-    case EVENT_STAND:
+    case EVENT_PRE_VOTE:
         self->leads[node] = false;
         self->follows[node] = NODE_NONE;
-        if (event->kind != EVENT_STAND) break;
+        if (event->kind != EVENT_PRE_VOTE) break;
         if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
             text_add(quote, "I stand for election.");
         self->is_candidate[node] = true;
@@ -134,8 +135,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
-        if (event->role == ROLE_ELECTED) self->follows[node] = NODE_NONE;
-        if (reports_roles) self->is_candidate[node] = event->role == ROLE_ELECTED;
+        if (event->role == ROLE_CANDIDATE) self->follows[node] = NODE_NONE;
+        if (reports_roles) self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
         if (!self->leads[node]) text_add(quote, "I am the leader!");
@@ -149,7 +150,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->follows[node] = event->leader;
         self->is_candidate[node] = false;
         return;
-    case EVENT_DUTY:
+    case EVENT_LEADER_WRITE:
         text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->write_number,
                   event->term);
         return;
@@ -157,7 +158,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     case EVENT_EXPECT: text_add(line, event->met ? "ok      " : "FAILED  "); break;
     default: break;
     }
-    event_say_broken(event, self->header->elect.broken, line);
+    event_describe_broken(event, self->header->elect.broken, line);
 }
 
 /* An event with the line that it comes from, and with the date where that changes. */
@@ -168,11 +169,11 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     if (logged_weight(event) == WEIGHT_NONE) return;
     if (!logs_same_day(logs, self->dated_us, event->t_us)) {
         logs_add_date(logs, event->t_us, &date);
-        print(self->out, "%s\n", date.at);
+        print(self->out, "%s\n", date.data);
         self->dated_us = event->t_us;
     }
     names_fit(&names, self->header, NAME_BYTES);
-    logged_say(self->header, &names, event, false, &words);
+    logged_describe(self->header, &names, event, false, &words);
     if (event->kind == EVENT_LOG) {
         logged_add_time(logs, event, &time);
         if (event->logged.file[0] != '\0')
@@ -180,7 +181,7 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
                       event->logged.file, event->log_line);
         else if (event->logged.inferred) text_add(&words, "  (inferred)");
     }
-    print(self->out, "%-13s  %s\n", time.at, words.at);
+    print(self->out, "%-13s  %s\n", time.data, words.data);
 }
 
 void narrator_event(struct narrator *self, const struct event *event) {
@@ -194,9 +195,10 @@ void narrator_event(struct narrator *self, const struct event *event) {
         if (self->level != NARRATE_VERBOSE && is_routine(event)) return;
         struct text quote = text_local(1000), line = text_local(1000);
         put_into_words(self, event, &quote, &line);
-        if (quote.length > 0) text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.at);
+        if (quote.length > 0)
+            text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);
         if (line.length == 0) return;
-        print(self->out, "%10s  %s\n", words_moment(event->t_us).at, line.at);
+        print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
     }
     fflush(self->out);
     output_note(self->out);

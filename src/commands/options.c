@@ -81,7 +81,7 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info) {
     *us = options_us(self, name, *us);
-    return recording_moment(header, name, options_text(self, name), us, info);
+    return trace_source_moment(header, name, options_text(self, name), us, info);
 }
 
 bool options_json(const struct options *self) {

@@ -128,8 +128,8 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     } else {
         text_addf(&expected, "%s: %s", row->argument, row->help);
     }
-    return err_say(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text, expected.at,
-                   did_you_mean(text, words, count));
+    return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
+                        expected.data, did_you_mean(text, words, count));
 }
 
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
@@ -141,12 +141,12 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
         if (settings_set(&self->settings, (enum setting)row->min, text, &error)) return ERR_NONE;
-        return err_say(info, ERR_USAGE, "--%s: %s", row->name, error.message);
+        return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
     }
     if (row->type == TAKES_TEXTS) {
         if (self->repeated_count == OPTIONS_REPEATED_MAX)
-            return err_say(info, ERR_USAGE, "--%s: at most %d of them", row->name,
-                           OPTIONS_REPEATED_MAX);
+            return err_describe(info, ERR_USAGE, "--%s: at most %d of them", row->name,
+                                OPTIONS_REPEATED_MAX);
         self->repeated[self->repeated_count++] = text;
     }
     if (!read_value(row, &value)) return refuse_value(row, text, info);
@@ -184,7 +184,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
 
     opterr = 0;
     optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
-    for (int answer; (answer = getopt_long(argc, argv, shorts.at, longs, NULL)) != -1;) {
+    for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
         const bool bad = answer == '?' || answer == ':';
         const int code = bad ? optopt : answer;
         const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
@@ -192,18 +192,20 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         if (code > 0 && code < LONG_OPTION) text_addf(&typed, "-%c", code);
         else text_add_n(&typed, word, strcspn(word, "="));
 
-        if (is_foreign(command, typed.at))
-            return err_say(info, ERR_USAGE, "%s does not belong to `%s` (ringleader %s --help)",
-                           typed.at, command->name, command->name);
-        if (answer == ':') return err_say(info, ERR_USAGE, "`%s` needs a value", typed.at);
-        if (bad && subcommand_option(command, typed.at) != NULL)
-            return err_say(info, ERR_USAGE, "`%s` takes no value", typed.at);
+        if (is_foreign(command, typed.data))
+            return err_describe(info, ERR_USAGE,
+                                "%s does not belong to `%s` (ringleader %s --help)", typed.data,
+                                command->name, command->name);
+        if (answer == ':') return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
+        if (bad && subcommand_option(command, typed.data) != NULL)
+            return err_describe(info, ERR_USAGE, "`%s` takes no value", typed.data);
         if (bad)
-            return err_say(info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)",
-                           typed.at, did_you_mean(typed.at, names, typed.length > 2 ? count : 0),
-                           command->name);
-        const struct option_row *row = answer >= LONG_OPTION ? rows[answer - LONG_OPTION]
-                                                             : subcommand_option(command, typed.at);
+            return err_describe(
+                info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
+                did_you_mean(typed.data, names, typed.length > 2 ? count : 0), command->name);
+        const struct option_row *row = answer >= LONG_OPTION
+                                           ? rows[answer - LONG_OPTION]
+                                           : subcommand_option(command, typed.data);
         const enum err err = take_option(self, row, optarg != NULL ? optarg : "", info);
         if (err != ERR_NONE) return err;
     }
@@ -225,8 +227,8 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
         text_add_argument(&command, argv[i]);
     }
     *argc = dashes;
-    if (settings_set(&self->settings, SETTING_PROGRAM, command.at, &error)) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "--: %s", error.message);
+    if (settings_set(&self->settings, SETTING_PROGRAM, command.data, &error)) return ERR_NONE;
+    return err_describe(info, ERR_USAGE, "--: %s", error.message);
 }
 
 /* Real systems have no virtual time, and --judge must name what can be judged in these nodes. */
@@ -236,17 +238,17 @@ static enum err check_program(const struct options *self, const struct subcomman
     const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
     const uint64_t judged = options_word_bits(self, "judge", 0);
     if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
-        return err_say(info, ERR_USAGE, "--judge W1 is about real systems");
+        return err_describe(info, ERR_USAGE, "--judge W1 is about real systems");
     if (!subject_info[subject].can_be_simulated &&
         (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);
     for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
             continue;
-        return err_say(info, ERR_USAGE,
-                       is_system ? "--judge %s: that is not judged in real systems"
-                                 : "--judge %s is about the built-in election, not programs",
-                       property_name(i));
+        return err_describe(info, ERR_USAGE,
+                            is_system ? "--judge %s: that is not judged in real systems"
+                                      : "--judge %s is about the built-in election, not programs",
+                            property_name(i));
     }
     return ERR_NONE;
 }
@@ -264,13 +266,13 @@ static enum err check_operands(struct options *self, const struct subcommand *co
         self->operand_count = 1;
     }
     if (self->operand_count > most)
-        return err_say(info, ERR_USAGE,
-                       "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
-                       self->operands[most], command->name, blank, syntax);
+        return err_describe(info, ERR_USAGE,
+                            "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
+                            self->operands[most], command->name, blank, syntax);
     if (self->operand_count > 0 || most == 0 || syntax[0] == '[') return ERR_NONE;
-    return err_say(info, ERR_USAGE,
-                   "an argument is missing; usage: ringleader %s [OPTIONS] %s (see --help)",
-                   command->name, syntax);
+    return err_describe(info, ERR_USAGE,
+                        "an argument is missing; usage: ringleader %s [OPTIONS] %s (see --help)",
+                        command->name, syntax);
 }
 
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {

@@ -63,9 +63,9 @@ static void put_failures(const struct report *self, const struct outcome *o) {
             continue;
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
-            text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).at);
-            story_step_say(&story->step[k], false, &line);
-            put_line(self, line.at);
+            text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).data);
+            story_step_describe(&story->step[k], false, &line);
+            put_line(self, line.data);
         }
     }
     if (o->failure_count > count)
@@ -76,10 +76,10 @@ static void put_failures(const struct report *self, const struct outcome *o) {
 /* Logs give only a range, and may not show every outage. */
 static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
     struct text range = text_local(64);
-    duration_range_say(logs->longest, &range);
+    duration_range_describe(logs->longest, &range);
     if (logs->longest.most_us == 0) writer_text(out, "no outage is logged");
     else
-        writer_text(out, "longest outage %s%s", range.at,
+        writer_text(out, "longest outage %s%s", range.data,
                     logs->longest.assumed ? " if the clocks agree" : "");
     writer_put(out, "outage_least_us", logs->longest.least_us);
     if (logs->longest.most_us != TIME_NEVER)
@@ -89,18 +89,19 @@ static void put_logged_outage(struct writer *out, const struct logs_state *logs)
 /* What became of the writes of a real system's clients, if there were any. */
 static void put_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
     const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
-    if (outcome->writes.confirmed > 0) {
+    if (outcome->writes.acknowledged > 0) {
         struct text writes = text_local(600);
-        writes_say(&outcome->writes, &writes);
-        writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ", writes.at);
+        writes_describe(&outcome->writes, &writes);
+        writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ",
+                    writes.data);
         if (cost.pause_us == 0) writer_text(out, "longest outage 0");
         else
             writer_text(out, "longest outage %s (no durable write)",
-                        short_seconds(cost.pause_us).at);
+                        short_seconds(cost.pause_us).data);
     }
     if (!outcome->header.has_clients) return;
     writer_begin(out, "writes", '{');
-    writer_put(out, "confirmed", outcome->writes.confirmed);
+    writer_put(out, "confirmed", outcome->writes.acknowledged);
     writer_put(out, "gone", outcome->writes.gone);
     writer_put(out, "outage_us", cost.pause_us);
     writer_put(out, "outage_from_us", cost.pause_from_us);
@@ -115,11 +116,11 @@ static void put_outages(struct writer *out, const struct outcome *o, bool on_ter
     } else {
         const int64_t split_us = o->availability.split_us;
         writer_text(out, "%s %s", o->header.has_clients ? "no leader for" : "longest outage",
-                    short_time(o->availability.longest.length_us).at);
+                    short_time(o->availability.longest.length_us).data);
         writer_put(out, "outage_us", o->availability.longest.length_us);
         writer_put(out, "outage_from_us", o->availability.longest.from_us);
         writer_put(out, "two_leaders_us", split_us);
-        writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).at : "0");
+        writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).data : "0");
         put_writes(out, o, on_terminal);
     }
     writer_unjudged(out, "not_judged", &o->unjudged);

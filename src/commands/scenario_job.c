@@ -100,8 +100,8 @@ static void write_look(const struct options *options, const struct scenario_job 
     }
     text_add(out, "ringleader replay ");
     text_add_shell_word(out, trace);
-    text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).at, program_version);
-    if (out->cut) out->at[0] = '\0';
+    text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
+    if (out->cut) out->data[0] = '\0';
 }
 
 static void narrate_to_end(struct session *session, const struct scenario_job *job,
@@ -164,13 +164,13 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
 }
 
 int scenario_job_prepare(const struct options *options, struct scenario_job *job,
-                         struct complaints *wrong) {
+                         struct diagnostics *wrong) {
     struct scenario *scenario = job->scenario;
     const int step = (int)options_number(options, "step", 0);
     struct text trace = text_in(job->trace, sizeof job->trace);
     job->shown = text_equal(job->source, "-") ? "stdin" : job->source;
     if (!setup_header(&options->settings, scenario, job->source, &job->header, wrong))
-        return setup_say(wrong);
+        return diagnostics_print(wrong);
     if (options_has(options, "trace"))
         output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
     if (step == 0) return EXIT_HOLDS;
@@ -189,7 +189,7 @@ int scenario_job_run_silently(const struct options *options, const struct scenar
                               const char *source, struct outcome *out) {
     static struct scenario copy;    /* large */
     static struct scenario_job job; /* *out points into it */
-    struct complaints wrong;
+    struct diagnostics wrong;
     copy = *scenario;
     job = (struct scenario_job){ .source = source, .scenario = &copy };
     const int code = scenario_job_prepare(options, &job, &wrong);

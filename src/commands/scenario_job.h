@@ -23,7 +23,7 @@ struct scenario_job {
  * other steps from the scenario.  Prints errors, leaves warnings in *wrong, and returns the exit
  * code so far. */
 int scenario_job_prepare(const struct options *options, struct scenario_job *job,
-                         struct complaints *wrong);
+                         struct diagnostics *wrong);
 
 /* Plays a prepared job to its end.  outcome->verdict.exit is its exit code, and *outcome borrows
  * its names from the job. */

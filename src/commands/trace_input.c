@@ -15,13 +15,14 @@ struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
     const struct recording_source source = options_recording_source(options);
-    self.err = recording_take(&self.recording, &source, &self.info);
+    self.err = trace_source_take(&self.recording, &source, &self.info);
     return &self;
 }
 
 bool trace_input_next(struct trace_input *self) {
     if (self->err != ERR_NONE || ferror(stdout)) return false; /* our reader may have gone */
-    return recording_next(&self->recording, &self->event, &self->err, &self->info) == ENGINE_EVENT;
+    return trace_source_next(&self->recording, &self->event, &self->err, &self->info) ==
+           ENGINE_EVENT;
 }
 
 bool trace_input_keep_next(struct trace_input *self) {
@@ -42,6 +43,6 @@ bool trace_input_failed(const struct trace_input *self) {
 
 int trace_input_close(struct trace_input *self) {
     history_close(&self->history);
-    recording_close(&self->recording);
+    trace_source_close(&self->recording);
     return setup_fail(self->err, &self->info);
 }

@@ -13,10 +13,10 @@ static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct n
 }
 
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                  struct node_set signatures) {
+                  struct node_set votes) {
     if (policy == QUORUM_NONE) return true;
     const struct node_set entitled = voters(policy, nodes, members);
-    return 2 * set_count(set_and(signatures, entitled)) > set_count(entitled);
+    return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
 }
 
 /* All `chosen` nodes reach each other, and each of `others` reaches all of them.  Do some of these
@@ -134,8 +134,8 @@ struct node_set active_leaving(const struct active *self) {
     return pending_set(self, false);
 }
 
-struct roster active_roster(const struct active *self) {
-    return (struct roster){
+struct membership active_membership(const struct active *self) {
+    return (struct membership){
         .members = self->members,
         .absent = set_minus(set_minus(set_all(self->nodes), self->members), active_joining(self)),
         .version = self->version,

@@ -27,9 +27,9 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     if (t.lease_us == 0) t.lease_us = 2 * t.heartbeat_us + t.ring_us;
     if (t.promise_us == 0)
         t.promise_us = scale_up(t.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
-    if (t.stand_us == 0) t.stand_us = 2 * t.ring_us;
+    if (t.pre_vote_interval_us == 0) t.pre_vote_interval_us = 2 * t.ring_us;
     t.stagger_us = 2 * US_PER_MS;
-    t.duty_us = t.heartbeat_us;
+    t.leader_write_us = t.heartbeat_us;
     return t;
 }
 
@@ -41,7 +41,7 @@ bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     case INEQUALITY_TIMEOUT_COVERS_HOP: return self->hop_timeout_us > 2 * self->hop_us;
     case INEQUALITY_LEASE_COVERS_HEARTBEAT:
         return self->lease_us > self->heartbeat_us + self->ring_us;
-    case INEQUALITY_STAND_COVERS_RING: return self->stand_us > self->ring_us;
+    case INEQUALITY_PRE_VOTE_COVERS_RING: return self->pre_vote_interval_us > self->ring_us;
     case INEQUALITY_HEARTBEAT_COVERS_RING: return self->heartbeat_us >= self->ring_us;
     case INEQUALITY_COUNT: break;
     }
@@ -66,7 +66,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_HEARTBEAT] = self->heartbeat_us,
         [DURATION_LEASE] = self->lease_us,
         [DURATION_PROMISE] = self->promise_us,
-        [DURATION_STAND] = self->stand_us,
+        [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
         [DURATION_RING] = self->ring_us,
     };
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
@@ -86,7 +86,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         { { "P", self->promise_us }, { "L", self->lease_us } },
         { { "TH", self->hop_timeout_us }, { "d", self->hop_us } },
         { { "L", self->lease_us }, { "H", self->heartbeat_us }, { "R", self->ring_us } },
-        { { "E", self->stand_us }, { "R", self->ring_us } },
+        { { "E", self->pre_vote_interval_us }, { "R", self->ring_us } },
         { { "H", self->heartbeat_us }, { "R", self->ring_us } },
     };
 
@@ -94,11 +94,11 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
     for (const struct shown *value = shown[inequality]; value->name != NULL; value++) {
         text_addf(out, "%s %s = ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
-            text_add(out, short_duration(value->us).at);
+            text_add(out, short_duration(value->us).data);
             continue;
         }
         const int64_t tenths = value->us * 10 / tick_us;
-        text_addf(out, "%s tick%s", short_decimal(tenths, 10).at, tenths == 10 ? "" : "s");
+        text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
     }
     if (inequality == INEQUALITY_PROMISE_COVERS_LEASE)
         text_addf(out, ", rho = %d ppm", (int)self->drift_ppm);
@@ -106,7 +106,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 }
 
 int64_t timers_recovery_us(const struct timers *self) {
-    const int64_t stand_again_us = self->stand_us + 4 * self->ring_us;
+    const int64_t stand_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
     const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
     return self->lease_us + self->promise_us + time_max(stand_again_us, raise_term_us);
 }
@@ -116,7 +116,7 @@ int64_t timers_half_connected_recovery_us(const struct timers *self) {
 }
 
 int64_t timers_crash_recovery_us(const struct timers *self) {
-    return self->promise_us + self->stand_us + 3 * self->ring_us;
+    return self->promise_us + self->pre_vote_interval_us + 3 * self->ring_us;
 }
 
 int64_t timers_hand_over_us(const struct timers *self) {

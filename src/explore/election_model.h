@@ -64,7 +64,7 @@ struct explore_node {
     bool holds_write; /* stalled in the middle of a duty: the write leaves when it wakes */
     uint32_t write_term;
     struct node_set members; /* the active list that its lease was counted by */
-    struct node_set signers; /* who signed for it in its current term; ELECTED and LEADER only */
+    struct node_set voters;  /* who signed for it in its current term; ELECTED and LEADER only */
     struct node_clock clock; /* as read at the state's now_us */
     struct elect elect;      /* while it is down: a follower that waits for nothing */
 };
@@ -107,7 +107,7 @@ static inline bool has_fixed_quorum(const struct explore_config *config) {
 static inline bool terms_only_rise(const struct explore_config *config) {
     return !rule_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
            !rule_broken(config->elect.broken, RULE_TERM_ORDER) &&
-           !rule_broken(config->elect.broken, RULE_HOME_TERM);
+           !rule_broken(config->elect.broken, RULE_RETURNED_TERM);
 }
 
 /* ---- moves.c ---- */
@@ -128,7 +128,7 @@ enum move_kind {
     MOVE_KILL,
     MOVE_REVIVE,
     MOVE_STALL,
-    MOVE_STALL_DUTY, /* a leader freezes between the test of its lease and its write */
+    MOVE_STALL_MID_WRITE, /* a leader freezes between the test of its lease and its write */
     MOVE_WAKE,
     MOVE_RESIGN,
     MOVE_PARTITION,
@@ -179,7 +179,7 @@ enum { PLACE_DIRECT = 31 };
 
 /* The part of a message that the future depends on.  Packing and sorting both use it. */
 struct essence {
-    uint16_t signatures;
+    uint16_t votes;
     uint8_t place; /* of the hop in its sender's waiting list, from 1; 0: not there; PLACE_DIRECT */
     uint8_t age;   /* units since the hop was sent, as far as its acknowledgement can tell */
     uint8_t left;  /* LEADER: units in which it can still grant a lease */
@@ -274,7 +274,7 @@ int state_judge_bound_ticks(const struct explore_state *state);
 struct walks {
     struct explore_result *result; /* borrowed; gets the shortest violating walk */
     bool (*interrupted)(void);     /* may be NULL */
-    struct chooser chance;
+    struct rng chance;
     uint64_t steps, transitions; /* of all walks; of the search, when the last level began */
 };
 /* A model's `scout`: walks as far as the growth of the search warrants. */

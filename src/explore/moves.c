@@ -99,7 +99,7 @@ static void add_faults(struct moves *moves, bool due) {
         const bool leads = elect_leads(&node->elect, local_us(self, i));
         if (left[BOUND_RESIGNS] > 0 && leads) add(moves, MOVE_RESIGN, i, 0);
         if (left[BOUND_STALLS] > 0) add(moves, MOVE_STALL, i, 0);
-        if (left[BOUND_STALLS] > 0 && leads) add(moves, MOVE_STALL_DUTY, i, 0);
+        if (left[BOUND_STALLS] > 0 && leads) add(moves, MOVE_STALL_MID_WRITE, i, 0);
     }
 
     if (cut) add(moves, MOVE_HEAL, 0, 0);
@@ -158,7 +158,7 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
 struct moving {
     struct explore_state *state;
     struct move_log *log;
-    struct roster roster;
+    struct membership membership;
     uint32_t cause_id;   /* of the message that is being handled */
     enum move_kind kind; /* decides what becomes of an acknowledgement */
 };
@@ -174,22 +174,22 @@ static struct event *next_event(const struct moving *m) {
 static void log_send(const struct moving *m, const struct flight *flight, uint32_t copy_of) {
     if (!m->log->complete) return;
     struct event *event = next_event(m);
-    describe_send(event, m->state->now_us, &flight->message,
-                  (struct envelope){ flight->id, flight->to },
-                  &m->state->node[flight->message.origin].clock);
+    make_event_send(event, m->state->now_us, &flight->message,
+                    (struct envelope){ flight->id, flight->to },
+                    &m->state->node[flight->message.origin].clock);
     event->copy_of = copy_of;
 }
 
 static void log_deliver(const struct moving *m, const struct flight *flight) {
     if (!m->log->complete) return;
-    describe_deliver(next_event(m), m->state->now_us, &flight->message,
-                     (struct envelope){ flight->id, flight->to });
+    make_event_deliver(next_event(m), m->state->now_us, &flight->message,
+                       (struct envelope){ flight->id, flight->to });
 }
 
 static void log_drop(const struct moving *m, const struct flight *flight, enum drop_reason why) {
     if (!m->log->complete) return;
-    describe_drop(next_event(m), m->state->now_us, &flight->message,
-                  (struct envelope){ flight->id, flight->to }, flight->to, why);
+    make_event_drop(next_event(m), m->state->now_us, &flight->message,
+                    (struct envelope){ flight->id, flight->to }, flight->to, why);
 }
 
 static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
@@ -248,21 +248,22 @@ static void send(const struct moving *m, uint8_t from, uint8_t to, const struct 
 /* ---- steps of a node ---- */
 
 /* Requires that the node leads.  count: of its duties in this term; a state has at most two. */
-static struct duty_write begin_duty(const struct moving *m, uint8_t node, uint32_t count) {
+static struct leader_write begin_leader_write(const struct moving *m, uint8_t node,
+                                              uint32_t count) {
     const struct explore_state *state = m->state;
-    struct duty duty;
-    struct duty_write write;
-    duty_init(&duty);
-    REQUIRE(duty_step(&duty, &state->config->elect, &state->node[node].elect, local_us(state, node),
-                      &write));
+    struct write_schedule write_schedule;
+    struct leader_write write;
+    leader_write_init(&write_schedule);
+    REQUIRE(leader_write_step(&write_schedule, &state->config->elect, &state->node[node].elect,
+                              local_us(state, node), &write));
     write.count = count;
-    describe_duty(next_event(m), state->now_us, &write);
+    make_event_leader_write(next_event(m), state->now_us, &write);
     return write;
 }
 
-static void finish_duty(const struct moving *m, struct duty_write write) {
+static void finish_leader_write(const struct moving *m, struct leader_write write) {
     const bool accepted = fence_accepts(&m->state->fence, write.term);
-    describe_write(next_event(m), m->state->now_us, &write, accepted, m->state->fence.highest);
+    make_event_write(next_event(m), m->state->now_us, &write, accepted, m->state->fence.highest);
 }
 
 static bool is_same_token(const struct message *a, const struct message *b) {
@@ -274,7 +275,7 @@ bool explore_forges(const struct effects *effects, uint8_t node, const struct me
                     const struct waiting *waited, int count) {
     for (int i = 0; i < effects->count; i++) {
         const struct message *sent = &effects->v[i].message;
-        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_LEADER) continue;
+        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT) continue;
         bool known = sent->origin == node || (taken != NULL && is_same_token(sent, taken));
         for (int k = 0; k < count && !known; k++) known = is_same_token(sent, &waited[k].message);
         if (!known) return true;
@@ -287,7 +288,9 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
                  const struct message *message) {
     struct explore_state *state = m->state;
     struct elect *elect = &state->node[node].elect;
-    struct input input = { .kind = kind, .now_us = local_us(state, node), .roster = m->roster };
+    struct input input = { .kind = kind,
+                           .now_us = local_us(state, node),
+                           .membership = m->membership };
     struct effects effects;
     struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
     const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
@@ -302,21 +305,21 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
             send(m, node, effect->to, &effect->message);
             continue;
         }
-        const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_SIGN ||
+        const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                             effect->kind == EFFECT_RELEASE;
         if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete)) continue;
         const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
         const bool own = effect->message.from == node; /* a replay finds the ids of these */
-        (void)describe_effect(next_event(m), state->now_us, effect, node, &state->node[node].clock,
-                              listed ? state->active.version : 0,
-                              (struct envelope){ own ? 0 : m->cause_id, node });
+        (void)make_event_effect(next_event(m), state->now_us, effect, node,
+                                &state->node[node].clock, listed ? state->active.version : 0,
+                                (struct envelope){ own ? 0 : m->cause_id, node });
         if (effect->kind != EFFECT_LEASE) continue;
         active_granted(&state->active, effect->term);
         leased = true;
     }
     /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
-    if (leased) finish_duty(m, begin_duty(m, node, 1));
+    if (leased) finish_leader_write(m, begin_leader_write(m, node, 1));
 }
 
 static void deliver(struct moving *m, int at) {
@@ -329,10 +332,11 @@ static void deliver(struct moving *m, int at) {
 
 static void start_node(const struct moving *m, uint8_t node, bool revived) {
     struct explore_node *self = &m->state->node[node];
-    const struct stable blank = { .term = 0, .voted = NODE_NONE };
+    const struct hard_state blank = { .term = 0, .voted = NODE_NONE };
     struct effects effects;
-    elect_start(&self->elect, &m->state->config->elect, node, revived ? self->elect.stable : blank,
-                self->elect.hop, self->clock.local_us, &effects);
+    elect_start(&self->elect, &m->state->config->elect, node,
+                revived ? self->elect.hard_state : blank, self->elect.hop, self->clock.local_us,
+                &effects);
     self->life = LIFE_UP;
 }
 
@@ -341,8 +345,8 @@ static void update_list(const struct moving *m) {
     struct explore_state *state = m->state;
     bool changed = false;
     for (; active_advance(&state->active, state->now_us); changed = true)
-        describe_list(next_event(m), state->now_us, &state->active);
-    if (!changed) describe_list(next_event(m), state->now_us, &state->active);
+        make_event_membership(next_event(m), state->now_us, &state->active);
+    if (!changed) make_event_membership(next_event(m), state->now_us, &state->active);
 }
 
 /* ---- faults ---- */
@@ -350,43 +354,43 @@ static void update_list(const struct moving *m) {
 static void apply_node_fault(const struct moving *m, uint8_t at) {
     static const enum command_kind commands[MOVE_COUNT] = {
         [MOVE_KILL] = COMMAND_KILL,   [MOVE_REVIVE] = COMMAND_REVIVE,
-        [MOVE_STALL] = COMMAND_STALL, [MOVE_STALL_DUTY] = COMMAND_STALL,
+        [MOVE_STALL] = COMMAND_STALL, [MOVE_STALL_MID_WRITE] = COMMAND_STALL,
         [MOVE_WAKE] = COMMAND_WAKE,   [MOVE_RESIGN] = COMMAND_RESIGN,
     };
     struct explore_state *state = m->state;
     struct explore_node *node = &state->node[at];
     const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
     const bool held_write = node->holds_write;
-    node->holds_write = m->kind == MOVE_STALL_DUTY;
+    node->holds_write = m->kind == MOVE_STALL_MID_WRITE;
     if (m->log->complete) {
         struct command command = command_for(commands[m->kind], set_of(at));
-        command.mid_duty = node->holds_write;
-        describe_command(next_event(m), state->now_us, &command);
+        command.mid_write = node->holds_write;
+        make_event_command(next_event(m), state->now_us, &command);
     }
 
     if (m->kind == MOVE_KILL) {
         node->life = LIFE_DOWN;
         node->elect.waiting_count = 0;
         node->elect.role = ROLE_FOLLOWER;
-        describe(next_event(m), state->now_us, EVENT_STOP, at);
+        make_event(next_event(m), state->now_us, EVENT_STOP, at);
         drop_flights(m, NODE_NONE, at, DROP_DOWN);
         if (listed) active_killed(&state->active, at, state->now_us);
         if (listed) update_list(m);
     } else if (m->kind == MOVE_REVIVE) {
         start_node(m, at, true);
-        describe_start(next_event(m), state->now_us, &node->elect, &node->clock, true);
+        make_event_start(next_event(m), state->now_us, &node->elect, &node->clock, true);
         if (listed) active_revived(&state->active, at, state->now_us);
         if (listed) update_list(m);
     } else if (m->kind == MOVE_RESIGN) {
         step(m, at, INPUT_RESIGN, NULL);
     } else if (m->kind == MOVE_WAKE) {
-        if (m->log->complete) describe(next_event(m), state->now_us, EVENT_WAKE, at);
+        if (m->log->complete) make_event(next_event(m), state->now_us, EVENT_WAKE, at);
         node->life = LIFE_UP;
-        const struct duty_write write = { .node = at, .term = node->write_term, .count = 2 };
-        if (held_write) finish_duty(m, write);
+        const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
+        if (held_write) finish_leader_write(m, write);
     } else {
-        node->write_term = node->holds_write ? begin_duty(m, at, 2).term : 0;
-        if (m->log->complete) describe(next_event(m), state->now_us, EVENT_STALL, at);
+        node->write_term = node->holds_write ? begin_leader_write(m, at, 2).term : 0;
+        if (m->log->complete) make_event(next_event(m), state->now_us, EVENT_STALL, at);
         node->life = LIFE_STALLED;
     }
 }
@@ -407,7 +411,7 @@ static void apply_link_fault(const struct moving *m, struct move move) {
             command.group[0] = group;
             command.group[1] = set_minus(set_all(nodes), group);
         }
-        describe_command(next_event(m), state->now_us, &command);
+        make_event_command(next_event(m), state->now_us, &command);
     }
 
     if (move.kind == MOVE_HEAL) {
@@ -462,7 +466,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     static const uint8_t costs[MOVE_COUNT] = {
         [MOVE_KILL] = 1 + BOUND_KILLS,
         [MOVE_STALL] = 1 + BOUND_STALLS,
-        [MOVE_STALL_DUTY] = 1 + BOUND_STALLS,
+        [MOVE_STALL_MID_WRITE] = 1 + BOUND_STALLS,
         [MOVE_LOSE] = 1 + BOUND_LOSSES,
         [MOVE_DELIVER_LOST_ACK] = 1 + BOUND_LOSSES,
         [MOVE_DOUBLE] = 1 + BOUND_DUPLICATES,
@@ -474,8 +478,8 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     };
     const struct elect_config *config = &self->config->elect;
     struct moving m = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
-    if (config->policy == QUORUM_ACTIVE) m.roster = active_roster(&self->active);
-    else m.roster = (struct roster){ .members = set_all(config->nodes), .version = 1 };
+    if (config->policy == QUORUM_ACTIVE) m.membership = active_membership(&self->active);
+    else m.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
     log->count = 0;
     log->forged = false;
     if (costs[move.kind] > 0) self->left[costs[move.kind] - 1]--;
@@ -529,7 +533,7 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
         /* the first tick is empty, so that faults can come before the first election */
         if (config->between_ticks) node->elect.promise_us += config->unit_us;
         if (config->any) explore_any_state(config, &index, &node->elect);
-        describe_start(next_event(&m), 0, &node->elect, &node->clock, false);
+        make_event_start(next_event(&m), 0, &node->elect, &node->clock, false);
     }
 }
 

@@ -86,7 +86,7 @@ static void originate(struct survey *self, struct message token, bool ring, bool
                       bool first) {
     const struct explore_config *config = self->state->config;
     const uint8_t at = token.origin;
-    const bool leader = token.kind == MESSAGE_LEADER;
+    const bool leader = token.kind == MESSAGE_HEARTBEAT;
     if (leader && !config->intact) note_judged(self, first);
     if (ring) send(self, token, at, config->elect.next[at], first);
     token.direct = true;
@@ -98,7 +98,7 @@ static void originate(struct survey *self, struct message token, bool ring, bool
 }
 
 static struct message heartbeat(uint8_t origin, uint32_t term) {
-    return (struct message){ .kind = MESSAGE_LEADER, .origin = origin, .term = term };
+    return (struct message){ .kind = MESSAGE_HEARTBEAT, .origin = origin, .term = term };
 }
 
 /* Rule 4: may a heartbeat that is back be sent again at once? */
@@ -115,18 +115,19 @@ static bool may_raise_term(const struct survey *self, const struct message *toke
 /* A node takes a token that does not simply end there. */
 static void take(struct survey *self, struct message token, uint8_t at, bool first) {
     const struct explore_config *config = self->state->config;
-    const struct stable stable = self->state->node[at].elect.stable;
-    const bool home = token.origin == at, leader = token.kind == MESSAGE_LEADER;
+    const struct hard_state hard_state = self->state->node[at].elect.hard_state;
+    const bool home = token.origin == at, leader = token.kind == MESSAGE_HEARTBEAT;
     if (leader && (home || !config->intact)) note_judged(self, first);
     if (!home) {
-        const bool refuses =
-            token.term < stable.term || (token.term == stable.term && token.origin != stable.voted);
-        if (leader && refuses && !reduce_stays_bound(self->state, at) && token.need <= stable.term)
-            token.need = stable.term + 1;
+        const bool refuses = token.term < hard_state.term ||
+                             (token.term == hard_state.term && token.origin != hard_state.voted);
+        if (leader && refuses && !reduce_stays_bound(self->state, at) &&
+            token.need <= hard_state.term)
+            token.need = hard_state.term + 1;
         send(self, token, at, token.direct ? token.origin : config->elect.next[at], first);
     } else if (!leader) { /* rule 5: directly if it was elected so; round if all have answered */
         const bool ring = !token.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
-        originate(self, heartbeat(at, stable.term + 1), ring, token.direct, first);
+        originate(self, heartbeat(at, hard_state.term + 1), ring, token.direct, first);
     } else if (may_raise_term(self, &token)) {
         originate(self, heartbeat(at, TERM_RAISED), true, true, first);
     }
@@ -139,12 +140,13 @@ static void survey_timers(struct survey *self) {
     const struct explore_node *node = &self->state->node[at];
     const struct elect *elect = &node->elect;
     const int64_t now_us = local_us(self->state, at);
-    const struct message candidacy = { .kind = MESSAGE_ELECTION, .origin = at };
-    const bool up = node->life == LIFE_UP, retry = elect->stood_us != TIME_PAST;
+    const struct message candidacy = { .kind = MESSAGE_PRE_VOTE, .origin = at };
+    const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
     if (!up && config->between_ticks) return;
     if (!up && !config->intact) note_judged(self, true);
     if (node->life == LIFE_DOWN) {
-        originate(self, candidacy, elect->stable.voted == NODE_NONE || !config->intact, false, up);
+        originate(self, candidacy, elect->hard_state.voted == NODE_NONE || !config->intact, false,
+                  up);
         return;
     }
 
@@ -155,7 +157,8 @@ static void survey_timers(struct survey *self) {
     }
     if (elect_role_deadline(elect, &config->elect) > now_us) return;
     if (elect->role != ROLE_FOLLOWER)
-        originate(self, heartbeat(at, elect->stable.term), true, !set_is_empty(elect->answers), up);
+        originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
+                  up);
     if (elect_free(elect, now_us)) originate(self, candidacy, !retry || !config->intact, retry, up);
 }
 
@@ -167,7 +170,7 @@ static void survey(struct survey *self) {
     for (const struct flight *flight = begin; flight < end; flight++)
         self->full[flight->to] = set_with(self->full[flight->to], flight->message.from);
     for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
-        const struct message own = { .kind = MESSAGE_ELECTION, .origin = i };
+        const struct message own = { .kind = MESSAGE_PRE_VOTE, .origin = i };
         if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_token_ends(state, &own, i))
             self->contenders = set_with(self->contenders, i);
     }

@@ -24,7 +24,7 @@
 
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
 /* First byte of a node; life takes two bits, role the next two. */
-enum { ROLE_SHIFT = 2, FOLLOWS = 16, HOLDS_WRITE = 32, FAST_CLOCK = 64, HAS_STOOD = 128 };
+enum { ROLE_SHIFT = 2, FOLLOWS = 16, HOLDS_WRITE = 32, FAST_CLOCK = 64, HAS_PRE_VOTE = 128 };
 enum { RESIGNED = 128 }; /* with a node's answers */
 enum { JOINS = 128 };    /* in a change of the active list */
 enum { LATE = 128 };     /* instead of the ticks a message may still travel */
@@ -61,7 +61,7 @@ static void note_term(struct packer *p, uint32_t term) {
 }
 
 static void note_message(struct packer *p, const struct message *message) {
-    if (message->kind != MESSAGE_LEADER && message->kind != MESSAGE_RELEASE) return;
+    if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RELEASE) return;
     note_term(p, message->term);
     if (message->need != 0) note_term(p, message->need - 1); /* no node has that term yet */
 }
@@ -71,7 +71,7 @@ static void survey_terms(struct packer *p) {
     const int nodes = p->config->elect.nodes;
     p->lowest = UINT32_MAX;
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
-        note_term(p, node->elect.stable.term);
+        note_term(p, node->elect.hard_state.term);
         if (node->holds_write) note_term(p, node->write_term);
         if (node->elect.role == ROLE_LEADER) note_term(p, node->elect.lease_term);
     }
@@ -109,8 +109,8 @@ static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
 static uint8_t *put_token(const struct packer *p, uint8_t *at, const struct message *message,
                           struct essence essence) {
     if (message->kind == MESSAGE_RELEASE) return put(at, term_of(p, message->term));
-    at = put(at, essence.signatures);
-    if (message->kind != MESSAGE_LEADER) return at;
+    at = put(at, essence.votes);
+    if (message->kind != MESSAGE_HEARTBEAT) return at;
     at = put(at, term_of(p, message->term) << 4 | term_of(p, message->need));
     return put(at, essence.left);
 }
@@ -120,32 +120,33 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
     const struct elect *elect = &node->elect;
     const int64_t now_us = node->clock.local_us;
     const bool up = node->life != LIFE_DOWN, free = elect_free(elect, now_us);
-    const bool stood = up && elect->stood_us != TIME_PAST;
+    const bool stood = up && elect->pre_vote_us != TIME_PAST;
     at = put(at, (unsigned)node->life | (unsigned)elect->role << ROLE_SHIFT |
                      (up && elect->follows && !free ? FOLLOWS : 0u) |
                      (node->holds_write ? HOLDS_WRITE : 0u) |
-                     (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (stood ? HAS_STOOD : 0u));
-    at = put(at, term_of(p, elect->stable.term) << 4 | (elect->stable.voted & NIBBLE_NONE));
+                     (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (stood ? HAS_PRE_VOTE : 0u));
+    at = put(at, term_of(p, elect->hard_state.term) << 4 | (elect->hard_state.voted & NIBBLE_NONE));
     at = put_left(at, free ? 0 : elect->promise_us - now_us);
     if (!up) return at;
     if (stood) {
         /* If a RELEASE may end its promise early, the wait must not include the promise. */
         const bool releases =
-            !free && elect->stable.voted != elect->me && p->config->bound[BOUND_RESIGNS] > 0;
+            !free && elect->hard_state.voted != elect->me && p->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us =
-            releases ? elect->promise_us - elect->stood_us - config->timers.stand_us : 0;
-        at = put_left(at, elect_stand_deadline(elect, config) - time_max(0, longer_us) - now_us);
+            releases ? elect->promise_us - elect->pre_vote_us - config->timers.pre_vote_interval_us
+                     : 0;
+        at = put_left(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) - now_us);
     }
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->holds_write) at = put(at, term_of(p, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        at = put_left(at, elect->beat_us + beat_memory_us(config) - now_us);
-        at = put(at, node->signers.bits);
+        at = put_left(at, elect->heartbeat_us + beat_memory_us(config) - now_us);
+        at = put(at, node->voters.bits);
     }
-    if (elect->role == ROLE_ELECTED) {
-        at = put_left(at, elect->elected_at_us + config->timers.lease_us - now_us);
+    if (elect->role == ROLE_CANDIDATE) {
+        at = put_left(at, elect->candidate_since_us + config->timers.lease_us - now_us);
     } else if (elect->role == ROLE_LEADER) {
         at = put_left(at, elect->lease_us - now_us);
         at = put(at, term_of(p, elect->lease_term));
@@ -246,8 +247,8 @@ static void get_token(struct unpacker *u, struct message *message) {
         message->term = get(u);
         return;
     }
-    message->signatures.bits = (uint16_t)get(u);
-    if (message->kind == MESSAGE_ELECTION) return;
+    message->votes.bits = (uint16_t)get(u);
+    if (message->kind == MESSAGE_PRE_VOTE) return;
     const unsigned terms = get(u);
     message->term = terms >> 4;
     message->need = terms & 15;
@@ -265,12 +266,12 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
     node->clock = (struct node_clock){ .cluster_us = u->now_us, .local_us = u->now_us };
     if (u->config->drift) node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
     elect->me = me;
-    elect->stable = (struct stable){ .term = vote >> 4, .voted = node_of(vote) };
-    elect->lease_us = elect->elected_at_us = elect->beat_us = TIME_PAST;
-    elect->stood_us = elect->promise_us = TIME_PAST;
-    if ((flags & HAS_STOOD) != 0) { /* just so long ago that it still waits until the deadline */
-        elect->stood_us = 0;
-        elect->stood_us = get_deadline(u) - elect_stand_deadline(elect, config);
+    elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted = node_of(vote) };
+    elect->lease_us = elect->candidate_since_us = elect->heartbeat_us = TIME_PAST;
+    elect->pre_vote_us = elect->promise_us = TIME_PAST;
+    if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
+        elect->pre_vote_us = 0;
+        elect->pre_vote_us = get_deadline(u) - elect_pre_vote_deadline(elect, config);
     }
     if (promise_us > u->now_us) elect->promise_us = promise_us;
     if (node->life == LIFE_DOWN) return;
@@ -286,13 +287,13 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
     elect->backoff = (uint8_t)(hops >> 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        elect->beat_us = get_deadline(u) - beat_memory_us(config);
-        node->signers.bits = (uint16_t)get(u);
+        elect->heartbeat_us = get_deadline(u) - beat_memory_us(config);
+        node->voters.bits = (uint16_t)get(u);
     }
-    if (elect->role == ROLE_ELECTED) {
-        elect->elected_at_us = get_deadline(u) - config->timers.lease_us;
+    if (elect->role == ROLE_CANDIDATE) {
+        elect->candidate_since_us = get_deadline(u) - config->timers.lease_us;
     } else if (elect->role == ROLE_LEADER) {
-        elect->elected_at_us = u->now_us;
+        elect->candidate_since_us = u->now_us;
         elect->lease_us = get_deadline(u);
         elect->lease_term = get(u);
         if (config->policy == QUORUM_ACTIVE) node->members.bits = (uint16_t)get(u);

@@ -290,7 +290,7 @@ static void flush(struct worker *worker) {
     if (self->level_depth > 0) { /* no move leads to a start state */
         stats->transitions += batch->count;
         stats->beyond_terms += batch->beyond_terms;
-        stats->no_room += batch->no_room;
+        stats->overflows += batch->overflows;
     }
     if (!search_poll(self) || !inserted) reach_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max) reach_limit(self, LIMIT_STATES);

@@ -23,8 +23,8 @@
 
 enum {
     PARALLEL_MIN = 1024,
-    SHORTEN_STATES_MAX = 1000000, /* for a search that only shortens a path */
-    SHORTEN_WALK_STATES = 50000,  /* a walk, which takes many searches that reach no end */
+    SHRINK_STATES_MAX = 1000000, /* for a search that only shortens a path */
+    SHRINK_WALK_STATES = 50000,  /* a walk, which takes many searches that reach no end */
 };
 
 /* ---- the model ---- */
@@ -41,7 +41,7 @@ static void add_successor(struct explore_state *state, struct move move, struct 
                               .fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.a : 0 };
     if (next.bytes == 0) {
-        if (state->overflow) out->no_room++;
+        if (state->overflow) out->overflows++;
         else out->beyond_terms++;
     } else if (state->config->liveness) {
         next.flags = flags[state_judge_agreement(state)];
@@ -184,7 +184,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     struct explore_config fixed = *config; /* the path changes while threads run */
     struct walks walks = { .result = out, .interrupted = limits->interrupted };
     struct model model = election_model(&fixed);
-    chooser_init(&walks.chance, 0);
+    rng_init(&walks.chance, 0);
     model.scout = walks_scout;
     model.scout_context = &walks;
     struct search *search = search_run(&model, limits, &out->stats);
@@ -255,10 +255,10 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     if (fates[move.kind] != NULL) {
         const struct flight *flight = &state->flight[move.a];
         struct event event;
-        describe_send(&event, state->now_us, &flight->message,
-                      (struct envelope){ flight->id, flight->to },
-                      &state->node[flight->message.origin].clock);
-        event_say(&event, heading);
+        make_event_send(&event, state->now_us, &flight->message,
+                        (struct envelope){ flight->id, flight->to },
+                        &state->node[flight->message.origin].clock);
+        event_describe(&event, heading);
         text_add(heading, fates[move.kind]);
     }
     explore_apply(state, move, &self->log);
@@ -329,7 +329,7 @@ static void cut_race(struct explore_path *path) {
         const bool fault = take_step(&replay, i);
         uint32_t highest = 0;
         for (uint8_t node = 0; node < path->config.elect.nodes; node++) {
-            const uint32_t term = replay.state.node[node].elect.stable.term;
+            const uint32_t term = replay.state.node[node].elect.hard_state.term;
             if (term > highest) highest = term;
         }
         if (i == 0 || fault) calm_term = highest;
@@ -343,12 +343,12 @@ static void cut_race(struct explore_path *path) {
  * needed, and a path to a livelock is far from the shortest.  So search again with each bound as
  * low as it goes, then with fewer nodes, and keep every path that is no longer than the last.
  * A walk comes from a ring that is too large for that: then the nodes go first. */
-void explore_shorten(struct explore_result *result, const struct search_limits *limits) {
+void explore_shrink(struct explore_result *result, const struct search_limits *limits) {
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
     const bool walked = best->walked;
     struct search_limits brief = *limits;
-    brief.states_max = walked ? SHORTEN_WALK_STATES : SHORTEN_STATES_MAX;
+    brief.states_max = walked ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
     brief.jobs = 1; /* the same path every time */
 
     for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {

@@ -28,7 +28,7 @@ static bool holds_lease(const struct explore_state *state, uint8_t node) {
 
 /* A token that exists was sent by its origin: explore_forges() holds every step to that. */
 static void resume_token(struct judge_safety *judge, const struct message *message) {
-    if (message->kind != MESSAGE_LEADER) return;
+    if (message->kind != MESSAGE_HEARTBEAT) return;
     term_set_add(&judge->node[message->origin].announced, message->term);
 }
 
@@ -52,8 +52,8 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
         const struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
         struct judged_node *judged = &judge->node[at];
-        judged->term = elect->stable.term;
-        judged->voted = judged->promised_to = elect->stable.voted;
+        judged->term = elect->hard_state.term;
+        judged->voted = judged->promised_to = elect->hard_state.voted;
         judged->promise_us = node_clock_cluster(&node->clock, elect->promise_us);
         judged->members = node->members;
         judged->lease_us = TIME_PAST;
@@ -62,9 +62,9 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
             judged->lease_term = elect->lease_term;
         }
         if (node->holds_write) term_set_add(&judged->worked, node->write_term);
-        for (uint8_t signer = 0; node->signers.bits >> signer != 0; signer++) {
-            if (!set_has(node->signers, signer)) continue;
-            term_set_add(&judge->node[signer].signed_for[at], elect->stable.term);
+        for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
+            if (!set_has(node->voters, voter)) continue;
+            term_set_add(&judge->node[voter].voted_for[at], elect->hard_state.term);
         }
         for (int i = 0; i < elect->waiting_count; i++)
             resume_token(judge, &elect->waiting[i].message);
@@ -82,7 +82,7 @@ static bool is_term_open(const struct explore_state *state, uint32_t term, uint8
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct elect *elect = &state->node[i].elect;
         /* a follower can only be elected in a later term than its own */
-        const uint32_t lowest = elect->stable.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
+        const uint32_t lowest = elect->hard_state.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
         if (i != node && lowest <= term) return true;
     }
     return false;
@@ -96,10 +96,10 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
         struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
         node->members = holds_lease(state, at) ? judge->node[at].members : SET_EMPTY;
-        node->signers = SET_EMPTY;
+        node->voters = SET_EMPTY;
         for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < judge->nodes; i++) {
-            if (!term_set_has(&judge->node[i].signed_for[at], elect->stable.term)) continue;
-            node->signers = set_with(node->signers, i);
+            if (!term_set_has(&judge->node[i].voted_for[at], elect->hard_state.term)) continue;
+            node->voters = set_with(node->voters, i);
         }
 
         /* A grant is forgotten when nothing can conflict with it; but not while its leader may
@@ -107,7 +107,7 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
         const struct term_set led = judge->node[at].led;
         for (uint32_t back = 0; back < 64 && led.mask >> back != 0; back++) {
             const uint32_t term = led.top - back;
-            const bool renews = elect->role == ROLE_LEADER && elect->stable.term == term;
+            const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
             if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at))) continue;
             state->overflow |= grants->count == GRANTS_MAX;
             if (state->overflow) return;

@@ -20,7 +20,7 @@ const char *const bound_names[] = { BOUNDS(X) };
 const char *const reduction_names[] = {
     [REDUCE_ACKS] = "acks",
     [REDUCE_DEAD_ACKS] = "dead acks",
-    [REDUCE_DEAD_TOKENS] = "dead tokens",
+    [REDUCE_DEAD_MESSAGES] = "dead tokens",
     [REDUCE_SAFE_HOPS] = "safe hops",
     [REDUCE_JUMP] = "time jump",
     [REDUCE_TERMS] = "relative terms",
@@ -49,7 +49,7 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         .heartbeat_us = ticks->heartbeat * tick,
         .lease_us = ticks->lease * tick,
         .promise_us = ticks->promise * tick,
-        .stand_us = ticks->stand * tick,
+        .pre_vote_interval_us = ticks->stand * tick,
         .drift_ppm = config->drift ? DRIFT_PPM : 0,
     };
     const int64_t exact = PPM_PER_ONE, fast = exact + t.drift_ppm, slow = exact - t.drift_ppm;
@@ -64,8 +64,8 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
     const int64_t beat = scale(t.ring_us + slack, fast, exact);
     if (t.heartbeat_us == 0) t.heartbeat_us = time_max(2 * tick, beat);
     if (t.lease_us == 0) t.lease_us = 2 * t.heartbeat_us + ring;
-    if (t.stand_us == 0) t.stand_us = scale(ring + 1, 1, tick) * tick;
-    t.duty_us = t.heartbeat_us;
+    if (t.pre_vote_interval_us == 0) t.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+    t.leader_write_us = t.heartbeat_us;
 
     /* The hold-off, L/(1-rho), must be a whole number; so must L/2 when that rule is broken. */
     if (config->drift) t.lease_us = scale(t.lease_us, 1, 4) * 4;
@@ -85,8 +85,9 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
 
     struct timers *t = &self->elect.timers;
     *t = derive(self, tick);
-    int64_t *const all[] = { &t->hop_us,     &t->hop_timeout_us, &t->heartbeat_us, &t->lease_us,
-                             &t->promise_us, &t->stand_us,       &t->ring_us,      &t->duty_us };
+    int64_t *const all[] = { &t->hop_us,   &t->hop_timeout_us, &t->heartbeat_us,
+                             &t->lease_us, &t->promise_us,     &t->pre_vote_interval_us,
+                             &t->ring_us,  &t->leader_write_us };
     int64_t longest_us = 0;
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         *all[i] *= unit_us;
@@ -134,20 +135,21 @@ static uint64_t take_digit(uint64_t *number, uint64_t radix) {
 void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
     const struct choices choices = count_choices(config);
     uint64_t choice = take_digit(index, choices.all);
-    if (choice == 1) elect->stood_us = 0;
+    if (choice == 1) elect->pre_vote_us = 0;
     if (choice < 2) return;
 
     const bool elected = choice - 2 >= choices.bound;
     choice -= elected ? 2 + choices.bound : 2;
     const bool odd = take_digit(&choice, 2) == 1;
-    elect->stable.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
-    elect->stable.voted = elected ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
+    elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
+    elect->hard_state.voted =
+        elected ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
     elect->promise_us = (int64_t)choice * config->unit_us;
     if (elected) { /* just now, or so long ago that it is about to give up */
-        elect->role = ROLE_ELECTED;
-        elect->elected_at_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
-        elect->beat_us = 0;
+        elect->role = ROLE_CANDIDATE;
+        elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
+        elect->heartbeat_us = 0;
     } else if (odd) { /* it has just stood for election */
-        elect->stood_us = 0;
+        elect->pre_vote_us = 0;
     }
 }

@@ -26,15 +26,15 @@ enum {
 
 /* Of the faults in `kinds` (a bit each) first a kind is drawn, then a move: there are many more
  * cuts than kills.  If there is none, it is a move that needs no new fault. */
-static uint8_t choose_move(struct chooser *chance, const struct move *moves, int count,
+static uint8_t choose_move(struct rng *chance, const struct move *moves, int count,
                            uint32_t kinds) {
-    const uint64_t order = chooser_next(chance);
+    const uint64_t order = rng_next(chance);
     uint32_t best = 0;
     for (int i = 0; i < count; i++) {
         uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
         if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
             rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
-        rank = rank << 24 | choose(chance, 1 << 16) << 8 | (uint32_t)i;
+        rank = rank << 24 | rng_below(chance, 1 << 16) << 8 | (uint32_t)i;
         if (rank > best) best = rank;
     }
     return (uint8_t)best;
@@ -66,18 +66,18 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
 }
 
 /* Returns whether it violates something.  Else it ends when the ring has come to rest. */
-static bool walk(struct chooser *chance, struct explore_path *path, int steps_max) {
+static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
     struct move_log log;
     log.complete = false;
-    path->start = choose(chance, (uint32_t)explore_starts(config));
+    path->start = rng_below(chance, (uint32_t)explore_starts(config));
     explore_start(&state, config, path->start, &log);
     reduce_normalize(&state);
 
     struct recovery recovery = { .until_us = TIME_NEVER };
-    uint32_t kinds = (uint32_t)chooser_next(chance) | REPAIRS;
-    int pause = (int)choose(chance, 40); /* steps until the next fault */
+    uint32_t kinds = (uint32_t)rng_next(chance) | REPAIRS;
+    int pause = (int)rng_below(chance, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; pause--) {
         const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
         if (rests && (pause < 0 || kinds == 0)) break;
@@ -98,8 +98,8 @@ static bool walk(struct chooser *chance, struct explore_path *path, int steps_ma
             return true;
         if (moves[at].kind <= MOVE_TICK_LATE) continue;
         recovery.missed_us = state.now_us;
-        pause = 1 + (int)choose(chance, 2u << choose(chance, 5));
-        if (choose(chance, 8) == 0) kinds = 0; /* what is broken now stays so */
+        pause = 1 + (int)rng_below(chance, 2u << rng_below(chance, 5));
+        if (rng_below(chance, 8) == 0) kinds = 0; /* what is broken now stays so */
     }
     return false;
 }

@@ -17,13 +17,13 @@ enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info) {
-    return err_say(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
-                   column, text_temp("%s", message));
+    return err_describe(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
+                        column, text_temp("%s", message));
 }
 
 static enum err cannot_read(const char *path, struct err_info *info) {
     const int error = errno;
-    err_info_say(info, "cannot read %.200s: %s", path, strerror(error));
+    err_info_describe(info, "cannot read %.200s: %s", path, strerror(error));
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
 }
 
@@ -35,20 +35,20 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
                         : open(path, O_RDONLY | O_CLOEXEC);
     if (self->fd < 0) return cannot_read(path, info);
     if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode)) self->file_bytes = about.st_size;
-    return buffer_room(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
+    return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
 void lines_close(struct lines *self) {
     if (self->fd > STDIN_FILENO) close(self->fd);
     self->fd = -1;
-    free(self->unread.at);
-    self->unread.at = NULL;
+    free(self->unread.data);
+    self->unread.data = NULL;
 }
 
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
-    if (!buffer_room(&self->unread, READ_BYTES)) return ERR_NO_MEMORY;
-    do count = read(self->fd, self->unread.at + self->unread.end, READ_BYTES);
+    if (!buffer_reserve(&self->unread, READ_BYTES)) return ERR_NO_MEMORY;
+    do count = read(self->fd, self->unread.data + self->unread.end, READ_BYTES);
     while (count < 0 && errno == EINTR);
     *ended = count == 0;
     if (count < 0) return cannot_read(self->path, info);
@@ -61,7 +61,7 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     const char *newline = NULL;
     bool ended = false;
     for (size_t seen = 0; !ended;) {
-        newline = memchr(unread->at + unread->begin + seen, '\n', buffer_bytes(unread) - seen);
+        newline = memchr(unread->data + unread->begin + seen, '\n', buffer_bytes(unread) - seen);
         if (newline != NULL) break;
         seen = buffer_bytes(unread);
         if (seen > self->bytes_max) {
@@ -72,7 +72,7 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
         const enum err err = lines_read_more(self, &ended, info);
         if (err != ERR_NONE) return err;
     }
-    *line = unread->at + unread->begin;
+    *line = unread->data + unread->begin;
     *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
     unread->begin += *bytes;
     self->taken_bytes += (int64_t)*bytes;
@@ -86,7 +86,7 @@ bool lines_wait(struct lines *self) {
     bool ended = false;
     for (;;) {
         const size_t bytes = buffer_bytes(&self->unread);
-        const bool has_line = memchr(self->unread.at + self->unread.begin, '\n', bytes) != NULL;
+        const bool has_line = memchr(self->unread.data + self->unread.begin, '\n', bytes) != NULL;
         if (has_line || ended || bytes > self->bytes_max) return false;
         if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
         if (lines_read_more(self, &ended, &info) != ERR_NONE)
@@ -98,5 +98,5 @@ const char *lines_input_name(const char *path, int number, struct text *out) {
     if (text_equal(path, "-")) return "stdin";
     if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/")) return path;
     text_addf(out, "pipe%d", number);
-    return out->at;
+    return out->data;
 }

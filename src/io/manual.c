@@ -38,9 +38,9 @@ void manual_lines(struct manual *self, const char *text) {
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
         struct text line = text_local(200);
         text_add_n(&line, text, (size_t)(end - text));
-        if (!self->markdown) print(self->out, "%s", line.at);
-        else if (*text == ' ') print(self->out, "  %s", line.at); /* four blanks begin code */
-        else print_escaped(self->out, line.at, MARKUP);
+        if (!self->markdown) print(self->out, "%s", line.data);
+        else if (*text == ' ') print(self->out, "  %s", line.data); /* four blanks begin code */
+        else print_escaped(self->out, line.data, MARKUP);
         fputc('\n', self->out);
     }
 }

@@ -22,7 +22,7 @@ static const struct {
 };
 
 enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
-    return err_say(info, err, "cannot write %.200s: %s", path, reason);
+    return err_describe(info, err, "cannot write %.200s: %s", path, reason);
 }
 
 /* - is stdin. */
@@ -51,9 +51,10 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
         file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
     if (file >= 0) close(file);
     if (same_kind) return ERR_NONE;
-    return err_say(info, ERR_USAGE,
-                   "cannot write %.200s: it exists and is no %s; name another file, or add --force",
-                   path, kinds[kind].name);
+    return err_describe(
+        info, ERR_USAGE,
+        "cannot write %.200s: it exists and is no %s; name another file, or add --force", path,
+        kinds[kind].name);
 }
 
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
@@ -71,7 +72,7 @@ static bool stays_below(const char *path) {
         struct stat status;
         text_add_n(&folder, path, (size_t)(slash - path));
         if (slash == name || text_starts(name, "../")) return false;
-        if (lstat(folder.at, &status) == 0 && !S_ISDIR(status.st_mode)) return false;
+        if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode)) return false;
     }
     return true;
 }

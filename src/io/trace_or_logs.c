@@ -38,7 +38,7 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
             err = lines_read_more(self, &ended, info);
             continue;
         }
-        const char c = self->unread.at[at++];
+        const char c = self->unread.data[at++];
         if (begun && c == '\n') break;
         begun |= c != '\n' && c != '\r';
     }
@@ -52,7 +52,7 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
     *out = CONTENT_NOTHING;
     if (err != ERR_NONE) return err;
 
-    const char *at = file->unread.at, *end = at + file->unread.end;
+    const char *at = file->unread.data, *end = at + file->unread.end;
     if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
     for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));

@@ -70,11 +70,11 @@ void writer_string(struct writer *self, const char *key, const char *value, cons
 }
 
 void writer_number(struct writer *self, const char *key, int64_t value, const char *format) {
-    writer_literal(self, key, short_format("%" PRId64, value).at, format);
+    writer_literal(self, key, short_format("%" PRId64, value).data, format);
 }
 
 void writer_double(struct writer *self, const char *key, double value, const char *format) {
-    writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).at, format);
+    writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).data, format);
 }
 
 void writer_bool(struct writer *self, const char *key, bool value, const char *format) {
@@ -82,7 +82,7 @@ void writer_bool(struct writer *self, const char *key, bool value, const char *f
 }
 
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
-    writer_string(self, key, short_format("%" PRIu64, seed).at, format);
+    writer_string(self, key, short_format("%" PRIu64, seed).data, format);
 }
 
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
@@ -95,8 +95,8 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
 
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
     struct text all = text_local(400);
-    unjudged_say(unjudged, &all);
-    if (all.length > 0) writer_text(self, "; not judged: %s", all.at);
+    unjudged_describe(unjudged, &all);
+    if (all.length > 0) writer_text(self, "; not judged: %s", all.data);
     writer_begin(self, key, '[');
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
         if (unjudged->why[property] == UNJUDGED_NOT) continue;

@@ -8,7 +8,7 @@
  *         violations_add(&m->found, PROPERTY_S9, "%s sends while stalled", node_name(event->from));
  *
  * `struct event` and `struct state` are in trace.h.  A node's term changes with EVENT_ROLE and
- * EVENT_SIGN, and in the built-in election with EVENT_START.  A program's may be TERM_NONE, or
+ * EVENT_VOTE, and in the built-in election with EVENT_START.  A program's may be TERM_NONE, or
  * include a name: see term_number().  The monitor drops a violation in runs that the row does not
  * name.  What a check must remember goes into `struct monitor` (judge.h) above `state`, zeroed.
  */
@@ -128,8 +128,8 @@ __attribute__((noinline)) static void judge_outage(struct monitor *m, int64_t no
         return;
     }
     struct text text = violations_add(&m->found, PROPERTY_O1, "nobody could act for more than %s",
-                                      short_time(limit_us).at);
-    outage_say(&outage, &text);
+                                      short_time(limit_us).data);
+    outage_describe(&outage, &text);
     m->reported_outage_us = outage.from_us;
 }
 

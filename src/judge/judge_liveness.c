@@ -138,17 +138,17 @@ void judge_liveness_time(struct monitor *m, int64_t now_us) {
         if (!self->half_connected) {
             violations_add(&m->found, PROPERTY_L1,
                            "%s have had a quorum and no fault for %s, but do not agree on a leader",
-                           short_set(quorum_group(&m->state)).at, bound.at);
+                           short_set(quorum_group(&m->state)).data, bound.data);
         } else if (self->steady == NODE_NONE) {
             violations_add(&m->found, PROPERTY_L1,
                            "some nodes have had a quorum and no fault for %s and reach each other "
                            "both ways, but nobody leads",
-                           bound.at);
+                           bound.data);
         }
     }
     if (now_us > self->start_deadline_us) {
         violations_add(&m->found, PROPERTY_L2, "nobody leads %s after the common start",
-                       short_time(self->start_deadline_us).at);
+                       short_time(self->start_deadline_us).data);
         self->start_deadline_us = TIME_NEVER;
     }
     if (self->steady != NODE_NONE && now_us > m->state.node[self->steady].lease_us)
@@ -226,7 +226,7 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
         else if (event->node == self->steady && event->role == ROLE_FOLLOWER)
             report_unsteady(m, event->node, " was deposed");
         break;
-    case EVENT_LIST:
+    case EVENT_MEMBERSHIP:
         if (state->elect.policy != QUORUM_ACTIVE) break; /* then the list only saves timeouts */
         /* The leader could not renew while a removal that restores its quorum was queued, so the
          * rest of its lease proves nothing. */

@@ -29,7 +29,7 @@ void judge_logs_event(struct monitor *m, const struct event *event) {
         names_fit(&names, &m->header, NAME_BYTES - 1);
         struct text text = violations_add(&m->found, PROPERTY_S2, "%s and %s can both act for ",
                                           names.of[event->other_member], names.of[event->node]);
-        duration_range_say(logged_duration(event), &text);
+        duration_range_describe(logged_duration(event), &text);
     }
 
     if (!logged->own_term || !m->header.logs.majority || event->term == TERM_NONE) return;

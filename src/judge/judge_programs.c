@@ -75,7 +75,7 @@ static void judge_leader(struct monitor *m, const struct event *event) {
     for (uint8_t i = 0; i < m->state.elect.nodes; i++) {
         if (!set_has(rivals, i)) continue;
         violations_add(&m->found, PROPERTY_S1, "%s leads in term %s, in which %s has led",
-                       node_name(event->node), short_term(event->term).at, node_name(i));
+                       node_name(event->node), short_term(event->term).data, node_name(i));
     }
 }
 
@@ -96,8 +96,8 @@ static void judge_role(struct monitor *m, const struct event *event) {
             const char *why = node->stored ? ", and made too little of what it had stored"
                                            : " and had stored nothing";
             struct text text = violations_add(&m->found, PROPERTY_S3, "%s fell from term %s to %s",
-                                              node_name(event->node), short_term(node->term).at,
-                                              short_term(event->term).at);
+                                              node_name(event->node), short_term(node->term).data,
+                                              short_term(event->term).data);
             if (node->restarted) text_addf(&text, ": it was restarted%s", why);
         }
         m->programs.reports_term = true;
@@ -149,7 +149,7 @@ static void judge_lease(struct monitor *m, uint8_t holder) {
             continue;
         violations_add(&m->found, PROPERTY_S2, "%s holds a lease while %s's runs for another %s",
                        node_name(holder), node_name(i),
-                       short_time(state->node[i].lease_us - state->now_us).at);
+                       short_time(state->node[i].lease_us - state->now_us).data);
         mark_overlap(&m->programs, holder, i);
     }
 }
@@ -182,7 +182,7 @@ static void judge_overlaps(struct monitor *m, int64_t now_us) {
             const int64_t limit_us = terms ? m->header.programs.recover_us : self->overlap_us;
             violations_add(&m->found, terms ? PROPERTY_L1 : PROPERTY_S2,
                            "%s %s lead at once for more than %s%s", node_name(b), node_name(a),
-                           short_time(limit_us).at, terms ? ", and hear each other" : "");
+                           short_time(limit_us).data, terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
         }
     }
@@ -219,7 +219,8 @@ static void judge_claims(struct monitor *m, int64_t now_us) {
         } else if (!claim.missed) {
             struct text text = violations_add(&m->found, PROPERTY_S6, "%s follows %s",
                                               node_name(claim.follower), node_name(claim.leader));
-            if (claim.term != TERM_NONE) text_addf(&text, " in term %s", short_term(claim.term).at);
+            if (claim.term != TERM_NONE)
+                text_addf(&text, " in term %s", short_term(claim.term).data);
             text_add(&text, ", which never had the role `leader`");
         }
     }
@@ -333,9 +334,10 @@ void judge_programs_time(struct monitor *m, int64_t now_us) {
         struct text text = violations_add(&m->found, PROPERTY_L1, "nobody leads");
         if (!set_is_empty(now.leaders)) {
             text_addf(&text, " but %s, which most nodes neither reach nor follow,",
-                      short_set(now.leaders).at);
+                      short_set(now.leaders).data);
         }
-        text_addf(&text, " %s after the last fault", short_time(m->header.programs.recover_us).at);
+        text_addf(&text, " %s after the last fault",
+                  short_time(m->header.programs.recover_us).data);
     }
     judge_claims(m, now_us);
 }

@@ -55,7 +55,7 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
 
     uint8_t earlier = term == node->term ? node->voted : NODE_NONE;
     for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
-        if (i != voted && term_set_has(&node->signed_for[i], term)) earlier = i;
+        if (i != voted && term_set_has(&node->voted_for[i], term)) earlier = i;
     }
     if (voted != NODE_NONE && earlier != NODE_NONE) {
         violations_add(out, PROPERTY_S3, "%s votes for %s in term %u, in which it had voted for %s",
@@ -93,22 +93,22 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                               struct violations *out) {
     const char *holder = node_name(event->node);
     for (uint8_t i = 0; i < self->nodes; i++) {
-        if (!set_has(event->signatures, i)) continue;
-        if (term_set_has(&self->node[i].signed_for[event->node], event->term)) continue;
+        if (!set_has(event->votes, i)) continue;
+        if (term_set_has(&self->node[i].voted_for[event->node], event->term)) continue;
         violations_add(out, PROPERTY_S4,
                        "%s's lease of term %u counts a vote that %s never gave for it", holder,
                        event->term, node_name(i));
     }
-    if (self->policy == QUORUM_ACTIVE && event->list_version != self->version) {
+    if (self->policy == QUORUM_ACTIVE && event->membership_version != self->version) {
         violations_add(out, PROPERTY_S4,
                        "%s's lease was counted by list version %u, but the list is at version %u",
-                       holder, event->list_version, self->version);
+                       holder, event->membership_version, self->version);
     }
-    if (quorum_holds(self->policy, self->nodes, self->members, event->signatures)) return;
-    const uint8_t votes = set_count(event->signatures);
+    if (quorum_holds(self->policy, self->nodes, self->members, event->votes)) return;
+    const uint8_t votes = set_count(event->votes);
     violations_add(out, PROPERTY_S4,
                    "%s's lease of term %u rests on %u vote%s (%s); a quorum takes %u", holder,
-                   event->term, votes, plural(votes), short_set(event->signatures).at,
+                   event->term, votes, plural(votes), short_set(event->votes).data,
                    quorum_size(self->policy, self->nodes, self->members));
 }
 
@@ -127,8 +127,8 @@ static void judge_promises(struct judge_safety *self, struct violations *out) {
         leader->uncovered = true;
         violations_add(out, PROPERTY_S5,
                        "%s's lease runs for another %s, but only the promises of %s last as long",
-                       node_name(holder), short_time(leader->lease_us - out->t_us).at,
-                       short_set(promised).at);
+                       node_name(holder), short_time(leader->lease_us - out->t_us).data,
+                       short_set(promised).data);
     }
 }
 
@@ -164,7 +164,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
         violations_add(out, PROPERTY_S2,
                        "%s holds a lease of term %u while %s's lease runs for another %s",
                        node_name(event->node), event->term, node_name(i),
-                       short_time(other->lease_us - event->t_us).at);
+                       short_time(other->lease_us - event->t_us).data);
     }
     judge_promises(self, out);
 }
@@ -194,8 +194,8 @@ static void judge_follow(const struct judge_safety *self, const struct event *ev
 }
 
 /* S8: a leader writes under the term of its lease, whatever term it is in by now. */
-static void judge_duty(struct judged_node *node, const struct event *event,
-                       struct violations *out) {
+static void judge_leader_write(struct judged_node *node, const struct event *event,
+                               struct violations *out) {
     term_set_add(&node->worked, event->term);
     if (node->lease_us <= event->t_us) {
         violations_add(out, PROPERTY_S8, "%s works under fencing token %u without a lease",
@@ -237,7 +237,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     /* A new clock rate moves promises and leases in cluster time.  Their SIGN and LEASE events come
      * one by one, so S5 waits for the last of them. */
     if (!set_is_empty(self->restating) &&
-        !((event->kind == EVENT_SIGN || event->kind == EVENT_LEASE) &&
+        !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
           set_has(self->restating, at))) {
         self->restating = SET_EMPTY;
         judge_promises(self, out);
@@ -245,11 +245,11 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
 
     switch (event->kind) {
     case EVENT_START:
-    case EVENT_SIGN: {
+    case EVENT_VOTE: {
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
         judge_vote(self, event, candidate, out);
         if (event->kind == EVENT_START) end_lease(self, at);
-        else term_set_add(&self->node[at].signed_for[candidate], event->term);
+        else term_set_add(&self->node[at].voted_for[candidate], event->term);
         self->node[at].promised_to = candidate;
         self->node[at].promise_us = event->promise_until_us;
         judge_promises(self, out);
@@ -266,15 +266,15 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     case EVENT_STOP: end_lease(self, at); break;
     case EVENT_LEASE: judge_lease(self, event, out); break;
     case EVENT_FOLLOW: judge_follow(self, event, out); break;
-    case EVENT_DUTY: judge_duty(&self->node[at], event, out); break;
+    case EVENT_LEADER_WRITE: judge_leader_write(&self->node[at], event, out); break;
     case EVENT_WRITE: judge_write(self, event, out); break;
     case EVENT_SEND:
-        if (event->message == MESSAGE_LEADER && event->origin < NODES_MAX)
+        if (event->message == MESSAGE_HEARTBEAT && event->origin < NODES_MAX)
             judge_heartbeat(self, event, out);
         break;
-    case EVENT_LIST:
+    case EVENT_MEMBERSHIP:
         self->members = event->members;
-        self->version = event->list_version;
+        self->version = event->membership_version;
         break;
     case EVENT_COMMAND:
         if (event->command.kind == COMMAND_DRIFT) self->restating = event->command.who;

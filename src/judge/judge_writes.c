@@ -13,7 +13,7 @@
 void judge_writes(struct monitor *m) {
     if (m->state.writes.gone <= m->may_lose) return;
     struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
-    writes_say(&m->state.writes, &text);
+    writes_describe(&m->state.writes, &text);
     m->may_lose = m->state.writes.gone;
 }
 

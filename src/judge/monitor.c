@@ -360,7 +360,7 @@ bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     return false;
 }
 
-void unjudged_say(const struct unjudged *self, struct text *out) {
+void unjudged_describe(const struct unjudged *self, struct text *out) {
     const char *separator = "";
     for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
         bool any = false;

@@ -20,7 +20,7 @@
 enum { BUSY_FACTOR = 6 };
 
 bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
-    return buffer_room(self, length + 1) && buffer_add(self, line, length) &&
+    return buffer_reserve(self, length + 1) && buffer_add(self, line, length) &&
            buffer_add(self, "\n", 1);
 }
 
@@ -34,7 +34,7 @@ enum answer_end answer_add(struct answer *self, const char *line, size_t length)
 
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
     if (*at >= self->lines.end) return false;
-    *line = self->lines.at + *at;
+    *line = self->lines.data + *at;
     *length = (size_t)((char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
     return true;
@@ -43,14 +43,14 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
 size_t answer_difference(const struct answer *self, const struct answer *other) {
     const struct buffer *a = &self->lines, *b = &other->lines;
     size_t line_at = 0;
-    for (size_t i = 0; i < a->end && i < b->end && a->at[i] == b->at[i]; i++) {
-        if (a->at[i] == '\n') line_at = i + 1;
+    for (size_t i = 0; i < a->end && i < b->end && a->data[i] == b->data[i]; i++) {
+        if (a->data[i] == '\n') line_at = i + 1;
     }
     return line_at;
 }
 
 void answer_free(struct answer *self) {
-    free(self->lines.at);
+    free(self->lines.data);
     *self = (struct answer){ .count = 0 };
 }
 

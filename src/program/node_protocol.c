@@ -34,8 +34,8 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
     const bool maelstrom = program_is_for_maelstrom(header);
     text_add_char(out, '{');
     if (maelstrom) text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
-    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", peer_name(header, head->from).at,
-              peer_name(header, head->to).at);
+    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", peer_name(header, head->from).data,
+              peer_name(header, head->to).data);
     if (!maelstrom)
         text_addf(out, ",\"now_ms\":%lld,\"seed\":%u", (long long)head->now_ms, head->seed);
     if (head->memory != NULL) {
@@ -48,9 +48,9 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
-              peer_name(header, node).at);
+              peer_name(header, node).data);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
-        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', peer_name(header, header->ring[i]).at);
+        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', peer_name(header, header->ring[i]).data);
     if (program_is_for_maelstrom(header)) {
         text_add(out, "]}");
         return;
@@ -66,7 +66,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
 static uint8_t read_node(const struct trace_header *header, const char *value) {
     if (json_type_of(value) != JSON_STRING) return NODE_NONE;
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (json_string_is(value, peer_name(header, node).at)) return node;
+        if (json_string_is(value, peer_name(header, node).data)) return node;
     }
     return NODE_NONE;
 }
@@ -110,7 +110,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
     struct text raw = text_local(SHOWN_BYTES + 8); /* one character more than is shown */
     struct text text = text_in(out.at, sizeof out.at);
     text_add_n(&raw, from, length);
-    const char *rest = raw.at;
+    const char *rest = raw.data;
     while (*rest != '\0' && text.length < SHOWN_BYTES) rest += text_add_visible(&text, rest);
     if (*rest != '\0') text_add(&text, "...");
     return out;
@@ -118,7 +118,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
 
 static void add_all_names(const struct trace_header *header, struct text *out) {
     for (uint8_t node = 0; node < header->elect.nodes; node++)
-        text_addf(out, "%s%s", node > 0 ? ", " : "", peer_name(header, node).at);
+        text_addf(out, "%s%s", node > 0 ? ", " : "", peer_name(header, node).data);
 }
 
 /* ---- lines to ringleader ------------------------------------------------------------ */
@@ -159,9 +159,9 @@ static const char *read_field(const struct trace_header *header, unsigned field,
 static void refuse_field(const char *name, struct text *wrong) {
     struct text word = text_local(SHOWN_BYTES);
     json_string(name, &word);
-    const char *nearest = text_nearest(word.at, state_fields, OWN_FIELDS);
-    if (nearest == NULL && text_starts(word.at, "wake")) nearest = "wake_in_ms";
-    text_addf(wrong, "\"state\" has no field \"%s\"; ", excerpt(word.at, word.length).at);
+    const char *nearest = text_nearest(word.data, state_fields, OWN_FIELDS);
+    if (nearest == NULL && text_starts(word.data, "wake")) nearest = "wake_in_ms";
+    text_addf(wrong, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).at);
     if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
     for (int i = 0; i < OWN_FIELDS && nearest == NULL; i++)
         text_addf(wrong, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
@@ -254,8 +254,8 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
     if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_add(wrong, "did you mean `ringleader`? ");
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (strcasecmp(name, peer_name(header, node).at) == 0)
-            text_addf(wrong, "did you mean `%s`? ", peer_name(header, node).at);
+        if (strcasecmp(name, peer_name(header, node).data) == 0)
+            text_addf(wrong, "did you mean `%s`? ", peer_name(header, node).data);
     }
     text_add(wrong, "there are ");
     add_all_names(header, wrong);

@@ -68,7 +68,7 @@ void pool_record(struct pool *self, struct host *host, uint8_t node) {
                            &init);
         program_add_init(&host->header, node, NULL, 2, &init);
         text_add_char(&init, '}');
-        line = init.at;
+        line = init.data;
         length = init.length;
     }
     text_copy(probe->type[probe->lines.count], EVENT_WORD_BYTES, type);
@@ -78,10 +78,10 @@ void pool_record(struct pool *self, struct host *host, uint8_t node) {
 /* Collects all its answers in *out.  False: one was not whole. */
 static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
     struct answer one = { .is_probe = true };
-    bool whole = process_write_line(process, probe->lines.lines.at, probe->lines.lines.end - 1);
+    bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
     for (int i = 0; i < probe->lines.count && whole; i++) {
         whole = answer_read(&one, process, ANSWER_INIT_NS) == ANSWER_WHOLE &&
-                answer_add(out, one.lines.at, one.lines.end) == ANSWER_WHOLE;
+                answer_add(out, one.lines.data, one.lines.end) == ANSWER_WHOLE;
     }
     answer_free(&one);
     return whole && buffer_bytes(&process->output) == 0;

@@ -148,8 +148,8 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
         self->folder[0] = '\0';
-        return err_say(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
-                       strerror(errno));
+        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
+                            strerror(errno));
     }
 
     char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
@@ -167,7 +167,8 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
         self->folder[0] = '\0';
         const char *what =
             piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
-        return err_say(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what, strerror(error));
+        return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what,
+                            strerror(error));
     }
 
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
@@ -212,7 +213,7 @@ void launcher_close(struct launcher *self) {
 
 static void notify_guard(const struct process *self, char sign) {
     const struct short_text line = short_format("%c %ld\n", sign, (long)self->pid);
-    (void)!write(self->launcher->guard_in, line.at, strlen(line.at));
+    (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
 }
 
 /* ---- its files ---------------------------------------------------------------------- */
@@ -312,8 +313,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     self->pid = 0;
     process_hang_up(self);
     const char *what = piped ? "cannot start" : "no file descriptor left for";
-    return err_say(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", what,
-                   strerror(error));
+    return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", what,
+                        strerror(error));
 }
 
 void process_freeze(struct process *self, bool frozen) {
@@ -360,8 +361,8 @@ void process_end(struct process *self, int64_t timeout_ns) {
 void process_close(struct process *self) {
     if (self->launcher == NULL) return;
     process_kill(self);
-    free(self->input.at);
-    free(self->output.at);
+    free(self->input.data);
+    free(self->output.data);
     *self = (struct process){ .in = -1, .out = -1 };
 }
 
@@ -382,7 +383,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
 bool process_flush(struct process *self) {
     struct buffer *input = &self->input;
     while (self->in >= 0 && input->begin < input->end) {
-        const ssize_t written = write(self->in, input->at + input->begin, buffer_bytes(input));
+        const ssize_t written = write(self->in, input->data + input->begin, buffer_bytes(input));
         if (written > 0) {
             input->begin += (size_t)written;
             self->written += (uint64_t)written;
@@ -398,7 +399,7 @@ bool process_flush(struct process *self) {
 /* The buffered output begins with a line of so many bytes, and a newline. */
 static enum process_read take_line(struct process *self, size_t bytes, const char **line,
                                    size_t *length) {
-    const char *from = self->output.at + self->output.begin;
+    const char *from = self->output.data + self->output.begin;
     const bool skipped = self->skips;
     size_t second;
     *line = from;
@@ -422,7 +423,7 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     for (;;) {
         const size_t bytes = buffer_bytes(output);
         if (bytes > self->searched) {
-            const char *from = output->at + output->begin;
+            const char *from = output->data + output->begin;
             const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);
             if (newline != NULL) return take_line(self, (size_t)(newline - from), line, length);
             self->searched = bytes;
@@ -434,11 +435,11 @@ enum process_read process_read_line(struct process *self, const char **line, siz
             return PROCESS_LONG;
         }
         if (self->out < 0) break;
-        if (!buffer_room(output, READ_BYTES)) {
+        if (!buffer_reserve(output, READ_BYTES)) {
             self->no_memory = true;
             break;
         }
-        const ssize_t count = read(self->out, output->at + output->end, READ_BYTES);
+        const ssize_t count = read(self->out, output->data + output->end, READ_BYTES);
         if (count > 0) output->end += (size_t)count;
         else if (count < 0 && errno == EAGAIN) break;
         else if (count == 0 || errno != EINTR) sys_close(&self->out);
@@ -482,7 +483,7 @@ void stderr_exit_reason(const char *log, size_t length, struct text *out) {
     if (!previous_line(log, &length, line)) return;
     struct text reason = text_local(REASON_BYTES);
     text_add(&reason, line);
-    text_add(out, reason.at);
+    text_add(out, reason.data);
     if (reason.cut) text_add(out, "...");
 
     /* `  File "/home/me/raft.py", line 12, in step`: the last one that is not in a library */
@@ -522,9 +523,9 @@ void process_describe_exit(const struct process *self, struct text *out) {
     stderr_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));
-        if (text_equal(reason.at, strsignal(number))) return; /* the shell says the same */
+        if (text_equal(reason.data, strsignal(number))) return; /* the shell says the same */
     } else {
         text_addf(out, "status %d", status);
     }
-    if (reason.length > 0) text_addf(out, "; its last words: %s", reason.at);
+    if (reason.length > 0) text_addf(out, "; its last words: %s", reason.data);
 }

@@ -40,7 +40,8 @@ static bool has_cluster(const struct engine *self) {
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
     if (!buffer_add(&self->queue, event, sizeof *event))
-        self->err = err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
+        self->err =
+            err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
 /* Also takes over the ring's error, if it has one. */
@@ -87,14 +88,15 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
     REQUIRE(self->sim != NULL && !self->paced);
     struct buffer *queue = &self->queue;
-    const struct event *next = buffer_bytes(queue) > 0 ? (void *)(queue->at + queue->begin) : NULL;
+    const struct event *next =
+        buffer_bytes(queue) > 0 ? (void *)(queue->data + queue->begin) : NULL;
     if (was->kind == EVENT_COMMAND) self->retraced = was->command;
     /* A full pipe shows in the middle of a step's events: that drop jumps the queue. */
     if (next != NULL && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
         next->reason != DROP_FULL) {
         if (!retrace_event(self->sim, was, &self->sink)) return false;
         queue->end -= sizeof *out;
-        memcpy(out, queue->at + queue->end, sizeof *out);
+        memcpy(out, queue->data + queue->end, sizeof *out);
         return true;
     }
     if (next == NULL && !retrace_event(self->sim, was, &self->sink)) return false;
@@ -125,7 +127,7 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     } else {
         self->sim = calloc(1, sizeof *self->sim);
         if (self->sim == NULL)
-            return err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
+            return err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
         sim_init(self->sim, &header->elect, header->seed, false);
         sim_start(self->sim, &self->sink);
     }
@@ -157,7 +159,8 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     enum err err = ERR_NONE;
     *self = (struct engine){ .sink.put = enqueue };
     if (IN_BROWSER && !simulated)
-        return err_say(&self->info, ERR_USAGE, "the browser version has no threads; " PAGE_ADVICE);
+        return err_describe(&self->info, ERR_USAGE,
+                            "the browser version has no threads; " PAGE_ADVICE);
     if (subject_info[header->subject].runs_command &&
         (simulated || subject_info[header->subject].speaks_node_protocol))
         err = programs_prepare(header, command, &self->info);
@@ -169,15 +172,15 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     return err;
 }
 
-enum err engine_open_recording(struct engine *self, const struct recording_source *source,
-                               struct trace_header *header) {
+enum err engine_open_trace_source(struct engine *self, const struct recording_source *source,
+                                  struct trace_header *header) {
     *self = (struct engine){ 0 };
     if (!IN_BROWSER && source->follow)
         return follow_open(&self->follow, source, header, &self->info);
 
     self->recording = calloc(1, sizeof *self->recording);
     if (self->recording == NULL) return ERR_NO_MEMORY;
-    const enum err err = recording_take(self->recording, source, &self->info);
+    const enum err err = trace_source_take(self->recording, source, &self->info);
     if (err != ERR_NONE) return err;
     *header = self->recording->header;
     programs_from_trace(header->programs.command);
@@ -187,10 +190,10 @@ enum err engine_open_recording(struct engine *self, const struct recording_sourc
 void engine_close(struct engine *self) {
     if (has_cluster(self)) cluster_close(self->cluster);
     if (self->sim != NULL && self->ring->kind->close != NULL) self->ring->kind->close(self->ring);
-    if (self->recording != NULL) recording_close(self->recording);
+    if (self->recording != NULL) trace_source_close(self->recording);
     if (!IN_BROWSER && self->follow != NULL) follow_close(self->follow);
     free(self->sim);
-    free(self->queue.at);
+    free(self->queue.data);
     free(self->recording);
     *self = (struct engine){ .stopped = true };
 }
@@ -224,7 +227,7 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
     const struct lines *file = &self->recording->lines;
     if (file->file_bytes > 0)
         self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
-    return recording_next(self->recording, out, &self->err, &self->info);
+    return trace_source_next(self->recording, out, &self->err, &self->info);
 }
 
 int64_t engine_now_us(const struct engine *self) {

@@ -29,7 +29,7 @@ enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 80
 enum { WAY_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
 
 /* Faults at the leader come first: programs get no further than that. */
-static void list_steps(struct ways *self, const struct state *state) {
+static void list_steps(struct fault_search *self, const struct state *state) {
     static const enum command_kind at_one[] = { COMMAND_ISOLATE, COMMAND_KILL, COMMAND_STALL };
     static const enum command_kind at_all[] = { COMMAND_RESIGN, COMMAND_HEAL, COMMAND_REVIVE,
                                                 COMMAND_WAKE };
@@ -59,7 +59,7 @@ static void list_steps(struct ways *self, const struct state *state) {
 
 /* Puts the session at the moment.  The built-in election is copied back to the same addresses,
  * which keeps its pointers valid; programs start again and repeat their past. */
-static bool rewind_ring(struct ways *self) {
+static bool rewind_ring(struct fault_search *self) {
     struct session *session = &self->session;
     struct event event;
     if (self->step_count > 0 && !subject_info[session->header.subject].runs_command) {
@@ -68,7 +68,8 @@ static bool rewind_ring(struct ways *self) {
         return true;
     }
     (void)session_close(session);
-    if (self->past->first > 0) return err_say(&session->info, false, "the beginning is forgotten");
+    if (self->past->first > 0)
+        return err_describe(&session->info, false, "the beginning is forgotten");
     if (!session_fork(session, self->parent, self->past, self->count, self->t_us)) return false;
     while (session_next(session, false, &event) == ENGINE_EVENT) continue; /* of this instant */
     session->monitor.to = NULL;
@@ -84,7 +85,7 @@ static bool rewind_ring(struct ways *self) {
 }
 
 /* False: the way ends earlier, at a violation, an error or the limit of work. */
-static bool run_to(struct ways *self, int64_t until_us) {
+static bool run_to(struct fault_search *self, int64_t until_us) {
     struct monitor *monitor = &self->session.monitor;
     struct sim *sim = self->session.engine.sim;
     const uint64_t weight =
@@ -100,13 +101,13 @@ static bool run_to(struct ways *self, int64_t until_us) {
 
 /* Plays self->way, and leaves in it the commands that had an effect.  If `strict`, the first step
  * without one ends the way.  Returns the index of that step, or of the last. */
-static int play(struct ways *self, bool strict) {
+static int play(struct fault_search *self, bool strict) {
     struct fault_plan *way = &self->way;
     struct monitor *monitor = &self->session.monitor;
     const int count = way->count;
     const int64_t end_us = self->t_us + way->end_us + FAULTS_MAX;
-    if (!rewind_ring(self)) self->stage = WAYS_FAILED;
-    if (self->stage == WAYS_FAILED) return 0;
+    if (!rewind_ring(self)) self->stage = FAULT_SEARCH_FAILED;
+    if (self->stage == FAULT_SEARCH_FAILED) return 0;
 
     struct sim *sim = self->session.engine.sim;
     way->count = 0;
@@ -131,18 +132,18 @@ static int play(struct ways *self, bool strict) {
 
     if (sim->ring.err != ERR_NONE) {
         self->session.info = sim->ring.info;
-        self->stage = WAYS_FAILED;
+        self->stage = FAULT_SEARCH_FAILED;
     } else if (monitor->verdict.violations > 0) {
         self->best = *way;
         self->broken_us = sim->ring.now_us;
         self->silent = whole;
-        self->stage = way->count > 0 ? WAYS_SHORTENING : WAYS_FOUND;
+        self->stage = way->count > 0 ? FAULT_SEARCH_SHRINKING : FAULT_SEARCH_FOUND;
         self->in_vain = 0;
     }
     return count - 1;
 }
 
-static void try_in_order(struct ways *self, const struct timers *timers) {
+static void try_in_order(struct fault_search *self, const struct timers *timers) {
     struct fault_plan *way = &self->way;
     int64_t at_us = 0;
     for (way->count = 0; way->count < self->depth; way->count++) {
@@ -156,7 +157,7 @@ static void try_in_order(struct ways *self, const struct timers *timers) {
     if (at < 0) self->depth++;
 }
 
-static void try_at_random(struct ways *self, const struct trace_header *header) {
+static void try_at_random(struct fault_search *self, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const uint64_t seed = ++self->drawn, before = self->work;
     const struct plan_options options = {
@@ -175,7 +176,7 @@ static void try_at_random(struct ways *self, const struct trace_header *header) 
 
 /* Tries the best way with one change to one command.  Unlike trial_shrink(), this shortens the
  * waits, too, keeps the ring, and returns after each attempt. */
-static void try_shorter(struct ways *self, uint8_t nodes) {
+static void try_shorter(struct fault_search *self, uint8_t nodes) {
     enum { DROP_WITH_WAIT, DROP, NO_WAIT, HALF_WAIT, SPARE_NODE };
     struct fault_plan *way = &self->way;
     *way = self->best;
@@ -192,28 +193,29 @@ static void try_shorter(struct ways *self, uint8_t nodes) {
         edit >= SPARE_NODE && set_has(command->who, node) && set_count(command->who) > 1;
     if (spares) command->who = set_without(command->who, node);
     if (edit <= DROP) command->kind = COMMAND_NOTE;
-    if (++self->in_vain >= edits) self->stage = WAYS_FOUND;
+    if (++self->in_vain >= edits) self->stage = FAULT_SEARCH_FOUND;
     if (saved_us > 0 || (edit == DROP && way->count > 1) || spares) (void)play(self, false);
 }
 
-void ways_try(struct ways *self) {
+void fault_search_try(struct fault_search *self) {
     const struct trace_header *header = &self->parent->header;
     const uint64_t due = HEAD_START_WORK + self->drawn_work * 4 / 3;
-    REQUIRE(self->stage < WAYS_FOUND && self->depth < WAYS_DEPTH_MAX);
-    if (self->stage == WAYS_SHORTENING) try_shorter(self, header->elect.nodes);
+    REQUIRE(self->stage < FAULT_SEARCH_FOUND && self->depth < FAULT_SEARCH_DEPTH_MAX);
+    if (self->stage == FAULT_SEARCH_SHRINKING) try_shorter(self, header->elect.nodes);
     else if (self->depth > 1 && self->work >= due) try_at_random(self, header);
     else try_in_order(self, &header->elect.timers);
 }
 
-void ways_say(const struct ways *self, struct text *out) {
+void fault_search_describe(const struct fault_search *self, struct text *out) {
     int64_t at_us = 0;
     for (int i = 0; i < self->best.count; at_us = self->best.fault[i++].at_us) {
         const struct fault *fault = &self->best.fault[i];
         if (i > 0) text_add(out, ", ");
-        if (fault->at_us > at_us) text_addf(out, "wait %s, ", short_time(fault->at_us - at_us).at);
+        if (fault->at_us > at_us)
+            text_addf(out, "wait %s, ", short_time(fault->at_us - at_us).data);
         command_print(&fault->command, out);
     }
     const int64_t rest_us = self->broken_us - self->t_us - at_us - self->best.count;
-    if (self->best.count == 0) text_addf(out, "just wait %s", short_time(rest_us).at);
-    else if (rest_us > 0) text_addf(out, ", wait %s", short_time(rest_us).at);
+    if (self->best.count == 0) text_addf(out, "just wait %s", short_time(rest_us).data);
+    else if (rest_us > 0) text_addf(out, ", wait %s", short_time(rest_us).data);
 }

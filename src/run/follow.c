@@ -68,7 +68,7 @@ bool follow_next(struct follow *self, struct event *out) {
     return false;
 }
 
-bool follow_say(const struct follow *self, uint8_t selected, struct text *out) {
+bool follow_describe(const struct follow *self, uint8_t selected, struct text *out) {
     const struct feed *shown_feed = NULL;
     int ended = 0;
     for (const struct feed *feed = self->feeds.feed; feed < self->feeds.feed + self->feeds.count;
@@ -78,8 +78,8 @@ bool follow_say(const struct follow *self, uint8_t selected, struct text *out) {
             shown_feed = feed;
     }
     if (ended > 1) text_addf(out, "%d have ended; ", ended);
-    if (shown_feed == NULL) return growing_say_waiting(self->growing, out);
-    feeds_say_end(shown_feed, out);
+    if (shown_feed == NULL) return growing_describe_waiting(self->growing, out);
+    feeds_describe_end(shown_feed, out);
     return true;
 }
 

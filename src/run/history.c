@@ -67,7 +67,7 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
 static const struct block *block_of(const struct history *self, size_t number) {
     const struct buffer *full = &self->store->full;
     const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK * sizeof(struct block);
-    return at < full->end ? (const void *)(full->at + at) : &self->store->filling;
+    return at < full->end ? (const void *)(full->data + at) : &self->store->filling;
 }
 
 /* False: no block is full. */
@@ -86,7 +86,7 @@ static bool pack_block(struct history *self) {
     struct history_store *store = self->store;
     struct block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
-    void *room = buffer_room(&store->full, sizeof block) ? malloc(most) : NULL;
+    void *room = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
     if (room == NULL) return false;
     block.bytes = ZSTD_compress(room, most, &store->open, sizeof store->open, LEVEL);
     block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(room, block.bytes);
@@ -153,7 +153,7 @@ void history_close(struct history *self) {
     struct history_store *store = self->store;
     if (store == NULL) return;
     while (forget_oldest(self)) continue;
-    free(store->full.at);
+    free(store->full.data);
     free(store);
     self->store = NULL;
 }

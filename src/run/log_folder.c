@@ -39,18 +39,19 @@ enum err log_folder_check(struct log_folder logs, const char *run,
     enum err err = ERR_NONE;
     if (logs.path == NULL) return ERR_NONE;
     if (!subject_info[header->subject].has_sandbox)
-        return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
+        return err_describe(info, ERR_USAGE,
+                            "--logs is about real systems (ringleader list systems)");
     name_logs(logs, run, &path);
-    DIR *folder = opendir(path.at);
+    DIR *folder = opendir(path.data);
     if (folder == NULL)
         return errno == ENOENT ? ERR_NONE
-                               : output_refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                               : output_refuse(path.data, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                                strerror(errno), info);
     const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
-        err = err_say(info, ERR_USAGE,
-                      "--logs: %.200s has %.60s already; name another folder, or add --force",
-                      path.at, log);
+        err = err_describe(info, ERR_USAGE,
+                           "--logs: %.200s has %.60s already; name another folder, or add --force",
+                           path.data, log);
     closedir(folder);
     return err;
 }
@@ -63,15 +64,15 @@ enum err log_folder_open(struct log_folder logs, const char *run, struct trace_h
     if (err != ERR_NONE || logs.path == NULL) return err;
     name_logs(logs, run, &path);
     const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
-                      (mkdir(path.at, 0777) == 0 || errno == EEXIST);
-    DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
-    if (folder == NULL) return output_refuse(path.at, ERR_WRITE, strerror(errno), info);
+                      (mkdir(path.data, 0777) == 0 || errno == EEXIST);
+    DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;
+    if (folder == NULL) return output_refuse(path.data, ERR_WRITE, strerror(errno), info);
     if (strlen(whole) >= sizeof header->log_folder)
-        err = output_refuse(path.at, ERR_WRITE, strerror(ENAMETOOLONG), info);
+        err = output_refuse(path.data, ERR_WRITE, strerror(ENAMETOOLONG), info);
     for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
         if (unlinkat(dirfd(folder), log, 0) != 0)
-            err = err_say(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.at, log,
-                          strerror(errno));
+            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.data, log,
+                               strerror(errno));
     }
     closedir(folder);
     text_copy(header->log_folder, sizeof header->log_folder, whole);

@@ -31,7 +31,7 @@ static enum err read_pipe(struct log_reader *reader, const struct recording_sour
     struct text name = text_local(16);
     const enum err err =
         log_files_read_descriptor(reader, lines_input_name(path, at + 1, &name), pipe->fd,
-                                  pipe->unread.at, pipe->unread.end, info);
+                                  pipe->unread.data, pipe->unread.end, info);
     lines_close(pipe);
     return err;
 }
@@ -55,9 +55,9 @@ enum err log_operands_read(struct log_reader **reader, const struct recording_so
         if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
             *trace = pipe->path;
             if (i == 0) return ERR_NONE;
-            return err_say(info, ERR_USAGE,
-                           "%.150s is a trace and %.150s is not: name either a trace or logs",
-                           *trace, source->paths[0]);
+            return err_describe(info, ERR_USAGE,
+                                "%.150s is a trace and %.150s is not: name either a trace or logs",
+                                *trace, source->paths[0]);
         }
         err = read_pipe(*reader, source, i, pipe, info);
     }

@@ -79,11 +79,12 @@ static bool is_python(const char *path) {
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
     if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
-        return err_say(info, ERR_USAGE, "there is no file `%s`", path);
+        return err_describe(info, ERR_USAGE, "there is no file `%s`", path);
     if (!is_executable(path))
-        return err_say(info, ERR_USAGE,
-                       "`%s` is not executable: chmod +x %s, or name what runs it (python3 %s)",
-                       path, path, path);
+        return err_describe(
+            info, ERR_USAGE,
+            "`%s` is not executable: chmod +x %s, or name what runs it (python3 %s)", path, path,
+            path);
 
     /* Without "#!" the shell would run a Python file as its own script. */
     FILE *file = is_python(path) ? fopen(path, "re") : NULL;
@@ -92,10 +93,10 @@ static enum err check_file(const char *path, struct err_info *info) {
     const bool shebang = fgets(begin, sizeof begin, file) != NULL && text_equal(begin, "#!");
     fclose(file);
     if (shebang) return ERR_NONE;
-    return err_say(info, ERR_USAGE,
-                   "`%s` does not say what runs it: its first line should be "
-                   "`#!/usr/bin/env python3` (or run `python3 %s`)",
-                   path, path);
+    return err_describe(info, ERR_USAGE,
+                        "`%s` does not say what runs it: its first line should be "
+                        "`#!/usr/bin/env python3` (or run `python3 %s`)",
+                        path, path);
 }
 
 enum err programs_find(const char *command, struct err_info *info) {
@@ -104,8 +105,8 @@ enum err programs_find(const char *command, struct err_info *info) {
     if (program != NULL) {
         const char *tool = is_c(program) ? "cc" : "python3";
         if (programs_on_path(tool)) return ERR_NONE;
-        return err_say(info, ERR_USAGE, "`%s` needs %s, which is not installed", program->name,
-                       tool);
+        return err_describe(info, ERR_USAGE, "`%s` needs %s, which is not installed", program->name,
+                            tool);
     }
     if (!program_name(command, word)) return ERR_NONE;
     if (strchr(word, '/') != NULL) return check_file(word, info);
@@ -113,11 +114,12 @@ enum err programs_find(const char *command, struct err_info *info) {
         const char *script = strstr(command, word) + strlen(word);
         const bool python = text_starts(word, "python") && program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0) return ERR_NONE;
-        return err_say(info, ERR_USAGE, "there is no file `%s`", word);
+        return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
     }
     if (access(word, F_OK) == 0)
-        return err_say(info, ERR_USAGE,
-                       "there is no program `%s`; the file in this folder is `./%s`", word, word);
+        return err_describe(info, ERR_USAGE,
+                            "there is no program `%s`; the file in this folder is `./%s`", word,
+                            word);
 
     const char *names[40] = { "python3" };
     int count = 1;
@@ -128,9 +130,9 @@ enum err programs_find(const char *command, struct err_info *info) {
         if (strcasestr(systems[i].title, word) != NULL) near = systems[i].name;
     }
     if (near == NULL || text_equal(near, word))
-        return err_say(info, ERR_USAGE, "there is no program `%s`", word);
-    return err_say(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word, near,
-                   gallery_find(near) != NULL ? " (ringleader list nodes)" : "");
+        return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
+    return err_describe(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word,
+                        near, gallery_find(near) != NULL ? " (ringleader list nodes)" : "");
 }
 
 /* ---- commands from traces --------------------------------------------------------------- */
@@ -145,13 +147,13 @@ void programs_from_trace(const char *command) {
 
 enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted) || text_equal(command, trusted)) return ERR_NONE;
-    return err_say(info, ERR_USAGE,
-                   "a trace does not choose what is run here: ringleader replay TRACE -- %s",
-                   command);
+    return err_describe(info, ERR_USAGE,
+                        "a trace does not choose what is run here: ringleader replay TRACE -- %s",
+                        command);
 }
 
 enum err programs_refuse_system(struct err_info *info) {
-    return err_say(
+    return err_describe(
         info, ERR_USAGE,
         "a real system runs only in real time: in the dashboard, `run`, `compare` and `survey`");
 }
@@ -173,14 +175,14 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     text_add(path, programs_launcher.folder);
     text_addf(path, "/%s%s", file->name, ending);
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    bool written = access(path->at, F_OK) == 0;
-    FILE *out = written ? NULL : fopen(path->at, "we");
+    bool written = access(path->data, F_OK) == 0;
+    FILE *out = written ? NULL : fopen(path->data, "we");
     if (out != NULL) {
         print_lines(out, file->bytes);
         written = fclose(out) == 0;
     }
     ENSURE(pthread_mutex_unlock(&lock) == 0);
-    return written ? ERR_NONE : err_say(info, ERR_WRITE, "cannot write %s", path->at);
+    return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {

@@ -31,8 +31,8 @@
 
 /* Parses the next line that is not empty; ENGINE_EVENT stands for a record of any kind.  A last
  * line that is torn counts as the end. */
-static enum engine_answer next_record(struct recording *self, struct trace_line *out, enum err *err,
-                                      struct err_info *info) {
+static enum engine_answer next_record(struct trace_source *self, struct trace_line *out,
+                                      enum err *err, struct err_info *info) {
     for (;;) {
         const char *line = NULL;
         size_t bytes = 0;
@@ -58,7 +58,7 @@ static enum engine_answer next_record(struct recording *self, struct trace_line 
 }
 
 /* Requires that self->lines is open. */
-static enum err read_header(struct recording *self, struct err_info *info) {
+static enum err read_header(struct trace_source *self, struct err_info *info) {
     struct trace_line record;
     enum err err = ERR_NONE;
     self->of_trace = true;
@@ -75,34 +75,34 @@ static enum err read_header(struct recording *self, struct err_info *info) {
     return ERR_NONE;
 }
 
-enum err recording_open(struct recording *self, const char *path, struct err_info *info) {
-    *self = (struct recording){ .of_trace = true };
+enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
+    *self = (struct trace_source){ .of_trace = true };
     enum err err = lines_open(&self->lines, path, TRACE_LINE_READ_BYTES, info);
     if (err == ERR_NONE) err = read_header(self, info);
-    if (err != ERR_NONE) recording_close(self);
+    if (err != ERR_NONE) trace_source_close(self);
     return err;
 }
 
 /* May this record follow those before it? */
-static bool is_in_order(const struct recording *self, const struct trace_line *record,
+static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
                         struct err_info *why) {
     const struct event *event = &record->event;
-    if (record->kind == LINE_HEADER) return err_say(why, false, "a second header");
+    if (record->kind == LINE_HEADER) return err_describe(why, false, "a second header");
     if (record->kind == LINE_VERDICT)
-        return !self->has_verdict || err_say(why, false, "a second verdict");
-    if (self->has_verdict) return err_say(why, false, "an event after the verdict");
+        return !self->has_verdict || err_describe(why, false, "a second verdict");
+    if (self->has_verdict) return err_describe(why, false, "an event after the verdict");
     if (event->t_us < self->t_us)
-        return err_say(why, false,
-                       "time falls: t_us %" PRId64 " after %" PRId64
-                       "; events must be in time order",
-                       event->t_us, self->t_us);
+        return err_describe(why, false,
+                            "time falls: t_us %" PRId64 " after %" PRId64
+                            "; events must be in time order",
+                            event->t_us, self->t_us);
     if (event->seq <= self->seq)
-        return err_say(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise", event->seq,
-                       self->seq);
+        return err_describe(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
+                            event->seq, self->seq);
     return true;
 }
 
-static enum engine_answer next_of_trace(struct recording *self, struct event *out, enum err *err,
+static enum engine_answer next_of_trace(struct trace_source *self, struct event *out, enum err *err,
                                         struct err_info *info) {
     struct trace_line record;
     enum engine_answer answer;
@@ -119,8 +119,9 @@ static enum engine_answer next_of_trace(struct recording *self, struct event *ou
         self->verdict = record.verdict;
     }
     if (answer == ENGINE_END && !self->has_verdict) {
-        err_info_say(info, "the trace ends %s: it was cut short, and is taken as far as it goes",
-                     *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
+        err_info_describe(
+            info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+            *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
         (void)lines_refuse(&self->lines, 1, info->text, info);
         *err = ERR_CUT_SHORT;
     }
@@ -129,7 +130,7 @@ static enum engine_answer next_of_trace(struct recording *self, struct event *ou
 
 /* ---- log files ---- */
 
-enum err recording_make_events(struct recording *self) {
+enum err trace_source_make_events(struct trace_source *self) {
     self->events = calloc(1, sizeof *self->events);
     if (self->events == NULL || to_events_open(self->events, self->analysis, false) != ERR_NONE)
         return ERR_NO_MEMORY;
@@ -139,14 +140,14 @@ enum err recording_make_events(struct recording *self) {
 }
 
 /* False: there are no more events, and the verdict is set. */
-static bool next_of_logs(struct recording *self, struct event *out) {
+static bool next_of_logs(struct trace_source *self, struct event *out) {
     self->has_verdict = !to_events_next(self->events, out);
     if (self->has_verdict) self->verdict = self->events->verdict;
     else self->lines.line_no = out->seq + 1;
     return !self->has_verdict;
 }
 
-static void close_logs(struct recording *self) {
+static void close_logs(struct trace_source *self) {
     if (self->events != NULL) to_events_close(self->events);
     free(self->events);
     analysis_free(self->analysis);
@@ -158,7 +159,7 @@ static void close_logs(struct recording *self) {
 
 /* Sets *trace to a path that is a trace, or else reads all paths as logs and analyses them.
  *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
-static enum err find_trace_or_read_logs(struct recording *self,
+static enum err find_trace_or_read_logs(struct trace_source *self,
                                         const struct recording_source *source, bool empty_is_trace,
                                         const char **trace, struct err_info *info) {
     REQUIRE(source->path_count > 0);
@@ -187,55 +188,56 @@ static enum err find_trace_or_read_logs(struct recording *self,
     return analysis_new(&self->analysis, self->reader, &source->analysis, info);
 }
 
-enum err recording_take_logs(struct recording *self, const struct recording_source *source,
-                             struct err_info *info) {
+enum err trace_source_take_logs(struct trace_source *self, const struct recording_source *source,
+                                struct err_info *info) {
     const char *trace;
     enum err err = find_trace_or_read_logs(self, source, false, &trace, info);
     if (err == ERR_NONE && trace != NULL)
-        err = err_say(info, ERR_USAGE,
-                      "%.150s is a trace, not a log: `ringleader verify` judges it, and "
-                      "`ringleader replay` shows it",
-                      trace);
+        err = err_describe(info, ERR_USAGE,
+                           "%.150s is a trace, not a log: `ringleader verify` judges it, and "
+                           "`ringleader replay` shows it",
+                           trace);
 
-    if (err != ERR_NONE) recording_close(self);
+    if (err != ERR_NONE) trace_source_close(self);
     return err;
 }
 
 /* ---- either of them ---- */
 
 /* The browser reads one trace, and no logs. */
-static enum err take_in_browser(struct recording *self, const struct recording_source *source,
+static enum err take_in_browser(struct trace_source *self, const struct recording_source *source,
                                 struct err_info *info) {
     enum content content;
     if (!trace_or_logs_sniff(source->paths[0], &content)) return ERR_NO_MEMORY;
     if (content == CONTENT_OTHER || source->path_count > 1 || source->follow)
-        return err_say(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
-    return recording_open(self, source->paths[0], info);
+        return err_describe(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
+    return trace_source_open(self, source->paths[0], info);
 }
 
-enum err recording_take(struct recording *self, const struct recording_source *source,
-                        struct err_info *info) {
+enum err trace_source_take(struct trace_source *self, const struct recording_source *source,
+                           struct err_info *info) {
     if (IN_BROWSER) return take_in_browser(self, source, info);
 
     const char *trace;
     enum err err = find_trace_or_read_logs(self, source, true, &trace, info);
     if (err == ERR_NONE && trace == NULL) {
-        err = recording_make_events(self);
+        err = trace_source_make_events(self);
     } else if (err == ERR_NONE && source->path_count > 1 && !source->several_traces) {
-        err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
-                      source->command, trace);
+        err =
+            err_describe(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
+                         source->command, trace);
     } else if (err == ERR_NONE) {
         close_logs(self);
-        if (self->lines.unread.at == NULL) return recording_open(self, source->paths[0], info);
+        if (self->lines.unread.data == NULL) return trace_source_open(self, source->paths[0], info);
         err = read_header(self, info); /* of a pipe that is open already */
     }
 
-    if (err != ERR_NONE) recording_close(self);
+    if (err != ERR_NONE) trace_source_close(self);
     return err;
 }
 
-enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
-                                  struct err_info *info) {
+enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
+                                     struct err_info *info) {
     *err = ERR_NONE;
     if (IN_BROWSER || self->reader == NULL) {
         const enum engine_answer answer = next_of_trace(self, out, err, info);
@@ -248,32 +250,32 @@ enum engine_answer recording_next(struct recording *self, struct event *out, enu
     return ENGINE_EVENT;
 }
 
-void recording_close(struct recording *self) {
+void trace_source_close(struct trace_source *self) {
     lines_close(&self->lines);
     if (!IN_BROWSER) close_logs(self);
 }
 
-void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
+void trace_source_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
     if (subject_info[header->subject].has_wall_clock) logs_add_moment(&header->logs, t_us, out);
     else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
 }
 
-int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
-                        const char *command, FILE *out) {
+int64_t trace_source_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
+                           const char *command, FILE *out) {
     if (at_us <= last_us) return at_us;
     struct text time = text_local(64);
-    recording_add_time(header, last_us, &time);
+    trace_source_add_time(header, last_us, &time);
     print(out, "ringleader: %s: the %s at %s: as of then\n", command,
-          header->subject == SUBJECT_LOGS ? "logs end" : "trace ends", time.at);
+          header->subject == SUBJECT_LOGS ? "logs end" : "trace ends", time.data);
     return last_us;
 }
 
-enum err recording_moment(const struct trace_header *header, const char *option, const char *text,
-                          int64_t *us, struct err_info *info) {
+enum err trace_source_moment(const struct trace_header *header, const char *option,
+                             const char *text, int64_t *us, struct err_info *info) {
     if (text == NULL || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
     if (*us < 0) *us = 0;
 
     if (subject_info[header->subject].has_wall_clock) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
-                   option, text, DURATION_SYNTAX);
+    return err_describe(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
+                        option, text, DURATION_SYNTAX);
 }

@@ -43,11 +43,11 @@ static bool means_settings(const char *words) {
     text_add_n(&word, words, strcspn(words, " =,+"));
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         known[i] = setting_word((enum setting)i);
-        if (word.length == 0 || text_equal(known[i], word.at)) return true;
+        if (word.length == 0 || text_equal(known[i], word.data)) return true;
     }
     if (gallery_find(words) != NULL || system_find(words) != NULL) return false;
-    return strpbrk(word.at, "/.") == NULL && !programs_on_path(word.at) &&
-           text_nearest(word.at, known, SETTING_COUNT) != NULL;
+    return strpbrk(word.data, "/.") == NULL && !programs_on_path(word.data) &&
+           text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
 
 bool second_parse(struct settings *over, const char *words, struct statement_error *error) {
@@ -84,34 +84,35 @@ bool second_header(const struct trace_header *first, struct settings *over,
     if (first->subject == SUBJECT_PROGRAM && (over->given & SETTINGS_OF_ELECTION) != 0)
         over->given |= 1u << SETTING_PROGRAM;
     if (first->engine == ENGINE_CHECK)
-        return err_say(why, false, "a trace from `check` cannot be simulated");
+        return err_describe(why, false, "a trace from `check` cannot be simulated");
     if (settings_have(over, SETTING_ENGINE) && over->engine != ENGINE_SIM)
-        return err_say(why, false, "%s",
-                       subject_info[first->subject].runs_in_real_time
-                           ? "a real system has only one engine"
-                           : "the second world is always simulated");
+        return err_describe(why, false, "%s",
+                            subject_info[first->subject].runs_in_real_time
+                                ? "a real system has only one engine"
+                                : "the second world is always simulated");
     if (settings_have(over, SETTING_NODES) && over->nodes < elect->nodes)
-        return err_say(why, false,
-                       "it needs the nodes A to %s, too: what happens to them happens in both",
-                       node_name((uint8_t)(elect->nodes - 1)));
+        return err_describe(why, false,
+                            "it needs the nodes A to %s, too: what happens to them happens in both",
+                            node_name((uint8_t)(elect->nodes - 1)));
 
     /* Keep the first run's timers, so that nothing else differs.  If they do not fit (another hop,
      * more nodes), derive all but the heartbeat, and then that, too. */
-    struct complaints wrong;
+    struct diagnostics wrong;
     for (int attempt = 0; attempt < 3; attempt++) {
         struct settings all;
         struct timers *timers = &all.timers;
         settings_of_run(first, &all);
         if (attempt > 0)
-            timers->hop_timeout_us = timers->lease_us = timers->promise_us = timers->stand_us = 0;
+            timers->hop_timeout_us = timers->lease_us = timers->promise_us =
+                timers->pre_vote_interval_us = 0;
         if (attempt > 1) timers->heartbeat_us = 0;
         if (settings_have(over, SETTING_NODES)) all.ring.count = 0;
         settings_override(&all, over);
         all.given &= ~(not_inherited(first, &all) & ~over->given);
 
         if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
-            return err_say(why, false,
-                           "a real system runs only beside a real one; see ringleader compare");
+            return err_describe(
+                why, false, "a real system runs only beside a real one; see ringleader compare");
         if (!setup_header(&all, NULL, NULL, out, &wrong)) continue;
         text_copy(out->scenario, sizeof out->scenario, first->scenario);
         if (!subject_info[first->subject].runs_in_real_time) out->engine = ENGINE_SIM;
@@ -148,7 +149,8 @@ static bool restart(struct second_run *self, struct err_info *why) {
     self->paired_us = TIME_PAST;
     self->impaired = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) self->partners.of[i] = i;
-    if (!history_open(&self->history, &self->header)) return err_say(why, false, "out of memory");
+    if (!history_open(&self->history, &self->header))
+        return err_describe(why, false, "out of memory");
 
     const struct session_options options = { .header = &self->header, .interactive = true };
     programs_launcher.watched = true; /* the screen is frozen meanwhile: do not wait long */
@@ -161,7 +163,7 @@ static bool restart(struct second_run *self, struct err_info *why) {
 struct second_run *second_open(const struct trace_header *first, const struct settings *over,
                                struct err_info *why) {
     struct second_run *self = calloc(1, sizeof *self);
-    err_info_say(why, "out of memory");
+    err_info_describe(why, "out of memory");
     if (self == NULL) return NULL;
     self->first = *first;
     self->over = *over;
@@ -290,7 +292,7 @@ bool second_follow(struct second_run *self, const struct history *first, int64_t
     self->run = first->run;
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
-        return err_say(why, false, "the beginning of the run is forgotten");
+        return err_describe(why, false, "the beginning of the run is forgotten");
     self->caught_up = catch_up(self, first, to_us);
     *why = self->session.info;
     return self->session.err == ERR_NONE;

@@ -40,8 +40,8 @@
 static void check_trace(struct session *self) {
     const int failure = self->trace.failure;
     if (failure == 0 || self->err != ERR_NONE) return;
-    self->err = err_say(&self->info, failure == EPIPE ? ERR_PIPE_CLOSED : ERR_WRITE,
-                        "cannot write the trace: %s", strerror(failure));
+    self->err = err_describe(&self->info, failure == EPIPE ? ERR_PIPE_CLOSED : ERR_WRITE,
+                             "cannot write the trace: %s", strerror(failure));
 }
 
 /* The monitor's sink. */
@@ -84,7 +84,7 @@ static void begin_playing(struct session *self, const struct scenario *scenario)
 
 static void report_expectation(struct session *self, const struct player_action *result) {
     struct event event;
-    describe(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
+    make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
     event.met = result->met;
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
@@ -186,10 +186,10 @@ static int64_t play(struct session *self) {
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
     struct statement_error error;
     if (scenario != NULL && self->recorded)
-        return err_say(why, false, "cannot play a scenario on a recording");
+        return err_describe(why, false, "cannot play a scenario on a recording");
     if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
-        return err_say(why, false, "%s:%u:%u: %s", scenario->header.name, error.line, error.column,
-                       error.message);
+        return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
+                            error.column, error.message);
     self->replaced_us = time_min(self->replaced_us, self->now_us);
     begin_playing(self, scenario);
     return true;
@@ -197,10 +197,10 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
 
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
     REQUIRE(statement->kind == STATEMENT_EXPECT);
-    if (self->recorded) return err_say(why, false, "a recording has no future to check");
+    if (self->recorded) return err_describe(why, false, "a recording has no future to check");
     struct player *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
-        return err_say(why, false, "too many expectations are open: wait for one of them");
+        return err_describe(why, false, "too many expectations are open: wait for one of them");
     condition_forget_outages(&expect->watch, 0); /* asked by hand, it is about the whole run */
     expect->watch.outage = self->monitor.state.availability.longest;
     self->monitor.expected |= condition_expected(&statement->condition);
@@ -219,7 +219,7 @@ enum err session_open(struct session *self, const struct session_options *option
     self->interactive = options->interactive;
     self->recorded = options->recording != NULL;
     if (self->recorded) {
-        self->err = engine_open_recording(&self->engine, options->recording, &self->header);
+        self->err = engine_open_trace_source(&self->engine, options->recording, &self->header);
     } else {
         self->header = *options->header;
         self->err = engine_open(&self->engine, &self->header, options->clock);
@@ -301,7 +301,8 @@ enum err session_close(struct session *self) {
     self->sink.put = NULL;
     if (self->file != NULL && self->file != stdout && fclose(self->file) != 0 &&
         self->err == ERR_NONE)
-        self->err = err_say(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
+        self->err =
+            err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
     return self->err;
 }
 
@@ -361,10 +362,10 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         if (field != NULL) {
             const bool ours = text_equal(header.program, program_version);
             (void)session_close(self);
-            return err_say(&self->info, false,
-                           "cannot branch: event %zu (%s) does not repeat: `%s` differs%s%s", i + 1,
-                           event_name(kind), field, ours ? "" : "; it was recorded by ",
-                           ours ? "" : header.program);
+            return err_describe(&self->info, false,
+                                "cannot branch: event %zu (%s) does not repeat: `%s` differs%s%s",
+                                i + 1, event_name(kind), field, ours ? "" : "; it was recorded by ",
+                                ours ? "" : header.program);
         }
         skip_players_to(self, &was);
         fold(self, &was, true);

@@ -60,31 +60,31 @@ int setup_refuse(const char *format, ...) {
     return EXIT_USAGE;
 }
 
-static void clear(struct complaints *self, const char *source) {
+static void clear(struct diagnostics *self, const char *source) {
     self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
     self->exit = EXIT_HOLDS;
     self->lines[0] = '\0';
 }
 
-void setup_complain(struct complaints *self, int exit, uint32_t line, uint32_t column,
-                    const char *message) {
+void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
+                     const char *message) {
     const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
     const size_t length = strlen(self->lines);
     (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
                       line > 0 ? place : "ringleader: ", exit == EXIT_HOLDS ? "warning: " : "",
                       message);
     if (self->exit != EXIT_HOLDS) return;
-    err_info_say(&self->first, "%s%s", place, message);
+    err_info_describe(&self->first, "%s%s", place, message);
     self->exit = exit;
 }
 
 /* Of the first `count` entries of `errors`. */
-static void complain_of_errors(struct complaints *self, int count) {
+static void complain_of_errors(struct diagnostics *self, int count) {
     for (int i = 0; i < count; i++)
-        setup_complain(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
+        diagnostics_add(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
 }
 
-int setup_say(const struct complaints *self) {
+int diagnostics_print(const struct diagnostics *self) {
     print_lines(stderr, self->lines);
     return self->exit;
 }
@@ -100,30 +100,30 @@ static bool is_of_gallery(const struct settings *settings) {
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
 
-static void check_gallery(const struct scenario *scenario, struct complaints *wrong) {
+static void check_gallery(const struct scenario *scenario, struct diagnostics *wrong) {
     struct settings second;
     struct statement_error error;
     const uint32_t line = scenario->beside_line, column = scenario->beside_column;
     if (!is_of_gallery(&scenario->header))
-        setup_complain(wrong, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
-                       scenario->program_column, SCENARIO_ONLY_GALLERY);
+        diagnostics_add(wrong, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
+                        scenario->program_column, SCENARIO_ONLY_GALLERY);
     if (line == 0) return;
     if (!second_parse(&second, scenario->beside, &error))
-        setup_complain(wrong, EXIT_USAGE, line, column + error.column - 1, error.message);
+        diagnostics_add(wrong, EXIT_USAGE, line, column + error.column - 1, error.message);
     else if (!is_of_gallery(&second))
-        setup_complain(wrong, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
+        diagnostics_add(wrong, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
 }
 
-static struct scenario *parse(const char *bytes, size_t length, struct complaints *wrong) {
+static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *wrong) {
     if (length > SCENARIO_BYTES_MAX) {
-        setup_complain(
+        diagnostics_add(
             wrong, EXIT_USAGE, 0, 0,
             text_temp("%.300s is larger than %d bytes", wrong->source, SCENARIO_BYTES_MAX));
         return NULL;
     }
     struct scenario *scenario = malloc(sizeof *scenario);
     if (scenario == NULL) {
-        setup_complain(wrong, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
+        diagnostics_add(wrong, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
         return NULL;
     }
     /* Its name is that of its file, without the folder and ".ring". */
@@ -133,8 +133,8 @@ static struct scenario *parse(const char *bytes, size_t length, struct complaint
     if (end == NULL || !text_equal(end, ".ring")) end = base + strlen(base);
     if (!text_equal(wrong->source, WRITTEN_SOURCE)) text_add_n(&name, base, (size_t)(end - base));
 
-    complain_of_errors(wrong,
-                       scenario_parse(bytes, length, name.at, scenario, errors, ERRORS_SHOWN_MAX));
+    complain_of_errors(
+        wrong, scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
     if (wrong->exit == EXIT_HOLDS) check_gallery(scenario, wrong);
     if (wrong->exit == EXIT_HOLDS) return scenario;
     free(scenario);
@@ -156,7 +156,7 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
-struct scenario *setup_load(const char *path, struct complaints *wrong) {
+struct scenario *setup_load(const char *path, struct diagnostics *wrong) {
     if (builtin_find(path) != NULL && !setup_is_file(path)) return setup_load_builtin(path, wrong);
     clear(wrong, path);
     size_t length;
@@ -167,31 +167,31 @@ struct scenario *setup_load(const char *path, struct complaints *wrong) {
     const char *names[100];
     int count = 0;
     for (; count < builtin_count && count < 100; count++) names[count] = builtins[count].name;
-    setup_complain(
+    diagnostics_add(
         wrong, code, 0, 0,
         text_temp("cannot read %.300s: %s%s", path, reason, did_you_mean(path, names, count)));
     return NULL;
 }
 
-struct scenario *setup_load_builtin(const char *name, struct complaints *wrong) {
+struct scenario *setup_load_builtin(const char *name, struct diagnostics *wrong) {
     const struct builtin *builtin = builtin_find(name);
     clear(wrong, name);
     return parse(builtin->bytes, builtin->length, wrong);
 }
 
-struct scenario *setup_load_written(const char *lines, struct complaints *wrong) {
+struct scenario *setup_load_written(const char *lines, struct diagnostics *wrong) {
     struct text text = text_in(loaded, sizeof loaded);
     const char end = scenario_line_end(lines);
     for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
         at = scenario_next_line(at, end, &text);
     clear(wrong, WRITTEN_SOURCE);
-    return parse(text.at, text.cut ? sizeof loaded : text.length, wrong);
+    return parse(text.data, text.cut ? sizeof loaded : text.length, wrong);
 }
 
 /* ---- the header ------------------------------------------------------------------------- */
 
 static void check_timers(const struct timers *timers, const struct settings *settings,
-                         struct complaints *wrong) {
+                         struct diagnostics *wrong) {
     /* Blame the first line that sets a timer; 0, the command line, comes before all. */
     uint32_t line = UINT32_MAX;
     for (enum setting i = SETTING_HOP; i <= SETTING_DRIFT; i++) {
@@ -203,16 +203,16 @@ static void check_timers(const struct timers *timers, const struct settings *set
         struct text text = text_local(300);
         if (timers_hold(timers, i)) continue;
         timers_explain(timers, i, 0, &text);
-        setup_complain(wrong, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1, text.at);
+        diagnostics_add(wrong, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1, text.data);
     }
     if (wrong->exit != EXIT_HOLDS)
-        setup_complain(wrong, EXIT_USAGE, line, 1,
-                       "these timers are refused; change them, or allow them with --unsafe");
+        diagnostics_add(wrong, EXIT_USAGE, line, 1,
+                        "these timers are refused; change them, or allow them with --unsafe");
 }
 
 /* Of clocks that may lead to two leaders, unless the scenario expects that. */
 static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
-                          struct complaints *wrong) {
+                          struct diagnostics *wrong) {
     if ((scenario_expected(scenario) >> PROPERTY_S2 & 1u) != 0) return;
     for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {
         const struct scenario_line *line = &scenario->line[i];
@@ -220,7 +220,7 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
         if (line->statement.kind != STATEMENT_COMMAND ||
             !command_warn(&line->statement.command, drift_ppm, &warning))
             continue;
-        setup_complain(wrong, EXIT_HOLDS, line->line, line->column, warning.at);
+        diagnostics_add(wrong, EXIT_HOLDS, line->line, line->column, warning.data);
         warned++;
     }
 }
@@ -235,16 +235,17 @@ static bool options_suit(const struct settings *over, enum subject subject, cons
     for (enum setting i = 0; i < SETTING_COUNT; i++) {
         if (((over->given & (by_system | by_program)) >> i & 1) == 0) continue;
         if ((by_system >> i & 1) != 0)
-            return err_say(why, false,
-                           "--%s is %s for real systems: -- NAME, or --state COMMAND -- START "
-                           "(ringleader help systems)",
-                           setting_word(i), is_system ? "not" : "only");
+            return err_describe(why, false,
+                                "--%s is %s for real systems: -- NAME, or --state COMMAND -- START "
+                                "(ringleader help systems)",
+                                setting_word(i), is_system ? "not" : "only");
         if (runs_command)
-            return err_say(why, false,
-                           "--%s is a setting of the built-in election; the nodes run `%.300s`",
-                           setting_word(i), program);
-        return err_say(why, false, "--%s needs a program for the nodes: ringleader ... -- PROGRAM",
-                       setting_word(i));
+            return err_describe(
+                why, false, "--%s is a setting of the built-in election; the nodes run `%.300s`",
+                setting_word(i), program);
+        return err_describe(why, false,
+                            "--%s needs a program for the nodes: ringleader ... -- PROGRAM",
+                            setting_word(i));
     }
     return true;
 }
@@ -261,22 +262,22 @@ static enum subject subject_of(const struct settings *all) {
  * clients and the number of nodes in `run`. */
 static bool choose_subject(const struct settings *over, struct settings *all,
                            const struct scenario *scenario, struct trace_header *run,
-                           struct complaints *wrong) {
+                           struct diagnostics *wrong) {
     struct statement_error error;
     struct err_info info;
     run->subject = subject_of(all);
     const enum err err =
         run->subject == SUBJECT_SYSTEM ? systems_complete(all, &run->has_clients, &info) : ERR_NONE;
     if (err != ERR_NONE) {
-        setup_complain(wrong, err_exit_code(err), 0, 0, info.text);
+        diagnostics_add(wrong, err_exit_code(err), 0, 0, info.text);
         return false;
     }
 
     if (!settings_check(all, &error))
-        setup_complain(wrong, EXIT_USAGE, all->line[SETTING_RING], error.column, error.message);
+        diagnostics_add(wrong, EXIT_USAGE, all->line[SETTING_RING], error.column, error.message);
     if (wrong->exit == EXIT_HOLDS &&
         !options_suit(over, run->subject, all->programs.command, &info))
-        setup_complain(wrong, EXIT_USAGE, 0, 0, info.text);
+        diagnostics_add(wrong, EXIT_USAGE, 0, 0, info.text);
     if (wrong->exit != EXIT_HOLDS) return false;
 
     run->elect.nodes = all->nodes;
@@ -284,12 +285,12 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         complain_of_errors(wrong, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_info[run->subject].speaks_node_protocol &&
         programs_find(all->programs.command, &info) != ERR_NONE)
-        setup_complain(wrong, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
+        diagnostics_add(wrong, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
     return wrong->exit == EXIT_HOLDS;
 }
 
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
-                  struct trace_header *out, struct complaints *wrong) {
+                  struct trace_header *out, struct diagnostics *wrong) {
     struct settings all;
     struct trace_header run = { 0 };
     clear(wrong, source != NULL ? source : "");

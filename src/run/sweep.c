@@ -110,7 +110,7 @@ struct injector {
     struct trial *trial;
     const struct fault_plan *plan;
     struct session session;
-    struct chooser chance;
+    struct rng chance;
     uint16_t next;                /* fault of the plan */
     uint16_t given;               /* commands so far */
     bool time_passed;             /* without an event */
@@ -152,18 +152,18 @@ static struct node_set live_nodes(const struct injector *self) {
 static void revive_and_kill_again(struct injector *self, uint8_t revived) {
     submit_to(self, COMMAND_REVIVE, set_of(revived));
     const struct node_set live = live_nodes(self);
-    if (choose(&self->chance, 2) != 0) {
+    if (rng_below(&self->chance, 2) != 0) {
         submit_to(self, COMMAND_KILL, live);
         return;
     }
     const bool plan_is_full =
         self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
     if (set_is_empty(live) || plan_is_full) return;
-    uint32_t nth = choose(&self->chance, set_count(live));
+    uint32_t nth = rng_below(&self->chance, set_count(live));
     uint8_t node = 0;
     while (!set_has(live, node) || nth-- > 0) node++;
     const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
-    if (leader != NODE_NONE && choose(&self->chance, 2) == 0) node = leader;
+    if (leader != NODE_NONE && rng_below(&self->chance, 2) == 0) node = leader;
     submit_to(self, COMMAND_KILL, set_of(node));
 }
 
@@ -218,7 +218,7 @@ static void inject_to_end(struct injector *self) {
         self->dying = set_without(self->dying, event.node);
         if (plan->as_done) continue;
         const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
-        const int64_t at_us = event.t_us + choose(&self->chance, (uint32_t)span_us);
+        const int64_t at_us = event.t_us + rng_below(&self->chance, (uint32_t)span_us);
         if (at_us < plan->calm_us) self->revive_us[event.node] = at_us;
     } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
 }
@@ -226,19 +226,19 @@ static void inject_to_end(struct injector *self) {
 static void play_programs(struct trial *trial, const struct trace_header *header) {
     struct injector *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        trial->err = err_say(&trial->info, ERR_NO_MEMORY, "out of memory for a run");
+        trial->err = err_describe(&trial->info, ERR_NO_MEMORY, "out of memory for a run");
         trial->broken_off = true;
         return;
     }
     struct session *session = &self->session;
     self->trial = trial;
     self->plan = trial->plan;
-    chooser_init(&self->chance, header->seed);
+    rng_init(&self->chance, header->seed);
     for (int i = 0; i < NODES_MAX; i++) self->revive_us[i] = TIME_NEVER;
     if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
         session->to = &trial->sink;
         trial->state = &session->monitor.state;
-        if (!self->plan->as_done && choose(&self->chance, 4) > 0)
+        if (!self->plan->as_done && rng_below(&self->chance, 4) > 0)
             submit_to(self, COMMAND_KILL, live_nodes(self));
         inject_to_end(self);
     }
@@ -321,11 +321,11 @@ static enum err write_scenario(const struct worker *self, const char *path, stru
     settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
     settings_print(&settings, &head);
     print(file, "# found by a sweep: %s\n", violation->detail);
-    print_lines(file, head.at);
+    print_lines(file, head.data);
     for (int i = 0; i < plan->count; i++) {
         struct text command = text_local(256);
         command_print(&plan->fault[i].command, &command);
-        print(file, "%" PRId64 "us %s\n", plan->fault[i].at_us, command.at);
+        print(file, "%" PRId64 "us %s\n", plan->fault[i].at_us, command.data);
     }
     /* A timeout shows at its very moment.  An event may be one of several at its time. */
     const bool exact = plan->programs != NULL && self->trial.by_time;
@@ -453,10 +453,10 @@ static void show_progress(struct work *work) {
         const double per_second = (double)runs * US_PER_S / (double)passed_us;
         const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
         text_addf(&pace, ", %.*f a second, %s left", per_second < 10 ? 1 : 0, per_second,
-                  words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
+                  words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).data);
     }
     print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
-          work->sum->counts.failed, pace.at);
+          work->sum->counts.failed, pace.data);
 }
 
 static void *work_through_seeds(void *argument) {
@@ -500,8 +500,8 @@ static bool start_worker(struct work *work, struct worker *worker) {
     worker->trial.interrupted = signals_interrupt;
     worker->trial.play = play_programs;
     if (sys_thread(&worker->thread, work_through_seeds, worker)) return true;
-    work->err = err_say(&work->info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
-                        strerror(errno));
+    work->err = err_describe(&work->info, ERR_NO_THREAD,
+                             "cannot start a job: %s; try fewer (--jobs)", strerror(errno));
     work->end = 0;
     return false;
 }

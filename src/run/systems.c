@@ -48,7 +48,7 @@ static struct value value_of(const struct system_file *file, const char *key) {
     struct value value;
     struct text begin = text_local(32), text = text_in(value.at, sizeof value.at);
     text_addf(&begin, "\n# %s: ", key);
-    const char *line = strstr(file->head, begin.at);
+    const char *line = strstr(file->head, begin.data);
     if (line != NULL) text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
     return value;
 }
@@ -71,8 +71,9 @@ static bool find_file(const char *command, struct system_file *out) {
             if (*out->options == '\'') quoted = !quoted;
             else text_add_char(&path, *out->options);
         }
-        FILE *file =
-            stat(path.at, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path.at, "re") : NULL;
+        FILE *file = stat(path.data, &status) == 0 && S_ISREG(status.st_mode)
+                         ? fopen(path.data, "re")
+                         : NULL;
         if (file == NULL) continue;
         out->head[fread(out->head, 1, sizeof out->head - 1, file)] = '\0';
         fclose(file);
@@ -113,7 +114,7 @@ static enum err write_call(const struct system_file *file, const char *command, 
         err = programs_unpack(file->builtin, "-system.py", &path, info);
         text_add_n(&text, file->head + 2, strcspn(file->head + 2, "\n"));
         text_add_char(&text, ' ');
-        text_add_argument(&text, path.at);
+        text_add_argument(&text, path.data);
     } else {
         text_add_n(&text, command, (size_t)(file->options - command));
     }
@@ -147,20 +148,20 @@ static enum err find_version(const struct system_file *file, struct programs *pr
         if (got == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
     if (got == PROCESS_ENDED && process.status == 0 && said.length > 0) {
-        text_copy(programs->system, sizeof programs->system, said.at);
+        text_copy(programs->system, sizeof programs->system, said.data);
         process_close(&process);
         return ERR_NONE;
     }
 
     const struct value title = value_of(file, "system"), install = value_of(file, "install");
-    said = text_in(said.at, said.bytes);
+    said = text_in(said.data, said.bytes);
     process_last_stderr(&process, &said);
     process_close(&process);
     if (file->builtin != NULL)
-        return err_say(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
-    return err_say(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.at,
-                   said.length > 0 ? said.at : "it prints nothing",
-                   install.at[0] != '\0' ? "; to install it: " : "", install.at);
+        return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
+    return err_describe(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.at,
+                        said.length > 0 ? said.data : "it prints nothing",
+                        install.at[0] != '\0' ? "; to install it: " : "", install.at);
 }
 
 void systems_describe(const char *name, struct text *version, struct text *install) {
@@ -185,8 +186,8 @@ static enum err read_default(const struct system_file *file, enum setting settin
     if (word[0] == '\0' ||
         settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
         return ERR_NONE;
-    return err_say(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
-                   setting_word(setting), value.at, error.message);
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
+                        setting_word(setting), value.at, error.message);
 }
 
 enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
@@ -200,7 +201,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
                             .programs = { .failover_us = FAILOVER_US,
                                           .overlap_us = *has_clients ? 0 : OVERLAP_US } };
 #ifndef __linux__
-    return err_say(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
+    return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
     if (settings->engine != ENGINE_THREADS) return programs_refuse_system(info);
     enum err err = programs_refuse_untrusted(programs->command, info);
@@ -213,8 +214,8 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     if (err != ERR_NONE) return err;
     if (!settings_have(settings, SETTING_NODES)) settings->nodes = own.nodes;
     if (settings_have(&own, SETTING_NODES) && settings->nodes < own.nodes)
-        return err_say(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
-                       value_of(&file, "system").at, own.nodes, own.nodes);
+        return err_describe(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
+                            value_of(&file, "system").at, own.nodes, own.nodes);
     if (programs->failover_us == 0) programs->failover_us = own.programs.failover_us;
     if (programs->overlap_us == 0) programs->overlap_us = own.programs.overlap_us;
     if (!shipped) text_copy(programs->timeouts, sizeof programs->timeouts, "short");
@@ -263,9 +264,9 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     text_add_char(&line, ' ');
     text_add_argument(&line, command);
     struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
-    err_info_say(info, "no room for this command");
+    err_info_describe(info, "no room for this command");
     if (self != NULL && programs_open(info) == ERR_NONE &&
-        process_start(&self->process, &programs_launcher, line.at, info) == ERR_NONE)
+        process_start(&self->process, &programs_launcher, line.data, info) == ERR_NONE)
         return self;
     exec_job_close(self);
     return NULL;

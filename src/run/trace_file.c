@@ -12,7 +12,7 @@
 
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);
-    if (fwrite(line->at, 1, line->length, self->file) == line->length &&
+    if (fwrite(line->data, 1, line->length, self->file) == line->length &&
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)
         return;
     self->failure = errno;

@@ -39,7 +39,7 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
     if (event->kind == EVENT_FOLLOW && !follows) return steps == WHY_STEPS_EACH;
     if (event->kind == EVENT_LOG) return logged_weight(event) > WEIGHT_NONE;
     if (event->kind == EVENT_READ) return steps != WHY_STEPS_TURNS;
-    if (event->kind == EVENT_LIST) return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
+    if (event->kind == EVENT_MEMBERSHIP) return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
 }
 
@@ -78,8 +78,9 @@ static size_t find_cause(const struct history *history, size_t number, const str
         if (is_in_between(cause, event->node)) continue;
         if (cause->node != event->node) break;
         /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
-        if (cause->kind == EVENT_SIGN && cause->leader == cause->node) break;
-        if (cause->kind == EVENT_SKIP || cause->kind == EVENT_STAND || cause->kind == EVENT_ALARM)
+        if (cause->kind == EVENT_VOTE && cause->leader == cause->node) break;
+        if (cause->kind == EVENT_SKIP || cause->kind == EVENT_PRE_VOTE ||
+            cause->kind == EVENT_ALARM)
             return at;
         if (cause->kind == EVENT_DELIVER) return cause->message != MESSAGE_HOPACK ? at : number;
     }
@@ -90,7 +91,7 @@ static size_t find_cause(const struct history *history, size_t number, const str
  * it in the same step that gives a reason. */
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
-    const bool role = event->kind == EVENT_ROLE && event->why == WHY_SIGNED_ANOTHER;
+    const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
     if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_HOPACK)) return false;
     while (++number < history->count) {
         history_get(history, number, answer);
@@ -98,7 +99,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
         if (is_in_between(answer, event->node)) continue;
         if (answer->t_us != event->t_us || answer->node != event->node) return false;
         switch (answer->kind) {
-        case EVENT_SIGN: return answer->leader != answer->node; /* else rule 5 */
+        case EVENT_VOTE: return answer->leader != answer->node; /* else rule 5 */
         case EVENT_LEASE:
         case EVENT_RELEASE: return true;
         case EVENT_ROLE:
@@ -111,7 +112,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
         case EVENT_DROP:
             if (same && answer->id == event->id) return answer->reason != DROP_UNANSWERED;
             break;
-        case EVENT_STAND:
+        case EVENT_PRE_VOTE:
         case EVENT_SKIP:
         case EVENT_DELIVER: return false;
         default: break;
@@ -145,7 +146,7 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
     if (cause + 1 >= end) return cause;
     history_get(history, cause + 1, &first);
     const bool stepped = first.kind == EVENT_ROLE && reason_gives_up(first.why);
-    const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_STAND;
+    const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
     const bool same_step = first.node == event->node && first.t_us == event->t_us;
     return same_step && (stepped || released) ? cause + 2 : cause;
 }

@@ -48,12 +48,12 @@ static const struct {
     unsigned statuses; /* a bit per enum node_status */
 } roles[] = {
     { "follower", 1u << STATUS_FOLLOWER },
-    { "standing", 1u << STATUS_STANDING },
-    { "elected", 1u << STATUS_ELECTED },
+    { "standing", 1u << STATUS_PRE_CANDIDATE },
+    { "elected", 1u << STATUS_CANDIDATE },
     { "leader", 1u << STATUS_LEADER },
     { "down", 1u << STATUS_DOWN },
     { "stalled", 1u << STATUS_STALLED },
-    { "candidate", 1u << STATUS_STANDING | 1u << STATUS_ELECTED },
+    { "candidate", 1u << STATUS_PRE_CANDIDATE | 1u << STATUS_CANDIDATE },
 };
 
 enum { WHO, AMONG }; /* indexes into a condition's `words` */
@@ -85,7 +85,7 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
     if (self->kind == CONDITION_WRITE_REFUSED)
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
-    if (asks_for(self, STATUS_STANDING))
+    if (asks_for(self, STATUS_PRE_CANDIDATE))
         return "a program that stands for election is a `candidate`";
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
@@ -153,10 +153,10 @@ static bool read_span(struct reader *in, bool within, struct condition *out) {
     if (!within && reader_is(in, "within"))
         return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
 
-    const bool stable = out->kind == CONDITION_STABLE;
-    if (within && !stable && reader_word(in, "within")) return reader_counted(in, &out->span);
+    const bool hard_state = out->kind == CONDITION_STABLE;
+    if (within && !hard_state && reader_word(in, "within")) return reader_counted(in, &out->span);
     out->lasting = reader_word(in, "for");
-    return out->lasting ? reader_counted(in, &out->span) : !within && !stable;
+    return out->lasting ? reader_counted(in, &out->span) : !within && !hard_state;
 }
 
 bool condition_read(struct reader *in, bool within, struct condition *out) {
@@ -198,10 +198,10 @@ void condition_print(const struct condition *self, struct text *out) {
     if (shape == TAKES_TERM) text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
     if (shape == TAKES_PROPERTY && self->property != PROPERTY_COUNT)
         text_addf(out, " %s", property_name(self->property));
-    if (shape == TAKES_LIMIT) text_addf(out, " < %s", short_counted(self->limit).at);
-    if (shape == TAKES_DURATION) text_addf(out, " %s", short_counted(self->limit).at);
+    if (shape == TAKES_LIMIT) text_addf(out, " < %s", short_counted(self->limit).data);
+    if (shape == TAKES_DURATION) text_addf(out, " %s", short_counted(self->limit).data);
     if (self->lasting && !condition_is_endless(self))
-        text_addf(out, " for %s", short_counted(self->span).at);
+        text_addf(out, " for %s", short_counted(self->span).data);
 }
 
 /* ---- watching -------------------------------------------------------------------------------- */
@@ -386,7 +386,7 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
             text_add(out, " (no node tells whom it follows)");
         else
             text_addf(out, " (not asked, as they never tell whom they follow: %s)",
-                      short_set(silent).at);
+                      short_set(silent).data);
         return;
     }
     if (set_is_empty(asked)) text_add(out, "; nobody who is asked runs");
@@ -395,7 +395,7 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
             asked = set_without(asked, node);
     }
     if (leader != NODE_NONE && !set_is_empty(asked))
-        text_addf(out, "; not acknowledged by %s", short_set(asked).at);
+        text_addf(out, "; not acknowledged by %s", short_set(asked).data);
 }
 
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
@@ -406,7 +406,7 @@ void condition_explain(const struct condition *self, const struct condition_watc
     for (uint8_t node = 0; node < state->elect.nodes && !met; node++) {
         if (!set_has(leaders, node)) continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
-        term_say(" in ", state->node[node].lease_term, out);
+        term_describe(" in ", state->node[node].lease_term, out);
     }
     if (self->kind == CONDITION_AGREEMENT)
         explain_agreement(resolve(self, AMONG, watch, state, now_us), met, state, now_us, out);
@@ -414,25 +414,25 @@ void condition_explain(const struct condition *self, const struct condition_watc
 
     if (condition_needs_read(self, state)) {
         text_add(out, is_read_back(watch, state) ? "; " : "; not read back: ");
-        writes_say(&state->writes, out);
+        writes_describe(&state->writes, out);
     }
     if (self->kind == CONDITION_OUTAGE) {
         const struct outage longest = longest_outage(watch, state, now_us);
-        text_addf(out, "; nobody could act for %s", short_time(longest.length_us).at);
-        outage_say(&longest, out);
+        text_addf(out, "; nobody could act for %s", short_time(longest.length_us).data);
+        outage_describe(&longest, out);
     }
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *n = &state->node[node];
         const char *name = node_name(node);
         if (!set_has(who, node)) continue;
         if (self->kind == CONDITION_LEASE && set_has(leaders, node) && n->lease_us != TIME_NEVER)
-            text_addf(out, "; its lease lasts %s", short_time(n->lease_us - now_us).at);
+            text_addf(out, "; its lease lasts %s", short_time(n->lease_us - now_us).data);
         else if (self->kind == CONDITION_ROLE)
             text_addf(out, "; %s is %s", name, status_word(status_of(state, node, now_us)));
         else if (self->kind == CONDITION_TERM && n->term == TERM_NONE)
             text_addf(out, "; %s tells no term", name);
         else if (self->kind == CONDITION_TERM)
-            text_addf(out, "; %s is in term %s", name, short_term(n->term).at);
+            text_addf(out, "; %s is in term %s", name, short_term(n->term).data);
     }
     text_add_char(out, ')');
 }

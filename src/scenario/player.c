@@ -59,7 +59,7 @@ static bool is_same(const struct command *a, const struct command *b) {
     struct text text_a = text_local(EVENT_TEXT_BYTES), text_b = text_local(EVENT_TEXT_BYTES);
     command_print(a, &text_a);
     command_print(b, &text_b);
-    return text_equal(text_a.at, text_b.at);
+    return text_equal(text_a.data, text_b.data);
 }
 
 static bool is_riddle(const struct player *self) {
@@ -276,7 +276,8 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
     if (out->command_count == 0) {
         /* It needs a leader.  The bound of the built-in election does not hold for programs. */
         const struct timers *t = &state->elect.timers;
-        const int64_t bound_us = t->lease_us + t->promise_us + t->stand_us + 4 * t->ring_us;
+        const int64_t bound_us =
+            t->lease_us + t->promise_us + t->pre_vote_interval_us + 4 * t->ring_us;
         const int64_t end_us = self->start_us + (!subject_info[state->subject].has_known_rules
                                                      ? PATIENCE_PROMISES * t->promise_us
                                                      : bound_us);

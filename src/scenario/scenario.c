@@ -156,7 +156,7 @@ int scenario_solution(const struct scenario_line *lines, int count, int riddle) 
         if (lines[i].statement.kind != STATEMENT_EXPECT) continue;
         struct text expected = text_local(EVENT_TEXT_BYTES);
         condition_print(&lines[i].statement.condition, &expected);
-        if (text_equal(wanted.at, expected.at)) return i;
+        if (text_equal(wanted.data, expected.data)) return i;
     }
     return -1;
 }

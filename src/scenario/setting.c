@@ -79,8 +79,8 @@ static bool read_rules(struct reader *in, struct settings *self) {
     if (!reader_more(in)) return reader_fail_with(in, "expected a rule (ringleader list rules)");
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
-    const char *nearest = text_nearest(word.at, words, (size_t)count);
-    return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.at,
+    const char *nearest = text_nearest(word.data, words, (size_t)count);
+    return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
 
@@ -165,12 +165,12 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     /* the commonest mistake in a header is a statement without its time */
     struct text word = text_local(16);
     text_add_n(&word, in->text + in->at, in->end - in->at);
-    if (!text_equal(word.at, "expect") && command_by_word(word.at) == COMMAND_COUNT)
+    if (!text_equal(word.data, "expect") && command_by_word(word.data) == COMMAND_COUNT)
         return reader_fail(in);
     return reader_failf(in,
                         "`%s` needs a time before it: `2s %s ...` at that time, `+200ms %s ...` "
                         "that long after the line before",
-                        word.at, word.at, word.at);
+                        word.data, word.data, word.data);
 }
 
 static bool set_command(struct settings *self, enum setting setting, const char *command,
@@ -182,7 +182,7 @@ static bool set_command(struct settings *self, enum setting setting, const char 
     text_add_n(&text, command, length);
     self->given |= 1u << setting;
     self->line[setting] = 0;
-    if (setting == SETTING_PROGRAM && text_equal(text.at, "none")) text.at[0] = '\0';
+    if (setting == SETTING_PROGRAM && text_equal(text.data, "none")) text.data[0] = '\0';
     if (text.cut)
         return statement_fail(error, 1, "the program's command is longer than %d bytes",
                               PROGRAM_BYTES - 1);
@@ -198,13 +198,13 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     if (rows[setting].type == TYPE_COMMAND) return set_command(self, setting, value, error);
     text_add(&copy, value);
     for (size_t i = 0; i < copy.length; i++) {
-        if (copy.at[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
-            copy.at[i] = ' ';
+        if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
+            copy.data[i] = ' ';
     }
 
     struct reader in;
-    reader_init(&in, copy.at, copy.length, NODES_MAX);
-    if (memchr(copy.at, '#', copy.length) != NULL)
+    reader_init(&in, copy.data, copy.length, NODES_MAX);
+    if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
     if (copy.cut) (void)reader_fail_with(&in, "the value is too long");
     if (in.failed || !read_value(&in, setting, self)) {
@@ -222,16 +222,16 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
     settings_init(self);
     if (copy.cut) return statement_fail(error, 1, "the line is too long");
     for (size_t at = 0, end; at < copy.length; at = end + 1) {
-        const char *word = copy.at + at + strspn(copy.at + at, " ");
+        const char *word = copy.data + at + strspn(copy.data + at, " ");
         const char *after = word + strcspn(word, "= ");
         if (text_starts(word, "program") && after == word + strlen("program"))
             return settings_set(self, SETTING_PROGRAM, *after == '\0' ? after : after + 1, error);
 
-        for (end = at; end < copy.length && copy.at[end] != ','; end++) {
-            if (copy.at[end] == '=' || copy.at[end] == '+') copy.at[end] = ' ';
+        for (end = at; end < copy.length && copy.data[end] != ','; end++) {
+            if (copy.data[end] == '=' || copy.data[end] == '+') copy.data[end] = ' ';
         }
         struct reader in;
-        reader_init(&in, copy.at + at, end - at, NODES_MAX);
+        reader_init(&in, copy.data + at, end - at, NODES_MAX);
         if ((in.failed || reader_more(&in)) && !settings_read(self, &in, 1))
             return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
     }
@@ -266,7 +266,7 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
     if (ring->count == 0 || set_is_empty(missing)) return true;
     return statement_fail(error, ring->column[ring->node[0]],
                           "`ring` names %u of %u nodes; missing: %s", ring->count, self->nodes,
-                          short_set(missing).at);
+                          short_set(missing).data);
 }
 
 void settings_of_run(const struct trace_header *header, struct settings *out) {
@@ -321,7 +321,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
     default:
         text_add_char(out, ' ');
         if (rows[setting].type == TYPE_TIMER)
-            text_add(out, short_duration(*(const int64_t *)member).at);
+            text_add(out, short_duration(*(const int64_t *)member).data);
         else if (rows[setting].type == TYPE_COMMAND) text_add_shell_word(out, member);
         else text_addf(out, "%s", (const char *)member);
     }
@@ -351,8 +351,8 @@ void settings_print_options(const struct settings *self, struct text *out) {
         struct text line = text_local(600);
         setting_print(self, (enum setting)i, &line);
         /* `break promise need`, as a file has it, is --break promise+need */
-        if (i == SETTING_BREAK || i == SETTING_RING) join_values(line.at);
-        text_addf(out, " --%s", line.at);
+        if (i == SETTING_BREAK || i == SETTING_RING) join_values(line.data);
+        text_addf(out, " --%s", line.data);
     }
 }
 

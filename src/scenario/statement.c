@@ -212,7 +212,7 @@ void statement_print(const struct statement *self, struct text *out) {
     if (condition->kind != CONDITION_NONE) condition_print(condition, out);
     if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
         condition->kind != CONDITION_OUTAGE)
-        text_addf(out, " within %s", short_counted(condition->span).at);
+        text_addf(out, " within %s", short_counted(condition->span).data);
 }
 
 /* ---- from words to nodes --------------------------------------------------------------------- */
@@ -337,7 +337,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     } else if (writes || kind == COMMAND_SHUTDOWN) {
         return "this is for real systems (ringleader help systems)";
     } else if (run->subject == SUBJECT_PROGRAM) {
-        if (kind == COMMAND_STALL && self->command.mid_duty)
+        if (kind == COMMAND_STALL && self->command.mid_write)
             return "mid-duty works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
         return "the built-in election takes no such messages; `resign` asks a leader to hand over";
@@ -387,5 +387,5 @@ void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_
         }
     }
     struct text hint = text_in(out->hint, sizeof out->hint);
-    reader_say_wanted(&in, &hint);
+    reader_describe_wanted(&in, &hint);
 }

@@ -32,7 +32,7 @@ enum { DUPLICATE_SURVIVED_PPM = 100000 };
 
 struct generator {
     struct fault_plan *plan;
-    struct chooser chance;
+    struct rng chance;
     /* what the faults so far lead to, unless they hit the leader instead */
     struct node_set dead, stalled;
     bool cut;
@@ -40,7 +40,7 @@ struct generator {
 };
 
 static uint32_t pick(struct generator *self, size_t bound) {
-    return choose(&self->chance, (uint32_t)bound);
+    return rng_below(&self->chance, (uint32_t)bound);
 }
 
 static bool one_in(struct generator *self, uint32_t bound) {
@@ -153,11 +153,11 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         may_aim = !ends && set_count(command->who) == 1;
         break;
     case FAULT_STALL:
-    case FAULT_MID_DUTY:
+    case FAULT_MID_WRITE:
         ends = !set_is_empty(self->stalled) && !one_in(self, 3);
         command->kind = ends ? COMMAND_WAKE : COMMAND_STALL;
         command->who = set_of(any_of(self, ends ? self->stalled : all));
-        command->mid_duty = !ends && kind == FAULT_MID_DUTY;
+        command->mid_write = !ends && kind == FAULT_MID_WRITE;
         self->stalled =
             ends ? set_minus(self->stalled, command->who) : set_or(self->stalled, command->who);
         may_aim = !ends;
@@ -205,7 +205,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
 
 /* About as long as most recoveries: a scale to draw with, not a bound. */
 static int64_t recovery_scale_us(const struct timers *t) {
-    return t->lease_us + t->promise_us + t->stand_us + 4 * t->ring_us;
+    return t->lease_us + t->promise_us + t->pre_vote_interval_us + 4 * t->ring_us;
 }
 
 /* Faults of the kinds that are on, with pauses on every scale of the protocol between them. */
@@ -268,7 +268,7 @@ static void cure_election(struct fault_plan *plan) {
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
     add_cure(plan, COMMAND_ISOLATE, all);
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
-    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_DUTY)) add_cure(plan, COMMAND_WAKE, all);
+    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_WRITE)) add_cure(plan, COMMAND_WAKE, all);
     if (is_on(plan, FAULT_CRASH)) add_cure(plan, COMMAND_REVIVE, all);
 }
 
@@ -309,7 +309,7 @@ static void adapt_to_programs(struct generator *self) {
     /* In every fourth run disks hang, once in each phase. */
     const int64_t length_us = plan->calm_us / PHASES;
     uint64_t seed = ~plan->seed;
-    chooser_init(&self->chance, choose_splitmix64(&seed));
+    rng_init(&self->chance, rng_splitmix64(&seed));
     if (!one_in(self, 4)) return;
     for (int64_t i = 0; i < PHASES && plan->count + 2 <= FAULTS_MAX; i++) {
         const struct node_set who = some_of(self, all);
@@ -327,7 +327,7 @@ static void adapt_to_programs(struct generator *self) {
 static void add_messages(struct generator *self, const struct plan_options *options) {
     enum { MESSAGES_MAX = 8 };
     struct fault_plan *plan = self->plan;
-    chooser_init(&self->chance, ~plan->seed);
+    rng_init(&self->chance, ~plan->seed);
     for (uint32_t left = 1 + pick(self, MESSAGES_MAX); left > 0 && plan->count < FAULTS_MAX;
          left--) {
         const char *body = options->messages[pick(self, (size_t)options->message_count)];
@@ -371,7 +371,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     self->seed = seed;
     self->programs = options->programs;
     self->max_outage_us = options->max_outage_us;
-    chooser_init(&generator.chance, choose_splitmix64(&seed)); /* the run uses the plain seed */
+    rng_init(&generator.chance, rng_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
     self->calm_us = options->faults_us != 0 ? options->faults_us

@@ -24,15 +24,15 @@ static void on_role(struct sometimes *self, const struct state *before, const st
     }
     saw(self, SOMETIMES_NEVER_LED, event->why == WHY_NEVER_LED);
     saw(self, SOMETIMES_TERM_NEEDED, event->why == WHY_TERM_NEEDED);
-    for (uint8_t other = 0; other < before->elect.nodes && event->role == ROLE_ELECTED; other++) {
-        saw(self, SOMETIMES_TWO_ELECTED,
-            other != event->node && before->node[other].role == ROLE_ELECTED);
+    for (uint8_t other = 0; other < before->elect.nodes && event->role == ROLE_CANDIDATE; other++) {
+        saw(self, SOMETIMES_TWO_CANDIDATES,
+            other != event->node && before->node[other].role == ROLE_CANDIDATE);
     }
 }
 
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
-    const uint8_t nodes = before->elect.nodes, votes = set_count(event->signatures);
+    const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
     saw(self, SOMETIMES_NODE_DOWN, !set_equal(state_live(before), set_all(nodes)));
     saw(self, SOMETIMES_TWO_ROLES,
         !set_is_empty(set_without(state_claimants(before), event->node)));
@@ -78,13 +78,13 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         self->kept = set_without(self->kept, node);
         saw(self, SOMETIMES_ALL_DEAD, set_is_empty(set_without(state_live(before), node)));
         break;
-    case EVENT_DUTY:
-        self->duty_us = event->t_us;
-        self->duty_node = set_of(node);
+    case EVENT_LEADER_WRITE:
+        self->leader_write_us = event->t_us;
+        self->leader_write_node = set_of(node);
         break;
     case EVENT_STALL:
-        saw(self, SOMETIMES_MID_DUTY,
-            set_has(self->duty_node, node) && event->t_us == self->duty_us);
+        saw(self, SOMETIMES_MID_WRITE,
+            set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
     case EVENT_WAKE:
         saw(self, SOMETIMES_WOKE_LATE, set_has(state_lapsed(before, event->t_us), node));
@@ -105,9 +105,9 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_LOST, event->reason == DROP_LOSS);
         saw(self, SOMETIMES_SUPERSEDED, event->reason == DROP_SUPERSEDED);
         saw(self, SOMETIMES_EXTINCT, event->reason == DROP_WORSE);
-        saw(self, SOMETIMES_AT_HOME, event->reason >= DROP_NOT_FOLLOWER);
+        saw(self, SOMETIMES_RETURNED_UNUSED, event->reason >= DROP_NOT_FOLLOWER);
         break;
-    case EVENT_LIST:
+    case EVENT_MEMBERSHIP:
         saw(self, SOMETIMES_LIST_QUEUED, !set_is_empty(set_or(event->joining, event->leaving)));
         saw(self, SOMETIMES_LIST_EMPTY, set_is_empty(event->members));
         saw(self, SOMETIMES_LIST_JOIN, !set_is_empty(set_minus(event->members, before->members)));

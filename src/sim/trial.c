@@ -93,7 +93,7 @@ static bool run_calm(struct trial *self) {
     if (!due || (leader != NODE_NONE && self->recovered_us >= 0)) return true;
     struct violations found = { .t_us = ring->now_us };
     violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
-                   short_time(plan_recovery_us(plan)).at);
+                   short_time(plan_recovery_us(plan)).data);
     monitor_violation(&self->monitor, &found.v[0]);
     return !is_over(self);
 }

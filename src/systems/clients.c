@@ -20,7 +20,7 @@ static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool 
     struct batch *batch = &self->batch[kind == EVENT_LOST][node][by_leader];
     struct event event;
     if (batch->count == 0) return false;
-    describe(&event, self->now_us, kind, node);
+    make_event(&event, self->now_us, kind, node);
     event.by_leader = by_leader;
     event.write_count = batch->count;
     event.first_write_us = batch->from_us;
@@ -37,7 +37,7 @@ static void emit_all(struct clients *self, enum event_kind kind) {
 /* True: the write follows a gap and starts a new batch. */
 static bool add(struct clients *self, enum event_kind kind, const struct written *write) {
     struct batch *batch = &self->batch[kind == EVENT_LOST][write->node][write->by_leader];
-    const int64_t t_us = write->confirmed_us;
+    const int64_t t_us = write->acknowledged_us;
     const bool paused = llabs(t_us - batch->until_us) > WRITES_GAP_US;
     if (paused) (void)emit(self, kind, write->node, write->by_leader);
     if (batch->count == 0 || t_us < batch->from_us) batch->from_us = t_us;
@@ -65,17 +65,17 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     return it->number = ++self->count;
 }
 
-void clients_wrote(struct clients *self, uint8_t client, bool confirmed, uint8_t leader) {
+void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {
     const size_t number = self->client[client].number;
     self->client[client].number = 0;
-    if (number == 0 || !confirmed) return;
+    if (number == 0 || !acknowledged) return;
     struct written *write = &self->written[number - 1];
-    write->confirmed_us = self->now_us;
+    write->acknowledged_us = self->now_us;
     write->by_leader = leader != NODE_NONE;
     if (write->by_leader) write->node = leader;
     if (write->asked_us > self->newest_us) self->newest_us = write->asked_us;
-    if (add(self, EVENT_CONFIRM, write))
-        emit_all(self, EVENT_CONFIRM); /* report a recovery at once */
+    if (add(self, EVENT_ACKNOWLEDGED, write))
+        emit_all(self, EVENT_ACKNOWLEDGED); /* report a recovery at once */
 }
 
 void clients_forget(struct clients *self, uint8_t client) {
@@ -152,12 +152,12 @@ static bool report_lost(struct clients *self, struct node_set readers) {
     for (int events = 0; self->reading.judged < self->count;) {
         if (events == 2 * NODES_MAX) return false;
         struct written *write = &self->written[self->reading.judged++];
-        if (write->confirmed_us > self->reading.until_us) continue;
+        if (write->acknowledged_us > self->reading.until_us) continue;
         if (set_is_empty(set_minus(readers, write->found_by))) {
             events += emit(self, EVENT_LOST, write->node, write->by_leader);
         } else {
             events += add(self, EVENT_LOST, write);
-            write->confirmed_us = TIME_NEVER;
+            write->acknowledged_us = TIME_NEVER;
         }
     }
     emit_all(self, EVENT_LOST);
@@ -169,7 +169,7 @@ struct node_set clients_report(struct clients *self) {
     struct reading *reading = &self->reading;
     struct event event;
     if (!set_is_empty(readers) || self->now_us - self->reported_us >= BATCH_US) {
-        emit_all(self, EVENT_CONFIRM);
+        emit_all(self, EVENT_ACKNOWLEDGED);
         self->reported_us = self->now_us;
     }
     const struct node_set failed = set_minus(reading->readers, readers);
@@ -186,7 +186,7 @@ struct node_set clients_report(struct clients *self) {
         reading->until_us = first_us - REPLICATION_US;
     }
     if (!report_lost(self, readers)) return SET_EMPTY;
-    describe(&event, self->now_us, EVENT_READ, NODE_NONE);
+    make_event(&event, self->now_us, EVENT_READ, NODE_NONE);
     event.readers = readers;
     event.checked_until_us = reading->until_us;
     self->sink->put(self->sink, &event);

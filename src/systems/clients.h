@@ -21,9 +21,9 @@
 #define READ_TIMEOUT_US (15 * US_PER_S)
 
 struct written {
-    int64_t asked_us, confirmed_us; /* TIME_NEVER: not confirmed, or known to be gone */
-    struct node_set found_by;       /* in their last read */
-    uint8_t node;                   /* with by_leader as in struct write_span */
+    int64_t asked_us, acknowledged_us; /* TIME_NEVER: not confirmed, or known to be gone */
+    struct node_set found_by;          /* in their last read */
+    uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
 };
 
@@ -63,7 +63,7 @@ struct clients {
 /* The number that this client is to write now; 0: none. */
 size_t clients_next_write(struct clients *self, uint8_t client);
 /* The client's answer.  leader: the node that it says took the write, or NODE_NONE. */
-void clients_wrote(struct clients *self, uint8_t client, bool confirmed, uint8_t leader);
+void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader);
 /* Its node has died: pending answers will not come. */
 void clients_forget(struct clients *self, uint8_t client);
 

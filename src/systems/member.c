@@ -101,7 +101,7 @@ static bool next_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
     if (process_read_line(io, &line, &length) != PROCESS_LINE) return false;
-    *out = text_in(out->at, out->bytes);
+    *out = text_in(out->data, out->bytes);
     text_add_n(out, line, length);
     return true;
 }
@@ -240,7 +240,7 @@ static void end_job(struct member *self, enum member_job which) {
     if (which == JOB_READ) say("read ", job->exited && job->status == 0 ? "whole" : "failed");
     sys_close(&job->io.in);
     sys_close(&job->io.out);
-    free(job->io.output.at);
+    free(job->io.output.data);
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
@@ -271,12 +271,13 @@ static bool serve_job(struct member *self, enum member_job which) {
         return false;
     }
     for (int count = 1; next_line(&job->io, &line); count++) {
-        on_output(self, which, line.at);
+        on_output(self, which, line.data);
         if (count == LINES_AT_ONCE) return true;
     }
     if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
-        text_add_n(&rest, job->io.output.at + job->io.output.begin, buffer_bytes(&job->io.output));
-        on_output(self, which, rest.at);
+        text_add_n(&rest, job->io.output.data + job->io.output.begin,
+                   buffer_bytes(&job->io.output));
+        on_output(self, which, rest.data);
     }
     const bool owes = which != JOB_WRITE || self->writes;
     const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
@@ -354,7 +355,7 @@ static _Noreturn void serve(struct member *self) {
     start_job(self, JOB_START);
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (next_line(&self->ringleader, &line)) on_request(self, line.at);
+        while (next_line(&self->ringleader, &line)) on_request(self, line.data);
         if (self->ringleader.out < 0) power_off(0);
 
         /* We inherit orphans, too.  A clean stop is over when the service's whole group is gone. */
@@ -445,7 +446,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
         if (seen.pid != seen.group || (run != 0 && seen.parent != run)) continue;
         if (text_equal(seen.name, process_name)) read_variable(seen.pid, "NODE", &name);
         if (name.length == 0) continue;
-        if (*out == 0 && text_equal(name.at, node_name(node))) *out = seen.pid;
+        if (*out == 0 && text_equal(name.data, node_name(node))) *out = seen.pid;
         while (known < count && runs[known] != seen.parent) known++;
         if (known < count) continue;
         text_addf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
@@ -453,14 +454,15 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     }
     if (proc != NULL) closedir(proc);
     if (count == 0)
-        return err_say(info, ERR_USAGE,
-                       "exec: no real system is running%s; start one: ringleader -- redis",
-                       run != 0 ? " in that process" : "");
+        return err_describe(info, ERR_USAGE,
+                            "exec: no real system is running%s; start one: ringleader -- redis",
+                            run != 0 ? " in that process" : "");
     if (count > 1)
-        return err_say(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
-                       list.at);
+        return err_describe(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
+                            list.data);
     if (*out != 0) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "exec: %s is down, or there is no such node", node_name(node));
+    return err_describe(info, ERR_USAGE, "exec: %s is down, or there is no such node",
+                        node_name(node));
 }
 
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
@@ -475,18 +477,18 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
     for (size_t i = 0; i < COUNT_OF(variables); i++) {
         struct text value = text_local(16384);
         read_variable(member, variables[i], &value);
-        (void)setenv(variables[i], value.at, 1);
+        (void)setenv(variables[i], value.data, 1);
     }
     const pid_t pid = sandbox_enter(member) ? fork() : -1;
     if (pid < 0)
-        return err_say(info, ERR_NO_SANDBOX, "exec: cannot enter %s: %s", node_name(node),
-                       strerror(errno));
+        return err_describe(info, ERR_NO_SANDBOX, "exec: cannot enter %s: %s", node_name(node),
+                            strerror(errno));
     if (pid == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         (void)sigaction(SIGPIPE, &standard, NULL);
         execvp(command[0], command);
         const int error = errno;
-        err_info_say(info, "%s: %s", command[0], strerror(error));
+        err_info_describe(info, "%s: %s", command[0], strerror(error));
         put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
         _exit(error == ENOENT ? 127 : 126);
     }
@@ -503,6 +505,6 @@ void member_main(void) {
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
     (void)run, (void)node, (void)command, (void)status;
-    return err_say(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
+    return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 }
 #endif

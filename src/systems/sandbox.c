@@ -231,8 +231,8 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0) return packets;
     if (errno == EOPNOTSUPP) help = "load its driver with `sudo modprobe veth`";
-    err_info_say(info, "cannot give a node its own network (%s): %s",
-                 errno == ENOSPC ? "no namespace left" : strerror(errno), help);
+    err_info_describe(info, "cannot give a node its own network (%s): %s",
+                      errno == ENOSPC ? "no namespace left" : strerror(errno), help);
     return -1;
 }
 
@@ -267,12 +267,12 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
     /* This also hides the machine's resolver, which would ask the world for names. */
     const bool good =
         mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && remount_folder(folder, fd) &&
-        (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_file("/run/hosts", hosts.at) &&
+        (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_file("/run/hosts", hosts.data) &&
         mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
         sethostname(node_name(node), 1) == 0;
     if (!good) {
-        err_info_say(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
-                     strerror(errno), advice());
+        err_info_describe(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
+                          strerror(errno), advice());
     }
     close(fd);
     if (logs_fd >= 0) close(logs_fd);

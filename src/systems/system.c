@@ -216,14 +216,14 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
     } else if (!text_starts(line, "found ")) {
         text_addf(&text, "%s%s", node_name(id), rest);
-        if (text_starts(line, "note ")) note(self, "%s", text.at);
-        else if (text_starts(line, "warning ")) note(self, NOTE_WARNING "%s", text.at);
-        else host_error(&self->host, id, false, text.at);
+        if (text_starts(line, "note ")) note(self, "%s", text.data);
+        else if (text_starts(line, "warning ")) note(self, NOTE_WARNING "%s", text.data);
+        else host_error(&self->host, id, false, text.data);
     } else if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
         clients_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
-        host_complain(&self->host, id, MISTAKE_LINE,
-                      "'s client reads `%.60s`; expected one number a line", rest + 1);
+        host_report_mistake(&self->host, id, MISTAKE_LINE,
+                            "'s client reads `%.60s`; expected one number a line", rest + 1);
     }
 }
 
@@ -241,7 +241,7 @@ static bool receive(struct system *self, uint8_t id) {
         if (got == PROCESS_ENDED) break;
         if (got != PROCESS_LINE) return false;
         text_add_n(&text, line, length);
-        on_line(self, id, text.at);
+        on_line(self, id, text.data);
     }
 
     /* It has exited.  A careful database does so when fsync fails. */
@@ -262,7 +262,7 @@ static bool receive(struct system *self, uint8_t id) {
 static void add_log(const struct system *self, uint8_t id, struct text *out) {
     struct text words = text_local(EVENT_TEXT_BYTES);
     process_last_stderr(&self->host.node[id].process, &words);
-    if (words.length > 0) text_addf(out, "; %s's log ends: %s", node_name(id), words.at);
+    if (words.length > 0) text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
 }
 
 static void check_ready(struct system *self) {
@@ -275,13 +275,13 @@ static void check_ready(struct system *self) {
                   set_is_empty(set_or(with_role(self, starting), with_role(self, unknown)));
     if (self->ready) ring_emit_node(ring, EVENT_READY, NODE_NONE);
     if (self->ready || ring->now_us < self->start_us) return;
-    text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).at);
+    text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).data);
     for (uint8_t id = 0; id < self->nodes; id++)
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
                   self->host.node[id].reported.role);
     text_add(&text, writes ? "" : "; no client says `yes`");
     add_log(self, 0, &text);
-    host_error(&self->host, NODE_NONE, false, text.at);
+    host_error(&self->host, NODE_NONE, false, text.data);
     self->start_us = TIME_NEVER;
 }
 
@@ -311,7 +311,7 @@ static void note_time_of_day(struct system *self) {
     self->zero_us += moved_us;
     calendar_add_date(&date, day_us, true);
     calendar_add_time(&time, day_us, 3);
-    note(self, "the time is %sT%sZ", date.at, time.at);
+    note(self, "the time is %sT%sZ", date.data, time.data);
 }
 
 static void tick(struct system *self) {
@@ -324,7 +324,7 @@ static void tick(struct system *self) {
         struct text log = text_local(NOTE_BYTES);
         add_log(self, set_first(failed), &log);
         note(self, NOTE_WARNING "reading through %s failed, or found nothing recent%s",
-             short_set(failed).at, log.at);
+             short_set(failed).data, log.data);
     }
     self->read_asked &= clients->wanted_us != 0;
     if (!self->ready) check_ready(self);
@@ -412,8 +412,8 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
                             peers = short_set(set_without(set_all(self->nodes), id));
     const char *const pairs[][2] = {
         { "NODE", node_name(id) },
-        { "NODES", nodes.at },
-        { "PEERS", peers.at },
+        { "NODES", nodes.data },
+        { "PEERS", peers.data },
         { "IP", text_temp(SANDBOX_NETWORK "%d", id + 1) },
         { "NUMBER", text_temp("%d", id + 1) },
         { "SHARED_DIR", self->shared },
@@ -429,7 +429,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     for (size_t i = 0; i < COUNT_OF(pairs); i++) add_variable(&variables, pairs[i][0], pairs[i][1]);
     for (int i = 0; i < JOB_COUNT; i++)
         add_variable(&variables, job_variables[i], self->config.command[i]);
-    process->variables = variables.at;
+    process->variables = variables.data;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
     process->variables = NULL;
@@ -556,11 +556,12 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE) return ERR_NO_FD;
     self->base.has_fixed_speed = true;
     if (!traffic_init(&self->traffic, self->config.ports))
-        return err_say(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", self->config.ports);
+        return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...",
+                            self->config.ports);
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
              atomic_load(&launcher->started));
     if (mkdir(self->shared, 0700) != 0)
-        return err_say(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
     const char *logs = self->host.header.log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
         char path[sizeof self->host.header.log_folder + 16];
@@ -568,7 +569,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
         FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
         if (file == NULL || fclose(file) != 0 ||
             !process_keep_log(&self->host.node[id].process, launcher, path))
-            return err_say(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
+            return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
     }
     for (uint8_t id = 0; id < self->nodes; id++) {
         const enum err err = start_member(self, id, info);

@@ -40,7 +40,7 @@ struct threads {
     struct cluster base;
     struct node_kind kind;
     struct ring ring;
-    struct chooser chooser;
+    struct rng rng;
     struct channel channel[NODES_MAX];
 };
 
@@ -104,7 +104,8 @@ static int64_t node_work(struct task *task) {
 
     read_pipe(self, node);
     const int64_t frame_us = next_frame_us(channel);
-    const int64_t time_us = time_min(ring_next_time_us(ring, node), ring_next_duty_us(ring, node));
+    const int64_t time_us =
+        time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
     const int64_t next_us = time_min(frame_us, time_us);
     if (next_us > ring->now_us) {
         task_watch(task, channel->pipe[0], POLLIN);
@@ -114,7 +115,7 @@ static int64_t node_work(struct task *task) {
     const int writes = ring->write_count;
     if (frame_us <= time_us) ring_receive(ring, &channel->inbox[channel->first++]);
     else ring_time(ring, node);
-    ring_duty(ring, node);
+    ring_leader_write(ring, node);
     if (ring->write_count != writes) task_wake(&self->base.housekeeper);
     return 0;
 }
@@ -125,7 +126,7 @@ static int64_t housekeeper_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     const struct pacer *pacer = &self->base.pacer;
     struct ring *ring = &self->ring;
-    ring_update_list(ring);
+    ring_update_membership(ring);
     while (ring_next_write_us(ring) <= ring->now_us) ring_write_arrives(ring);
 
     int64_t next_us = time_min(active_next_us(&ring->active), ring_next_write_us(ring));
@@ -199,14 +200,14 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     if (self == NULL) return cluster_no_memory(info);
     for (uint8_t node = 0; node < NODES_MAX; node++)
         self->channel[node].pipe[0] = self->channel[node].pipe[1] = -1;
-    chooser_init(&self->chooser, header->seed);
+    rng_init(&self->rng, header->seed);
     self->kind = elect_nodes;
     self->kind.command = on_command;
     self->kind.change_lives = change_lives;
     self->kind.close = close_pipes;
     ring_init(&self->ring, &header->elect);
     self->ring.kind = &self->kind;
-    self->ring.chooser = &self->chooser;
+    self->ring.rng = &self->rng;
     self->ring.transport = send_frame;
 
     enum err err = cluster_init(&self->base, &self->ring, info);

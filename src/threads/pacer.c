@@ -96,7 +96,7 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
 void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
     struct event event;
     if (self->left_out_ns == 0) return;
-    describe(&event, now_us, EVENT_CLOCK, NODE_NONE);
+    make_event(&event, now_us, EVENT_CLOCK, NODE_NONE);
     event.left_out_us = self->left_out_ns / 1000;
     self->left_out_ns = 0;
     sink->put(sink, &event);

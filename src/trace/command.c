@@ -63,7 +63,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 /* ---- printing ---- */
 
 void who_print(struct node_set names, uint8_t words, struct text *out) {
-    if (!set_is_empty(names)) text_addf(out, " %s", short_set(names).at);
+    if (!set_is_empty(names)) text_addf(out, " %s", short_set(names).data);
     for (int who = 0; who < WHO_COUNT; who++) {
         if ((words >> who & 1) != 0) text_addf(out, " %s", who_words[who]);
     }
@@ -94,9 +94,9 @@ void command_print_unresolved(const struct command *command, const struct unreso
     if (slow) text_add(out, " slow");
     if (shape == SHAPE_DURATION || slow)
         text_addf(out, " %s",
-                  (counted ? short_counted(open->delay) : short_duration(command->delay_us)).at);
+                  (counted ? short_counted(open->delay) : short_duration(command->delay_us)).data);
     if (shape == SHAPE_PERCENT)
-        text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).at);
+        text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
     if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
         text_add_char(out, ' ');
         text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
@@ -166,7 +166,7 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     case SHAPE_WHO:
         if (!who_read(in, 0, open, &out->who)) return false;
         if (out->kind == COMMAND_KILL) out->mid_answer = reader_word(in, midway);
-        if (out->kind == COMMAND_STALL) out->mid_duty = reader_word(in, midway);
+        if (out->kind == COMMAND_STALL) out->mid_write = reader_word(in, midway);
         return true;
     case SHAPE_GROUPS:
         do {

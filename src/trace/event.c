@@ -37,7 +37,7 @@ bool property_applies(enum property property, enum subject subject, enum quorum_
 
 enum role role_by_name(const char *word) {
     if (text_equal(word, "leader")) return ROLE_LEADER;
-    return text_equal(word, "candidate") ? ROLE_ELECTED : ROLE_FOLLOWER;
+    return text_equal(word, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
 }
 
 struct short_text short_term(uint32_t term) {
@@ -47,51 +47,51 @@ struct short_text short_term(uint32_t term) {
 
 /* ---- events in words ---- */
 
-void term_say(const char *before, uint32_t term, struct text *out) {
-    if (term != TERM_NONE) text_addf(out, "%sterm %s", before, short_term(term).at);
+void term_describe(const char *before, uint32_t term, struct text *out) {
+    if (term != TERM_NONE) text_addf(out, "%sterm %s", before, short_term(term).data);
 }
 
 /* "B > C heartbeat of A, term 3"; for a program "B > C ask, term 3" */
-static void say_message(const struct event *event, struct text *out) {
-    const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_LEADER;
+static void describe_message(const struct event *event, struct text *out) {
+    const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
     if (send && event->copy_of != 0) text_add(out, "copy ");
     text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
     if (event->message_type[0] != '\0') {
         text_addf(out, "%s", event->message_type);
-        term_say(", ", event->term, out);
+        term_describe(", ", event->term, out);
         return;
     }
     text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
               message_table[event->message].words, node_name(event->origin));
     if (heartbeat || event->message == MESSAGE_RELEASE) text_addf(out, ", term %u", event->term);
-    if (send && (heartbeat || event->message == MESSAGE_ELECTION))
+    if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
         text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
-                  short_letters(event->signatures).at);
+                  short_letters(event->votes).data);
     if (send && event->need != 0) text_addf(out, ", needs term %u", event->need);
 }
 
-static void say_drop(const struct event *event, struct text *out) {
+static void describe_drop(const struct event *event, struct text *out) {
     if (drop_table[event->reason].arrived) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
         text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
                   message_table[event->message].words);
     } else {
-        say_message(event, out);
+        describe_message(event, out);
         text_add(out, " dropped");
     }
     text_addf(out, ": %s", drop_table[event->reason].words);
 }
 
 /* The reason for a change of role, without the checks that a broken rule skips. */
-static void say_reason(enum reason why, struct rule_set broken, struct text *out) {
+static void describe_reason(enum reason why, struct rule_set broken, struct text *out) {
     const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
-    const bool quorum = !rule_broken(broken, RULE_HOME_QUORUM);
-    const bool term = !rule_broken(broken, RULE_HOME_TERM);
-    if (why == WHY_TOKEN_HOME && rule_broken(broken, RULE_ELECTION_QUORUM)) {
+    const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
+    const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
+    if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
         text_add(out, "its candidacy came back while it was free to vote; whoever passed it on "
                       "(--break election-quorum)");
-    } else if (why == WHY_QUORUM_SIGNED && !(in_time && quorum && term)) {
+    } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
         text_addf(out, "its heartbeat came back%s", in_time ? " in time" : "");
         if (quorum) text_add(out, ", with the votes of a quorum");
         if (term) text_add(out, quorum ? " in its term" : ", in its term");
@@ -104,90 +104,90 @@ static void say_reason(enum reason why, struct rule_set broken, struct text *out
     }
 }
 
-static void say_role(const struct event *event, struct rule_set broken, struct text *out) {
+static void describe_role(const struct event *event, struct rule_set broken, struct text *out) {
     static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
-                                           [ROLE_ELECTED] = "asks for votes",
+                                           [ROLE_CANDIDATE] = "asks for votes",
                                            [ROLE_LEADER] = "leads" };
     const char *node = node_name(event->node);
     if (event->role_name[0] == '\0') {
         text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
-        say_reason(event->why, broken, out);
+        describe_reason(event->why, broken, out);
         return;
     }
-    const bool noun = event->role == ROLE_ELECTED || text_equal(event->role_name, "follower");
+    const bool noun = event->role == ROLE_CANDIDATE || text_equal(event->role_name, "follower");
     if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node);
     else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->role_name);
-    term_say(", ", event->term, out);
+    term_describe(", ", event->term, out);
     if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
 }
 
 /* A broken rule can leave out the promise of a node that had voted. */
-static void say_start(const struct event *event, struct text *out) {
+static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
-    term_say(", ", event->term, out);
+    term_describe(", ", event->term, out);
     if (event->term == TERM_NONE || event->voted_for == NODE_NONE) return;
 
     text_addf(out, ", had voted for %s; ", node_name(event->voted_for));
     if (event->promise_until_us > event->t_us) {
         text_addf(out, "votes for nobody else for %s",
-                  short_time(time_minus(event->promise_until_us, event->t_us)).at);
+                  short_time(time_minus(event->promise_until_us, event->t_us)).data);
     } else {
         text_add(out, "does not wait");
     }
 }
 
 /* A broken rule can leave out the promise that goes with a vote. */
-static void say_vote(const struct event *event, struct text *out) {
+static void describe_vote(const struct event *event, struct text *out) {
     text_addf(out, "%s votes for %s in term %u", node_name(event->node),
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
 
     if (event->promise_until_us > event->t_us) {
         text_addf(out, " (promised for %s)",
-                  short_time(time_minus(event->promise_until_us, event->t_us)).at);
+                  short_time(time_minus(event->promise_until_us, event->t_us)).data);
     } else {
         text_add(out, " without a promise");
     }
 }
 
-static void say_lease(const struct event *event, struct text *out) {
+static void describe_lease(const struct event *event, struct text *out) {
     const char *node = node_name(event->node);
     const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
 
     if (event->lease_until_us == TIME_NEVER) {
         text_addf(out, "%s leads until it says otherwise", node);
-    } else if (set_is_empty(event->signatures)) { /* a program */
-        text_addf(out, "%s holds a lease for %s", node, left.at);
-        term_say(", ", event->term, out);
+    } else if (set_is_empty(event->votes)) { /* a program */
+        text_addf(out, "%s holds a lease for %s", node, left.data);
+        term_describe(", ", event->term, out);
     } else {
         text_addf(out, "%s holds the lease of term %u for %s, by the votes of %s", node,
-                  event->term, left.at, short_letters(event->signatures).at);
+                  event->term, left.data, short_letters(event->votes).data);
     }
 }
 
-void event_say(const struct event *event, struct text *out) {
-    event_say_broken(event, (struct rule_set){ 0 }, out);
+void event_describe(const struct event *event, struct text *out) {
+    event_describe_broken(event, (struct rule_set){ 0 }, out);
 }
 
-void event_say_broken(const struct event *event, struct rule_set broken, struct text *out) {
+void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
-    case EVENT_START: say_start(event, out); return;
-    case EVENT_SIGN: say_vote(event, out); return;
-    case EVENT_LEASE: say_lease(event, out); return;
+    case EVENT_START: describe_start(event, out); return;
+    case EVENT_VOTE: describe_vote(event, out); return;
+    case EVENT_LEASE: describe_lease(event, out); return;
     case EVENT_STOP: text_addf(out, "%s is dead", node); return;
     case EVENT_STALL: text_addf(out, "%s is stalled", node); return;
     case EVENT_WAKE: text_addf(out, "%s wakes up", node); return;
-    case EVENT_STAND: text_addf(out, "%s stands for election", node); return;
-    case EVENT_ROLE: say_role(event, broken, out); return;
+    case EVENT_PRE_VOTE: text_addf(out, "%s stands for election", node); return;
+    case EVENT_ROLE: describe_role(event, broken, out); return;
     case EVENT_FOLLOW:
         text_addf(out, "%s follows %s", node, node_name(event->leader));
-        term_say(" in ", event->term, out);
+        term_describe(" in ", event->term, out);
         if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
         return;
     case EVENT_RELEASE:
         text_addf(out, "%s is free: %s has resigned", node, node_name(event->leader));
         return;
-    case EVENT_DUTY:
+    case EVENT_LEADER_WRITE:
         text_addf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
         return;
     case EVENT_WRITE:
@@ -195,22 +195,22 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
                   event->accepted ? "accepts" : "REFUSES", node, event->write_number, event->term);
         if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest_token);
         return;
-    case EVENT_SEND: say_message(event, out); return;
+    case EVENT_SEND: describe_message(event, out); return;
     case EVENT_DELIVER:
-        say_message(event, out);
+        describe_message(event, out);
         text_add(out, " arrives");
         return;
-    case EVENT_DROP: say_drop(event, out); return;
+    case EVENT_DROP: describe_drop(event, out); return;
     case EVENT_SKIP:
         text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
         return;
-    case EVENT_LIST:
-        text_addf(out, "active list %u: %s", event->list_version,
-                  set_is_empty(event->members) ? "empty" : short_set(event->members).at);
+    case EVENT_MEMBERSHIP:
+        text_addf(out, "active list %u: %s", event->membership_version,
+                  set_is_empty(event->members) ? "empty" : short_set(event->members).data);
         if (!set_is_empty(event->joining))
-            text_addf(out, "; to join: %s", short_set(event->joining).at);
+            text_addf(out, "; to join: %s", short_set(event->joining).data);
         if (!set_is_empty(event->leaving))
-            text_addf(out, "; to leave: %s", short_set(event->leaving).at);
+            text_addf(out, "; to leave: %s", short_set(event->leaving).data);
         return;
     case EVENT_COMMAND: command_print(&event->command, out); return;
     case EVENT_EXPECT:
@@ -222,18 +222,18 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
         return;
     case EVENT_CLOCK:
         text_addf(out, "the process did not run for %s; that time is left out",
-                  short_time(event->left_out_us).at);
+                  short_time(event->left_out_us).data);
         return;
     case EVENT_ALARM: text_addf(out, "%s is woken, as it had asked", node); return;
     case EVENT_HANG: text_addf(out, "%s waits for its disk", node); return;
     case EVENT_STORE: text_addf(out, "%s stores %s", node, event->stored_value); return;
     case EVENT_ERROR: text_addf(out, "%s", event->detail); return;
     case EVENT_READY: text_add(out, "the cluster has started"); return;
-    case EVENT_CONFIRM:
-    case EVENT_LOST: writes_say_event(event, out); return;
+    case EVENT_ACKNOWLEDGED:
+    case EVENT_LOST: writes_describe_event(event, out); return;
     case EVENT_READ:
         text_addf(out, "the writes up to %s are read back, through %s",
-                  short_seconds(event->checked_until_us).at, short_set(event->readers).at);
+                  short_seconds(event->checked_until_us).data, short_set(event->readers).data);
         return;
     case EVENT_LOG: text_addf(out, "a log says: %s", event->logged.text); return;
     case EVENT_COUNT: break;

@@ -43,7 +43,7 @@ enum { STAMP_FIELDS = 3 };
 #define TERM NUMBER("term", term, ALWAYS)
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
 #define PROMISE TIME("promise_until_us", promise_until_us, ALWAYS)
-#define SIGNATURES FIELD("signatures", SET, signatures, ALWAYS)
+#define VOTES FIELD("signatures", SET, votes, ALWAYS)
 #define WHY(when) WORD("why", why, reason_table, .name, when)
 #define LINK                                                                                       \
     FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
@@ -64,28 +64,28 @@ static const struct field *const events[EVENT_COUNT] = {
     [EVENT_STOP] = EVENT(NODE),
     [EVENT_STALL] = EVENT(NODE),
     [EVENT_WAKE] = EVENT(NODE),
-    [EVENT_STAND] = EVENT(NODE, NUMBER("term", term, NEW), WHY(SET)),
+    [EVENT_PRE_VOTE] = EVENT(NODE, NUMBER("term", term, NEW), WHY(SET)),
     [EVENT_ROLE] = EVENT(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
-                         NUMBER("list", list_version, ACTIVE), WHY(ALWAYS)),
-    [EVENT_SIGN] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
-    [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), SIGNATURES,
-                          NUMBER("list", list_version, ACTIVE), WHY(SET)),
+                         NUMBER("list", membership_version, ACTIVE), WHY(ALWAYS)),
+    [EVENT_VOTE] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
+    [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
+                          NUMBER("list", membership_version, ACTIVE), WHY(SET)),
     [EVENT_FOLLOW] = EVENT(NODE, TERM, LEADER, WHY(SET)),
     [EVENT_RELEASE] = EVENT(NODE, TERM, LEADER, WHY(SET)),
-    [EVENT_DUTY] = EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
+    [EVENT_LEADER_WRITE] = EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
     [EVENT_WRITE] =
         EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS),
               FIELD("accepted", BOOL, accepted, ALWAYS), NUMBER("highest", highest_token, ALWAYS)),
     [EVENT_SEND] =
-        EVENT(MESSAGE, SIGNATURES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
+        EVENT(MESSAGE, VOTES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
               NUMBER("hop", hop, ALWAYS), COPY, WHY(SET)),
     [EVENT_DELIVER] = EVENT(MESSAGE),
     [EVENT_DROP] = EVENT(MESSAGE, REASON),
     [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
                          WORD("message", message, message_table, .name, NEW),
                          FIELD("origin", NODE, origin, NEW)),
-    [EVENT_LIST] =
-        EVENT(NUMBER("version", list_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
+    [EVENT_MEMBERSHIP] =
+        EVENT(NUMBER("version", membership_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
               FIELD("pending", CHANGES, joining, ALWAYS)),
     [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS)),
     [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, statement, ALWAYS),
@@ -101,7 +101,7 @@ static const struct field *const events[EVENT_COUNT] = {
     [EVENT_ERROR] = EVENT(FIELD("node", NODE_OR_NULL, node, ALWAYS),
                           FIELD("detail", TEXT, detail, ALWAYS), FIELD("ended", BOOL, ended, SET)),
     [EVENT_READY] = FIELDS(STAMP),
-    [EVENT_CONFIRM] = EVENT(WRITES),
+    [EVENT_ACKNOWLEDGED] = EVENT(WRITES),
     [EVENT_LOST] = EVENT(WRITES),
     [EVENT_READ] = EVENT(FIELD("readers", SET, readers, ALWAYS),
                          POSITIVE_TIME("until_us", checked_until_us, ALWAYS)),
@@ -143,7 +143,7 @@ static const struct field header_fields[] = {
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
            TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us), TIMER("promise", promise_us),
-           TIMER("stand", stand_us)),
+           TIMER("stand", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
     FIELD("broken", RULES, elect.broken, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
@@ -167,12 +167,13 @@ static const struct field header_fields[] = {
         OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
                NUMBER("failed", expectations_failed, ALWAYS)),                                     \
         NUMBER("elections", elections, ALWAYS)
-#define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
+#define SENT(name, kind, when) NUMBER(name, messages[MESSAGE_##kind], when)
 
 static const struct field *const verdict_fields[] = {
     /* [names_messages] */
-    FIELDS(VERDICT, OBJECT("messages", SENT(ELECTION, ALWAYS), SENT(LEADER, ALWAYS),
-                           SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
+    FIELDS(VERDICT,
+           OBJECT("messages", SENT("ELECTION", PRE_VOTE, ALWAYS), SENT("LEADER", HEARTBEAT, ALWAYS),
+                  SENT("HOPACK", HOPACK, ALWAYS), SENT("RELEASE", RELEASE, SET))),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
 };
 #undef RECORD
@@ -220,7 +221,7 @@ struct short_text header_name(const struct trace_header *self, uint8_t node) {
 /* Puts a comma before it if it follows another string or value of the same list or object.  Bytes
  * that are not UTF-8 become '?', so that no text gets too long to be read back. */
 static void write_string(struct text *out, const char *string) {
-    if (strchr("{[:", out->at[out->length - 1]) == NULL) text_add_char(out, ',');
+    if (strchr("{[:", out->data[out->length - 1]) == NULL) text_add_char(out, ',');
     text_add_char(out, '"');
     while (*string != '\0') {
         size_t plain = 0;
@@ -304,7 +305,7 @@ static void write_value(const struct field *field, const void *record, int64_t n
     case FIELD_COMMAND: {
         struct text words = text_local(256);
         command_print(at, &words);
-        write_string(out, words.at);
+        write_string(out, words.data);
         break;
     }
     case FIELD_OBJECT:
@@ -396,7 +397,8 @@ static void fail_value(struct parser *p, const char *name, const char *value,
                        const char *expected) {
     struct text shown = text_local(80);
     if (value != NULL) json_quote(value, &shown);
-    fail(p, "field `%s` is %s; expected %s", name, value != NULL ? shown.at : "missing", expected);
+    fail(p, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
+         expected);
 }
 
 /* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
@@ -662,8 +664,8 @@ enum err read_trace_line(const char *line, size_t length, const struct trace_hea
     *column = 1;
     if (!json_check(line, length, &wrong)) {
         *column = (int)wrong + 1;
-        return err_say(info, ERR_TRACE, "%sexpected one JSON object per line",
-                       wrong == length ? "the record ends in the middle; " : "");
+        return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
+                            wrong == length ? "the record ends in the middle; " : "");
     }
 
     const char *type = read_tag(&p, line, "type");

@@ -135,7 +135,7 @@ void logs_state_event(struct state *state, const struct event *event) {
     node->started = true;
     node->live = status != MEMBER_STOPPED && status != MEMBER_DEAD;
     node->stalled = node->frozen = status == MEMBER_PAUSED || status == MEMBER_FROZEN;
-    node->role = status == MEMBER_CANDIDATE ? ROLE_ELECTED : ROLE_FOLLOWER;
+    node->role = status == MEMBER_CANDIDATE ? ROLE_CANDIDATE : ROLE_FOLLOWER;
     if (set_has(logs_claimants(self), event->node)) node->role = ROLE_LEADER;
     node->changed_us = self->member[event->node].since_us;
     node->term = node->lease_term = node->follows_term = event->term_after;
@@ -167,7 +167,7 @@ static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit
 }
 
 /* The ends are rounded outwards, unless they are very close. */
-void duration_range_say(struct duration_range range, struct text *out) {
+void duration_range_describe(struct duration_range range, struct text *out) {
     const bool open = range.most_us > TIME_NEVER / 4;
     const int64_t grain_us = duration_grain_us(open ? range.least_us : range.most_us);
     int64_t least_us = range.least_us / grain_us * grain_us;
@@ -186,10 +186,10 @@ void duration_range_say(struct duration_range range, struct text *out) {
 
 /* ---- events ---- */
 
-void logged_say(const struct trace_header *header, const struct names *names,
-                const struct event *event, bool brief, struct text *out) {
+void logged_describe(const struct trace_header *header, const struct names *names,
+                     const struct event *event, bool brief, struct text *out) {
     if (event->kind != EVENT_LOG) {
-        event_say(event, out);
+        event_describe(event, out);
         return;
     }
     const enum logged_kind what = event->logged.what;
@@ -211,7 +211,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
         } else if (*at == '#') {
             text_addf(out, "%s", event->topic[0] != '\0' ? event->topic : "trouble");
         } else if (*at == '%') {
-            duration_range_say(logged_duration(event), out);
+            duration_range_describe(logged_duration(event), out);
         } else if (*at == '*' && event->term != TERM_NONE) {
             text_addf(out, ", %s %u", header->logs.term, event->term);
         } else if (*at != '*' && *at != '[' && *at != ']') {

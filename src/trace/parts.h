@@ -14,7 +14,7 @@
 /* The parts of the state that have their own fold. */
 void logs_state_event(struct state *state, const struct event *event); /* an EVENT_LOG */
 void writes_event(struct writes *self, const struct event *event);
-void writes_say_event(const struct event *event, struct text *out); /* a CONFIRM or LOST */
+void writes_describe_event(const struct event *event, struct text *out); /* a CONFIRM or LOST */
 
 /* ==== Tables of JSON fields (jsonl.c).  The macros name members of the struct RECORD. */
 

@@ -48,13 +48,13 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
 }
 
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
-    const bool stopped = self->confirmed > 0 && now_us - self->last_us > WRITES_LAG_US;
+    const bool stopped = self->acknowledged > 0 && now_us - self->last_us > WRITES_LAG_US;
     return stopped && writes_ready(self) ? now_us - self->last_us : 0;
 }
 
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
     struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
-    if (!writes_ready(self) || self->confirmed == 0) return cost;
+    if (!writes_ready(self) || self->acknowledged == 0) return cost;
     if (from_us <= self->past.until_us) cost = self->past;
     if (cost.pause_from_us + cost.pause_us <= from_us) cost.pause_us = 0;
     if (until_us > self->last_us && writes_stopped_us(self, until_us) == 0)
@@ -70,7 +70,7 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
     for (int i = 0; i < self->span_count; i++) {
         const struct write_span *span = &self->span[i];
         if (span->node != node || span->until_us < from_us || span->from_us >= until_us) continue;
-        if (span->gone) return WRITES_GONE;
+        if (span->gone) return WRITES_LOST;
         fate = WRITES_KEPT;
     }
     return fate;
@@ -114,14 +114,15 @@ void writes_event(struct writes *self, const struct event *event) {
     if (event->kind == EVENT_READ) self->checked_us = event->checked_until_us;
     if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
         self->asked_us = event->t_us;
-    if ((event->kind != EVENT_CONFIRM && event->kind != EVENT_LOST) || event->node >= NODES_MAX)
+    if ((event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST) ||
+        event->node >= NODES_MAX)
         return;
 
     struct node_writes *node = &self->node[event->node];
     add_span(self, span_of(event));
-    if (event->kind == EVENT_CONFIRM) {
-        self->confirmed += event->write_count;
-        node->confirmed += event->write_count;
+    if (event->kind == EVENT_ACKNOWLEDGED) {
+        self->acknowledged += event->write_count;
+        node->acknowledged += event->write_count;
         self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
         if (node->gone == 0) node->lost = span_of(event);
@@ -135,11 +136,11 @@ void writes_event(struct writes *self, const struct event *event) {
 
 struct short_text short_count(uint64_t count) {
     struct short_text out;
-    struct text digits = text_local(24), text = text_in(out.at, sizeof out.at);
+    struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
     text_addf(&digits, "%" PRIu64, count);
     for (size_t i = 0; i < digits.length; i++) {
         if (i > 0 && (digits.length - i) % 3 == 0) text_add_char(&text, ',');
-        text_add_char(&text, digits.at[i]);
+        text_add_char(&text, digits.data[i]);
     }
     return out;
 }
@@ -147,35 +148,36 @@ struct short_text short_count(uint64_t count) {
 struct short_text short_seconds(int64_t us) {
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
     struct short_text out;
-    text_format(out.at, sizeof out.at, "%lld.%d s", (long long)(tenths / 10), (int)(tenths % 10));
+    text_format(out.data, sizeof out.data, "%lld.%d s", (long long)(tenths / 10),
+                (int)(tenths % 10));
     return out;
 }
 
-static void say_span(struct write_span span, struct text *out) {
+static void describe_span(struct write_span span, struct text *out) {
     const struct short_text from = short_seconds(span.from_us), to = short_seconds(span.until_us);
     text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
-    if (text_equal(from.at, to.at)) text_addf(out, " at %s", from.at);
-    else text_addf(out, " from %s to %s", from.at, to.at);
+    if (text_equal(from.data, to.data)) text_addf(out, " at %s", from.data);
+    else text_addf(out, " from %s to %s", from.data, to.data);
 }
 
-void writes_say(const struct writes *self, struct text *out) {
+void writes_describe(const struct writes *self, struct text *out) {
     const char *before = ", written";
-    text_addf(out, "%s confirmed", short_count(self->confirmed).at);
-    if (self->gone > 0) text_addf(out, ", %s of them gone", short_count(self->gone).at);
+    text_addf(out, "%s confirmed", short_count(self->acknowledged).data);
+    if (self->gone > 0) text_addf(out, ", %s of them gone", short_count(self->gone).data);
     else if (writes_read_back(self)) text_add(out, ", none of them gone");
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (self->node[i].gone == 0) continue;
         text_add(out, before);
-        say_span(self->node[i].lost, out);
+        describe_span(self->node[i].lost, out);
         before = ",";
     }
 }
 
-void writes_say_event(const struct event *event, struct text *out) {
+void writes_describe_event(const struct event *event, struct text *out) {
     const bool one = event->write_count == 1;
-    text_addf(out, "%s confirmed write%s", short_count(event->write_count).at, one ? "" : "s");
+    text_addf(out, "%s confirmed write%s", short_count(event->write_count).data, one ? "" : "s");
     if (event->kind == EVENT_LOST) text_addf(out, " %s GONE, written", one ? "is" : "are");
-    say_span(span_of(event), out);
+    describe_span(span_of(event), out);
 }
 
 struct outage state_write_outage(const struct state *self, int64_t from_us, int64_t now_us) {

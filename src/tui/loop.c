@@ -195,9 +195,9 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->branch->speed_permille = d->past_speed_permille;
     page_reset_all(d, session->header.subject == SUBJECT_LOGS ? &pages_of_logs : &pages_of_ring);
 
-    d->branch->recorder = calloc(1, sizeof *d->branch->recorder);
-    if (d->branch->recorder == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
-        free(d->branch->recorder);
+    d->branch->command_log = calloc(1, sizeof *d->branch->command_log);
+    if (d->branch->command_log == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
+        free(d->branch->command_log);
         return false;
     }
     d->playhead->history.bytes_max =

@@ -282,16 +282,17 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             find_on_screen(d->cells, step.text, &key) != (step.kind == WAIT_NOT))
             break;
         if (real_us < step.timeout_us) return false;
-        err_info_say(&script.failure, "\"%.300s\" did not %s within %s", step.text,
-                     step.kind == WAIT_NOT ? "go away" : "appear",
-                     short_duration(step.timeout_us).at);
+        err_info_describe(&script.failure, "\"%.300s\" did not %s within %s", step.text,
+                          step.kind == WAIT_NOT ? "go away" : "appear",
+                          short_duration(step.timeout_us).data);
         return false;
     case SLEEP: return real_us >= step.us;
     case PASS:
         if (cluster_us >= step.us) return true;
         if ((real_us - step.timeout_us) / 20 < step.us) return false; /* it may just run slowly */
-        err_info_say(&script.failure, "the cluster's clock did not move on by %s (is it paused?)",
-                     short_duration(step.us).at);
+        err_info_describe(&script.failure,
+                          "the cluster's clock did not move on by %s (is it paused?)",
+                          short_duration(step.us).data);
         return false;
     case SCREEN: return !d->changed && write_screen(d, step.text);
     case RESIZE:

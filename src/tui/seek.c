@@ -46,7 +46,7 @@ enum {
 };
 
 /* Commands of the current instant that are not submitted yet. */
-static struct command batch[RECORDER_REPAIRS_MAX];
+static struct command batch[COMMAND_LOG_REPAIRS_MAX];
 static int batch_count;
 
 /* ---- one line; where these return false, the reader has failed -------------------------- */
@@ -121,7 +121,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(&statement, &whom, commands);
     if (count == 0) return reader_fail_with(in, "it matches no node at that time");
-    if (batch_count + count > RECORDER_REPAIRS_MAX)
+    if (batch_count + count > COMMAND_LOG_REPAIRS_MAX)
         return reader_fail_with(in, "too much for one instant: give it a time");
     for (int i = 0; i < count; i++) batch[batch_count++] = commands[i];
     return true;
@@ -221,7 +221,7 @@ static void step(struct dashboard *d) {
         if (at_us != d->now_us)
             past_go_to_event(d, at_us, history_until(&d->playhead->history, at_us));
         seek_stop(d, given->at_text != NULL);
-        if (given->mark == NULL || text_equal(given->mark, link_mark(d).at)) return;
+        if (given->mark == NULL || text_equal(given->mark, link_mark(d).data)) return;
         answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
         d->answered_us += ERROR_US;
     }

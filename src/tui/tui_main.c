@@ -56,27 +56,27 @@ static bool reads_stdin(const struct tui_options *options) {
 
 /* Says what to do instead.  A recording that cannot be read is the more important error. */
 static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
-    static struct recording recording;
+    static struct trace_source recording;
     struct err_info info = { "" };
     struct text instead = text_local(220);
     if (options->recording.follow) {
-        err_info_say(&info, "--follow needs a terminal, but %s is not one", stream);
+        err_info_describe(&info, "--follow needs a terminal, but %s is not one", stream);
         return setup_fail(ERR_NO_TERMINAL, &info);
     }
     if (options->recorded) {
-        const enum err err = recording_take(&recording, &options->recording, &info);
+        const enum err err = trace_source_take(&recording, &options->recording, &info);
         if (err != ERR_NONE) return setup_fail(err, &info);
-        recording_close(&recording);
+        trace_source_close(&recording);
         text_add(&instead, "replay --headless");
         for (int i = 0; i < options->source_count; i++)
             text_addf(&instead, " %s", options->sources[i]);
     } else {
         text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
     }
-    err_info_say(&info,
-                 "the dashboard needs a terminal, but %s is not one\n"
-                 "            headless: ringleader %s",
-                 stream, instead.at);
+    err_info_describe(&info,
+                      "the dashboard needs a terminal, but %s is not one\n"
+                      "            headless: ringleader %s",
+                      stream, instead.data);
     return setup_fail(ERR_NO_TERMINAL, &info);
 }
 
@@ -126,8 +126,8 @@ static int show_session(const char *warning) {
         display_reopen_stdin(); /* the recording has its own descriptor by now */
     int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
-        code = setup_fail(recording_moment(&session.header, "at", options->at_text, &at_us, &info),
-                          &info);
+        code = setup_fail(
+            trace_source_moment(&session.header, "at", options->at_text, &at_us, &info), &info);
     if (code == EXIT_HOLDS) code = open_outputs(options);
     if (code != EXIT_HOLDS) return code;
 
@@ -146,7 +146,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
-    setup_say(&next.wrong); /* only warnings are left */
+    diagnostics_print(&next.wrong); /* only warnings are left */
     if (!replay || follows) signals_install();
     /* Without a terminal only threads and growing logs need real time. */
     if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
@@ -203,17 +203,18 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
                                enum picture_format format, FILE *out, FILE *errors) {
     int64_t at_us = options->at_text != NULL ? options->at_us : TIME_NEVER;
     const enum err err =
-        recording_moment(&session.header, "at", options->at_text, &at_us, &session.info);
+        trace_source_moment(&session.header, "at", options->at_text, &at_us, &session.info);
     if (err != ERR_NONE) return err;
     d->playhead->history.bytes_max = SIZE_MAX;
     while (d->reading) intake_events(d);
     if (session.err != ERR_NONE) return session.err;
-    if (d->playhead->folds.no_memory) return err_say(&session.info, ERR_NO_MEMORY, "out of memory");
+    if (d->playhead->folds.no_memory)
+        return err_describe(&session.info, ERR_NO_MEMORY, "out of memory");
     if (session.info.text[0] != '\0') print(errors, "ringleader: %s\n", session.info.text);
 
     const int64_t last_us = d->playhead->last_us;
     if (at_us == TIME_NEVER) at_us = last_us;
-    past_go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
+    past_go_to(d, trace_source_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);
     d->rows = options->rows > 0 ? options->rows : 24;

@@ -212,7 +212,7 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
 /* A heartbeat has not reached a majority, or will not. */
 static void on_drop(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->origin;
-    if (event->message != MESSAGE_LEADER || leader >= before->elect.nodes) return;
+    if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes) return;
     if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled) return;
     const bool failed = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
     if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
@@ -224,7 +224,7 @@ static void on_drop(struct story *self, const struct state *before, const struct
 }
 
 /* Simultaneous candidates are one step, and so is a node that stands again. */
-static void on_stand(struct story *self, const struct state *before, const struct event *event) {
+static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
     if (self->over || is_led(before, event->node, event->t_us)) return;
     if (!state_reaches_quorum(before, event->node) &&
         state_is_quorum(before, state_connected(before)))
@@ -232,19 +232,19 @@ static void on_stand(struct story *self, const struct state *before, const struc
     for (int i = self->count - 1; i >= 0 && !story_step_is_cause(&self->step[i]); i--) {
         struct story_step *step = &self->step[i];
         const bool again = set_has(step->who, event->node);
-        if (step->kind != STORY_STAND || (!again && i < self->count - 1)) continue;
+        if (step->kind != STORY_PRE_VOTE || (!again && i < self->count - 1)) continue;
         if (again) story_repeat(step, before, event->t_us);
         step->who = set_with(step->who, event->node);
         step->last = before->events;
         return;
     }
-    story_add(self, before, STORY_STAND, event->t_us, event->node);
+    story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
 }
 
 static void on_role(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
-    if (event->role == ROLE_ELECTED) {
-        extend(self, before, STORY_STAND, node);
+    if (event->role == ROLE_CANDIDATE) {
+        extend(self, before, STORY_PRE_VOTE, node);
         add_or_repeat(self, before, STORY_ASK, event->t_us, node)->term = event->term;
     }
     if (event->role != ROLE_FOLLOWER) return;
@@ -266,7 +266,7 @@ static void on_program_role(struct story *self, const struct state *before,
     const uint8_t node = event->node;
     if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over)
         story_add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
-    if (event->role != ROLE_ELECTED) return;
+    if (event->role != ROLE_CANDIDATE) return;
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
     if (self->over && !is_led(before, node, event->t_us) &&
         !set_is_empty(state_leaders(before, event->t_us)))
@@ -285,7 +285,7 @@ static void on_lease(struct story *self, const struct state *before, const struc
     if (!before->node[event->node].led) {
         extend(self, before, STORY_ASK, event->node);
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
-        lead->votes = state_votes(before, event->signatures);
+        lead->votes = state_votes(before, event->votes);
     }
     if (lead != NULL) lead->term = event->term;
 }
@@ -295,7 +295,7 @@ static void on_follow(struct story *self, const struct state *before, const stru
     const uint8_t leader = event->leader;
     if (self->over || leader == event->node || leader >= before->elect.nodes) return;
     if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader) return;
-    if (event->kind == EVENT_SIGN &&
+    if (event->kind == EVENT_VOTE &&
         (!state_leads(before, leader, event->t_us) ||
          state_acknowledged(before, event->node, event->t_us) == leader))
         return;
@@ -370,7 +370,7 @@ static bool is_steady_program(const struct story *self, const struct state *stat
     const struct node_set awake = state_awake(state), side = state_component(state, leader);
     if (state->node[leader].stalled || !set_is_empty(state->hung_disks)) return false;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(side, i) && state->node[i].role == ROLE_ELECTED) return false;
+        if (set_has(side, i) && state->node[i].role == ROLE_CANDIDATE) return false;
     }
     if (subject_info[state->subject]
             .runs_in_real_time) { /* it may take a failover's time (P) to notice a fault */
@@ -426,7 +426,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     if ((last->kind != STORY_LEAD && last->kind != STORY_FOLLOW) || last->node != leader) {
         struct story_step *step = story_add(self, state, STORY_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
-        step->votes = state_votes(state, state->node[leader].signatures);
+        step->votes = state_votes(state, state->node[leader].votes);
     }
     self->over = true;
     self->early_loss.times = 0;
@@ -475,13 +475,13 @@ void story_event(struct story *self, const struct state *before, const struct ev
     case EVENT_HANG:
     case EVENT_STALL: add_cause(self, before, event, STORY_STALL); break;
     case EVENT_WAKE: add_cause(self, before, event, STORY_WAKE); break;
-    case EVENT_STAND: on_stand(self, before, event); break;
+    case EVENT_PRE_VOTE: on_pre_vote(self, before, event); break;
     case EVENT_ROLE:
         if (reports_roles) on_program_role(self, before, event);
         else on_role(self, before, event);
         break;
     case EVENT_LEASE: on_lease(self, before, event); break;
-    case EVENT_SIGN: on_follow(self, before, event); break;
+    case EVENT_VOTE: on_follow(self, before, event); break;
     case EVENT_FOLLOW:
         if (reports_roles) on_follow(self, before, event);
         break;
@@ -505,12 +505,12 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
         if (*at == '@') {
             if (count == step->nodes) text_add(out, "all");
             else if (count > (brief ? 5 : 4)) text_addf(out, "%u", count);
-            else if (brief) text_add(out, short_letters(step->who).at);
-            else if (!set_is_empty(step->who)) text_add(out, short_names(step->who).at);
+            else if (brief) text_add(out, short_letters(step->who).data);
+            else if (!set_is_empty(step->who)) text_add(out, short_names(step->who).data);
         } else if (*at == '$') {
             text_add(out, node_name(step->node));
         } else if (*at == '*') {
-            term_say(" ", step->term, out);
+            term_describe(" ", step->term, out);
         } else if (*at == '|' || (*at == '{' && count != 1)) { /* skip the other form */
             at = strchr(at, *at == '|' ? '}' : '|');
         } else if (*at != '{' && *at != '}') {
@@ -519,7 +519,7 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
     }
 }
 
-static void say_cut(const struct story_step *step, struct text *out) {
+static void describe_cut(const struct story_step *step, struct text *out) {
     if (step->side_count == 1 && step->command == COMMAND_CUT && step->from < NODES_MAX) {
         text_addf(out, "cut: %s from %s", node_name(step->from), node_name(step->to));
     } else if (step->side_count == 1) {
@@ -529,32 +529,32 @@ static void say_cut(const struct story_step *step, struct text *out) {
     } else {
         const char *bar = step->side_count > 2 ? "|" : " | ";
         for (uint8_t i = 0; i < step->side_count; i++)
-            text_addf(out, "%s%s", i == 0 ? "cut: " : bar, short_letters(step->side[i]).at);
+            text_addf(out, "%s%s", i == 0 ? "cut: " : bar, short_letters(step->side[i]).data);
     }
 }
 
-static void say_fault(const struct story_step *step, struct text *out) {
+static void describe_fault(const struct story_step *step, struct text *out) {
     const struct command_info *command = &command_info[step->command];
     const uint8_t count = set_count(step->who);
     if (command->shape == SHAPE_DISK) {
         const char *verb = step->disk_hangs ? "hang" : "work";
-        if (count == 1) text_addf(out, "%s's disk %ss", short_set(step->who).at, verb);
+        if (count == 1) text_addf(out, "%s's disk %ss", short_set(step->who).data, verb);
         else text_addf(out, "%u disks %s", count, verb);
     } else if (command->shape == SHAPE_DURATION ? step->delay_us == 0 : step->ppm == 0) {
         text_addf(out, "no more %s", command->word);
     } else if (command->shape == SHAPE_DURATION) {
-        text_addf(out, "%s %s", command->word, short_time(step->delay_us).at);
+        text_addf(out, "%s %s", command->word, short_time(step->delay_us).data);
     } else if (command->shape == SHAPE_DRIFT) {
         text_addf(out, "%s ", command->word);
-        if (count == 1) text_addf(out, "%s ", short_set(step->who).at);
+        if (count == 1) text_addf(out, "%s ", short_set(step->who).data);
         text_add_int(out, step->ppm);
     } else {
-        text_addf(out, "%s %s%%", command->word, short_decimal(step->ppm, PPM_PER_ONE / 100).at);
+        text_addf(out, "%s %s%%", command->word, short_decimal(step->ppm, PPM_PER_ONE / 100).data);
     }
 }
 
 /* What only the full sentence has room for. */
-static void say_details(const struct story_step *step, struct text *out) {
+static void describe_details(const struct story_step *step, struct text *out) {
     const uint8_t count = set_count(step->who);
     switch (step->kind) {
     case STORY_KILL:
@@ -566,7 +566,7 @@ static void say_details(const struct story_step *step, struct text *out) {
         if (step->largest_side == 0) text_add(out, "node is running");
         else text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
         break;
-    case STORY_STAND:
+    case STORY_PRE_VOTE:
         text_add(out, step->times <= count ? " for election" : " again and again");
         break;
     case STORY_ASK:
@@ -585,13 +585,13 @@ static void say_details(const struct story_step *step, struct text *out) {
 }
 
 /* The sentence of the table, and what it cannot say. */
-void story_step_say(const struct story_step *step, bool brief, struct text *out) {
+void story_step_describe(const struct story_step *step, bool brief, struct text *out) {
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);
     expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
     switch (step->kind) {
-    case STORY_CUT: say_cut(step, out); break;
-    case STORY_FAULT: say_fault(step, out); break;
+    case STORY_CUT: describe_cut(step, out); break;
+    case STORY_FAULT: describe_fault(step, out); break;
     case STORY_ASK:
         if (step->need == 0) expand("@ {is a candidate|want to lead}", step, brief, out);
         else expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
@@ -600,14 +600,14 @@ void story_step_say(const struct story_step *step, bool brief, struct text *out)
         if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
         break;
     case STORY_LOST:
-        text_addf(out, "%s write%s gone", short_count(step->lost_writes).at,
+        text_addf(out, "%s write%s gone", short_count(step->lost_writes).data,
                   plural(step->lost_writes));
         break;
     case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
     case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
     default: break;
     }
-    if (!brief) say_details(step, out);
+    if (!brief) describe_details(step, out);
 }
 
 void story_logged(struct story *self, const struct state *before, const struct event *event) {

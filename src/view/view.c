@@ -55,18 +55,18 @@ static bool is_notable(const struct view *self, const struct event *event) {
         event->node < self->nodes ? &self->state->node[event->node] : NULL;
     const struct event *last = self->notable_count > 0 ? &view_log_at(self, 0)->event : event;
     switch (event->kind) {
-    case EVENT_SIGN:
+    case EVENT_VOTE:
         return node == NULL || node->voted != event->leader || node->term != event->term ||
                node->promise_us < event->t_us;
     case EVENT_LEASE: return node == NULL || !node->led;
     case EVENT_FOLLOW: /* "B votes for A" already says that B follows A */
-        if (last->kind == EVENT_SIGN && last->node == event->node &&
+        if (last->kind == EVENT_VOTE && last->node == event->node &&
             last->leader == event->leader && last->term == event->term)
             return false;
         return node == NULL || node->follows != event->leader || node->follows_term != event->term;
-    case EVENT_DUTY: return event->write_number == 1;
+    case EVENT_LEADER_WRITE: return event->write_number == 1;
     case EVENT_WRITE: return !event->accepted;
-    case EVENT_LIST: return self->header.elect.policy == QUORUM_ACTIVE;
+    case EVENT_MEMBERSHIP: return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP: return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
     case EVENT_SEND: return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER: return false;
@@ -104,7 +104,7 @@ static bool repeats(const struct view_line *line, const struct event *b, bool pr
     }
     if (!programs && a->term != b->term) return false;
     switch (a->kind) {
-    case EVENT_STAND:
+    case EVENT_PRE_VOTE:
     case EVENT_STORE: return true;
     case EVENT_SKIP: return a->skipped == b->skipped;
     case EVENT_ROLE: return programs && text_equal(a->role_name, b->role_name);
@@ -247,7 +247,7 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
         const bool enough = !subject_info[before->subject].has_known_quorum ||
-                            state_is_quorum(before, set_and(event->signatures, side));
+                            state_is_quorum(before, set_and(event->votes, side));
         return enough && set_has(side, event->node) ? event->node : NODE_NONE;
     }
     const uint8_t able = set_first(set_and(before->availability.able, side));
@@ -257,18 +257,18 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
 static void update_clients(struct side_clients *self, const struct state *before,
                            const struct event *event) {
     const bool both =
-        self->client[0].write == SIDE_CONFIRMED && self->client[1].write == SIDE_CONFIRMED;
+        self->client[0].write == SIDE_ACKNOWLEDGED && self->client[1].write == SIDE_ACKNOWLEDGED;
     for (struct side_client *client = self->client; client < self->client + SIDE_CLIENTS;
          client++) {
-        if (self->cut && client->write == SIDE_UNCONFIRMED) {
+        if (self->cut && client->write == SIDE_UNACKNOWLEDGED) {
             client->leader = find_committer(before, event, client->side);
-            if (client->leader != NODE_NONE) client->write = SIDE_CONFIRMED;
-        } else if (!self->cut && client->write == SIDE_CONFIRMED) {
+            if (client->leader != NODE_NONE) client->write = SIDE_ACKNOWLEDGED;
+        } else if (!self->cut && client->write == SIDE_ACKNOWLEDGED) {
             /* Once all follow one leader, its data wins. */
             const uint8_t leader =
                 state_agreed(before, set_all(before->elect.nodes), before->now_us);
             if (leader == NODE_NONE) continue;
-            client->write = both && !set_has(client->side, leader) ? SIDE_GONE : SIDE_KEPT;
+            client->write = both && !set_has(client->side, leader) ? SIDE_LOST : SIDE_KEPT;
         }
     }
     if (event->kind != EVENT_COMMAND) return;
@@ -284,7 +284,7 @@ static void update_clients(struct side_clients *self, const struct state *before
         set_equal(side[1], self->client[1].side))
         return;
     for (int i = 0; i < SIDE_CLIENTS; i++) {
-        self->client[i] = (struct side_client){ side[i], SIDE_UNCONFIRMED, NODE_NONE };
+        self->client[i] = (struct side_client){ side[i], SIDE_UNACKNOWLEDGED, NODE_NONE };
     }
 }
 

@@ -260,7 +260,7 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
 }
 
 /* "B: follower, term 2, follows A, does not reach C D. " */
-static void say_node(const struct dashboard *d, uint8_t node, struct text *out) {
+static void describe_node(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state *state = d->view->state;
     const uint8_t leader = state_acknowledged(state, node, d->now_us);
     struct node_set unreached = SET_EMPTY;
@@ -271,12 +271,12 @@ static void say_node(const struct dashboard *d, uint8_t node, struct text *out) 
         if (other != node && !cuts_reach(&state->cuts, node, other))
             unreached = set_with(unreached, other);
     }
-    if (!set_is_empty(unreached)) text_addf(out, ", does not reach %s", short_set(unreached).at);
+    if (!set_is_empty(unreached)) text_addf(out, ", does not reach %s", short_set(unreached).data);
     text_add(out, ". ");
 }
 
 /* What a key has opened or moved, as it is at this moment. */
-static void say_opened(const struct dashboard *d, struct text *out) {
+static void describe_opened(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
     screen_layout(d, &layout);
@@ -289,12 +289,12 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &help_page) {
         add_rows(d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page == &main_page) {
-        if (d->playhead->past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
+        if (d->playhead->past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
         else if (d->branch->paused) text_add(out, "The clock stands. ");
         text_add(out, "Selected is ");
-        say_node(d, d->selected, out);
+        describe_node(d, d->selected, out);
     } else if (page == &beliefs_page) {
-        for (uint8_t node = 0; node < d->view->nodes; node++) say_node(d, node, out);
+        for (uint8_t node = 0; node < d->view->nodes; node++) describe_node(d, node, out);
         text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
                   node_name(beliefs_cursor));
     } else if (page == &prompt_page) {
@@ -310,8 +310,8 @@ static void write_story(const struct story *story, const char *before, struct wr
         struct text words = text_local(ANSWER_BYTES);
         once.times = 1;
         text_add(&words, before);
-        story_step_say(&once, false, &words);
-        writer_put(json, NULL, words.at);
+        story_step_describe(&once, false, &words);
+        writer_put(json, NULL, words.data);
     }
 }
 
@@ -324,10 +324,10 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->player.this_page.remark);
-    writer_put(json, NULL, words.at);
-    const bool off_track = lesson_pane_say_request(d, &page, &wants);
+    writer_put(json, NULL, words.data);
+    const bool off_track = lesson_pane_describe_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
-    if (off_track || !by_itself) writer_put(json, NULL, wants.at);
+    if (off_track || !by_itself) writer_put(json, NULL, wants.data);
 }
 
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
@@ -335,7 +335,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     const struct story story = incident_story(d);
     if (keyed) {
         struct text text = text_in(opened, sizeof opened);
-        say_opened(d, &text);
+        describe_opened(d, &text);
     }
     writer_begin(json, "says", '[');
     writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */

@@ -115,7 +115,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
             struct text name = text_local(CELL_BYTES + 1);
             if (stroke == NULL) continue;
             cell_add_text(&(struct cell){ .rune = rune }, &name);
-            writer_begin(&json, name.at, '[');
+            writer_begin(&json, name.data, '[');
             writer_put(&json, NULL, stroke->width);
             writer_put(&json, NULL, stroke->path);
             writer_end(&json);

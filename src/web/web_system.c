@@ -112,7 +112,7 @@ struct launcher programs_launcher;
 
 enum err programs_find(const char *command, struct err_info *info) {
     if (page_has_program(command, strlen(command))) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
+    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
@@ -121,7 +121,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 }
 
 enum err programs_refuse_system(struct err_info *info) {
-    return err_say(info, ERR_USAGE, "the browser version has no real systems; " PAGE_ADVICE);
+    return err_describe(info, ERR_USAGE, "the browser version has no real systems; " PAGE_ADVICE);
 }
 
 bool programs_on_path(const char *word) {
@@ -165,7 +165,7 @@ void process_end(struct process *self, int64_t timeout_ns) {
 
 void process_close(struct process *self) {
     process_kill(self);
-    free(self->output.at);
+    free(self->output.data);
     memset(self, 0, sizeof *self);
 }
 
@@ -180,11 +180,11 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
     if (answered < 0 || output->begin == output->end) output->begin = output->end = 0;
-    self->no_memory |= !buffer_room(output, bytes + 1);
+    self->no_memory |= !buffer_reserve(output, bytes + 1);
     if (self->no_memory) return false;
-    page_program_hear(self->pid, output->at + output->end, bytes);
+    page_program_hear(self->pid, output->data + output->end, bytes);
     output->end += bytes;
-    output->at[output->end] = '\0';
+    output->data[output->end] = '\0';
     if (answered < 0) process_kill(self);
     return true;
 }
@@ -193,16 +193,17 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     struct buffer *output = &self->output;
     if (self->pid == 0) return PROCESS_ENDED;
     const size_t rest = output->end - output->begin;
-    const char *end = rest > 0 ? memchr(output->at + output->begin, '\n', rest) : NULL;
+    const char *end = rest > 0 ? memchr(output->data + output->begin, '\n', rest) : NULL;
     if (end == NULL) return PROCESS_NOTHING;
-    *line = output->at + output->begin;
+    *line = output->data + output->begin;
     *length = (size_t)(end - *line);
     output->begin += *length + 1;
     return PROCESS_LINE;
 }
 
 void process_describe_exit(const struct process *self, struct text *out) {
-    if (self->output.at != NULL) text_addf(out, "an error; its last words: %s", self->output.at);
+    if (self->output.data != NULL)
+        text_addf(out, "an error; its last words: %s", self->output.data);
 }
 
 bool process_flush(struct process *self) {

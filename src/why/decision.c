@@ -101,7 +101,7 @@ struct explanation {
 static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_TURN] = {{STANDS}, .what_ifs = IF_PROMISED},
     [WHY_RETRY] = {{STANDS, {NO, RING_ELECTED}}, IF_PROMISED, IF_RING},
-    [WHY_TOKEN_HOME] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
+    [WHY_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
         .what_ifs = IF_BOUND | IF_QUORUM},
     [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_BOUND},
     [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
@@ -111,11 +111,11 @@ static const struct explanation by_reason[WHY_COUNT] = {
         .what_if = IF_RULE_KEPT},
     [WHY_SECOND_VOTE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_KEPT},
-    [WHY_BOUND] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
+    [WHY_PROMISED] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
     [WHY_LOW_TERM] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
     [WHY_BETTER_LEADER] = {{{YES, IS_BETTER}},
         .what_if = "with quorum active or majority, terms and promises decide, not letters"},
-    [WHY_QUORUM_SIGNED] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
+    [WHY_QUORUM_VOTED] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
     [WHY_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
         .what_if = "had nobody asked, it would stay in its term, and that node could never vote "
@@ -124,7 +124,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
         .what_if = "had it led in that term, the resource would take its writes for another "
                    "leader's, or refuse them all (--break granted-term)"},
     [WHY_HEARTBEAT] = {{{YES, BEAT_DUE}}, .what_if = "a follower sends no heartbeat of its own"},
-    [WHY_NOT_HOME] = {{{YES, BEAT_DUE}, {NO, BEAT_RETURNED}}, .what_if = IF_RING},
+    [WHY_NOT_RETURNED] = {{{YES, BEAT_DUE}, {NO, BEAT_RETURNED}}, .what_if = IF_RING},
     [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would ask for votes forever (--break elected-timeout)"},
@@ -146,7 +146,7 @@ static const struct explanation by_drop[DROP_COUNT][2] = {
                    "free to vote stands itself (rule 1)"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would ask for votes now"},
-    [DROP_HOME_BOUND][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
+    [DROP_RETURNED_PROMISED][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
         .what_ifs = IF_FREE},
     [DROP_GAVE_WAY][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
         .what_if = "had it come back before the better one passed, it would have counted"},
@@ -167,13 +167,13 @@ static const struct explanation by_drop[DROP_COUNT][2] = {
 
 /* What a node tests when no event carries its reason: [message][is it the node's own?] */
 static const struct explanation by_message[MESSAGE_COUNT][2] = {
-    [MESSAGE_ELECTION][0] = {{{LOOK, IS_FREE}, {LOOK, IS_BETTER}},
+    [MESSAGE_PRE_VOTE][0] = {{{LOOK, IS_FREE}, {LOOK, IS_BETTER}},
         .what_if = "a candidacy ends at a better candidate, or at a node that is not free to vote"},
-    [MESSAGE_ELECTION][1] = {{{LOOK, IS_FOLLOWER}, {LOOK, IS_FREE}, {LOOK, HAS_QUORUM}},
+    [MESSAGE_PRE_VOTE][1] = {{{LOOK, IS_FOLLOWER}, {LOOK, IS_FREE}, {LOOK, HAS_QUORUM}},
         .what_ifs = IF_QUORUM},
-    [MESSAGE_LEADER][0] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {LOOK, TERM_HIGHER}},
+    [MESSAGE_HEARTBEAT][0] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {LOOK, TERM_HIGHER}},
         .what_ifs = IF_TERM},
-    [MESSAGE_LEADER][1] = {{{LOOK, IS_LEADING}, {LOOK, IN_TERM}, {LOOK, HAS_QUORUM},
+    [MESSAGE_HEARTBEAT][1] = {{{LOOK, IS_LEADING}, {LOOK, IN_TERM}, {LOOK, HAS_QUORUM},
         {LOOK, IN_TIME}}, .what_ifs = IF_QUORUM},
     [MESSAGE_RELEASE][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
         .what_if = IF_OTHER_LEADER},
@@ -185,9 +185,9 @@ static const struct explanation by_message[MESSAGE_COUNT][2] = {
 /* Finds the explanation of an event, and names its rule. */
 static const struct explanation *look_up(const struct decision *d, const struct event *event,
                                          struct why *out) {
-    const bool heartbeat = d->token.kind == MESSAGE_LEADER, own = d->token.origin == d->node;
+    const bool heartbeat = d->token.kind == MESSAGE_HEARTBEAT, own = d->token.origin == d->node;
     if (event->kind == EVENT_DROP) {
-        why_rule(heartbeat ? PROTOCOL_HOME : PROTOCOL_ELECTION, out);
+        why_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
         why_see(out, "ringleader list drops");
         return &by_drop[event->reason][heartbeat];
     }
@@ -195,15 +195,15 @@ static const struct explanation *look_up(const struct decision *d, const struct 
     /* A node that is asked directly and does not vote stays silent, so no event has its reason. */
     enum reason why = event->why;
     if (event->kind == EVENT_DELIVER && event->direct && !own)
-        why = d->t_us < d->n->promise_us ? WHY_BOUND : WHY_LOW_TERM;
+        why = d->t_us < d->n->promise_us ? WHY_PROMISED : WHY_LOW_TERM;
     if (by_reason[why].clauses[0].guard != NO_GUARD) {
         const bool asks = event->kind == EVENT_SEND && event->direct && own;
         why_rule(asks ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[why].rule, out);
         return &by_reason[why];
     }
 
-    if (heartbeat) why_rule(own ? PROTOCOL_HOME : PROTOCOL_SIGN, out);
-    else why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_ELECTION, out);
+    if (heartbeat) why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
+    else why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE, out);
     return &by_message[d->token.kind][own];
 }
 
@@ -216,33 +216,33 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     const int64_t left_us = time_minus(n->promise_us, now_us);
     /* the rule that its last promise came from: a revival, or a vote */
     enum rule rule = n->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
-    if (n->beat_us == TIME_PAST) rule = RULE_ABSTAIN;
+    if (n->heartbeat_us == TIME_PAST) rule = RULE_ABSTAIN;
 
     if (n->promise_us == TIME_PAST || n->voted == NODE_NONE)
         return why_phrase("free to vote: %s has promised nobody its vote", name);
     if (!held)
         return why_phrase("free to vote: %s has promised its vote to %s for another %s", name, whom,
-                          short_time(left_us).at);
+                          short_time(left_us).data);
     if (n->gave_up)
         return why_phrase("free to vote: %s stepped down %s, which ended its promise to itself",
-                          name, words_ago(-left_us).at);
+                          name, words_ago(-left_us).data);
     if (n->released_us != TIME_PAST)
         return why_phrase("free to vote: %s resigned, which ended %s's promise %s", whom, name,
-                          words_ago(time_minus(now_us, n->released_us)).at);
+                          words_ago(time_minus(now_us, n->released_us)).data);
     if (rule_broken(state->elect.broken, rule))
         return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                           whom, rule_table[rule].name);
     return why_phrase("free to vote: %s's promise to %s ended %s", name, whom,
-                      words_ago(-left_us).at);
+                      words_ago(-left_us).data);
 }
 
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes) {
-    const char *what = kind == MESSAGE_ELECTION ? "passed on by a quorum" : "the votes of a quorum";
+    const char *what = kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
     if (state->elect.policy == QUORUM_NONE)
         return why_phrase("%s: with quorum none, votes are not counted", what);
-    return why_phrase("%s: %s (%s), %u needed", what, words_votes(state, votes).at,
-                      words_names(set_and(votes, state_voters(state))).at,
+    return why_phrase("%s: %s (%s), %u needed", what, words_votes(state, votes).data,
+                      words_names(set_and(votes, state_voters(state))).data,
                       state_quorum_size(state));
 }
 
@@ -266,12 +266,12 @@ static bool is_true(const struct decision *d, enum guard guard) {
 
 /* The rule that, when broken, skips this guard; RULE_COUNT: none. */
 static enum rule rule_of(const struct decision *d, enum guard guard) {
-    const bool candidacy = d->token.kind == MESSAGE_ELECTION;
+    const bool candidacy = d->token.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
     case IS_FREE: return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
-    case HAS_QUORUM: return candidacy ? RULE_ELECTION_QUORUM : RULE_HOME_QUORUM;
+    case HAS_QUORUM: return candidacy ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
     case IS_BETTER: return RULE_EXTINCTION;
-    case IN_TERM: return RULE_HOME_TERM;
+    case IN_TERM: return RULE_RETURNED_TERM;
     case IN_TIME: return RULE_LEASE_FROM_SEND;
     case PROMISE_COVERED: return RULE_RELEASE_TERM;
     default: return RULE_COUNT;
@@ -282,8 +282,8 @@ static enum rule rule_of(const struct decision *d, enum guard guard) {
 static struct phrase voting_guard(const struct decision *d, enum guard guard, bool held) {
     const struct state_node *n = d->n;
     const char *origin = node_name(d->token.origin);
-    const char *role = n->role == ROLE_ELECTED ? "asks for votes already" : "is leader";
-    const bool directly = state_stands_directly(d->state, d->node);
+    const char *role = n->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
+    const bool directly = state_pre_votes_directly(d->state, d->node);
     const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
     switch (guard) {
     case IS_FOLLOWER:
@@ -300,12 +300,12 @@ static struct phrase voting_guard(const struct decision *d, enum guard guard, bo
             return why_phrase("it has let others try: until its promise to itself would be over");
         if (n->tried_us == TIME_PAST) return NO_PHRASE;
         return why_phrase("E has passed since it or a better node stood: that was %s, E = %s",
-                          words_ago(time_minus(d->t_us, n->tried_us)).at,
-                          short_time(d->timers->stand_us).at);
+                          words_ago(time_minus(d->t_us, n->tried_us)).data,
+                          short_time(d->timers->pre_vote_interval_us).data);
     case HAS_TURN:
         if (d->node == 0) return NO_PHRASE;
         return why_phrase("its turn: as node number %u it has waited %s longer", d->node,
-                          short_time(d->node * turn_us).at);
+                          short_time(d->node * turn_us).data);
     case RING_ELECTED:
         return why_phrase(
             "elected around the ring: a node has stood since %s last voted, and none leads",
@@ -339,10 +339,10 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
     case IN_TIME:
         if (!token->known || token->sent_us == TIME_PAST) return NO_PHRASE;
         return why_phrase("less than L since it was sent: that was %s, L = %s",
-                          words_ago(time_minus(d->t_us, token->sent_us)).at, lease.at);
+                          words_ago(time_minus(d->t_us, token->sent_us)).data, lease.data);
     case IS_NEWEST:
         return why_phrase("the newest heartbeat: a newer one has renewed the lease until %s",
-                          words_moment(n->lease_us).at);
+                          words_moment(n->lease_us).data);
     case TERM_NEEDED:
         return why_phrase(
             "a higher term is needed: a node free to vote asked for term %u, this is %u",
@@ -352,21 +352,21 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
                           n->term);
     case BEAT_DUE:
         return why_phrase("its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
-                          short_time(d->timers->heartbeat_us).at);
+                          short_time(d->timers->heartbeat_us).data);
     case BEAT_RETURNED:
         return why_phrase("a quorum voted around the ring: not for the last heartbeat of %s",
                           d->name);
     case LEASE_OVER:
         if (n->lease_us == TIME_PAST) return why_phrase("its lease is over: it had none");
         return why_phrase("its lease is over: it ran out %s",
-                          words_ago(time_minus(d->t_us, n->lease_us)).at);
+                          words_ago(time_minus(d->t_us, n->lease_us)).data);
     case LEASE_RENEWED:
         if (n->lease_us == TIME_PAST) return NO_PHRASE;
         return why_phrase("renewed in time: the last renewal was %s",
-                          words_ago(time_minus(d->t_us, n->leased_us)).at);
+                          words_ago(time_minus(d->t_us, n->leased_us)).data);
     case TIMED_OUT:
         return why_phrase("L has passed since it first asked for votes: that was %s, L = %s",
-                          words_ago(time_minus(d->t_us, n->changed_us)).at, lease.at);
+                          words_ago(time_minus(d->t_us, n->changed_us)).data, lease.data);
     case PROMISE_COVERED:
         return why_phrase("a promise for term %u or an earlier one: %s's is for term %u",
                           token->term, d->name, n->term);
@@ -376,7 +376,7 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
     }
 }
 
-static void say_clause(const struct decision *d, struct clause clause, struct why *out) {
+static void describe_clause(const struct decision *d, struct clause clause, struct why *out) {
     const enum guard guard = clause.guard;
     const enum rule rule = rule_of(d, guard);
     const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
@@ -391,7 +391,7 @@ static void say_clause(const struct decision *d, struct clause clause, struct wh
     const bool holds = held || (guard == HAS_QUORUM && d->state->elect.policy == QUORUM_NONE);
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
-    why_guard(out, holds, "%s", words.at);
+    why_guard(out, holds, "%s", words.data);
     out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
     if (clause.outcome == YES && !holds) (void)why_broken(d->state, rule, out);
 }
@@ -399,9 +399,9 @@ static void say_clause(const struct decision *d, struct clause clause, struct wh
 /* ---- what would have changed it -------------------------------------------------------------- */
 
 /* Had the node been bound by a promise, or free of one. */
-static void say_if_promise(const struct decision *d, unsigned what_ifs, struct why *out) {
+static void describe_if_promise(const struct decision *d, unsigned what_ifs, struct why *out) {
     const struct state_node *n = d->n;
-    const bool heartbeat = d->token.kind != MESSAGE_ELECTION, own = d->token.origin == d->node;
+    const bool heartbeat = d->token.kind != MESSAGE_PRE_VOTE, own = d->token.origin == d->node;
     const bool promised = n->promise_us != TIME_PAST && n->voted != NODE_NONE;
     const int64_t free_us = time_minus(d->t_us, n->promise_us);
     const struct short_text promise = short_time(d->timers->promise_us);
@@ -412,10 +412,10 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
         if (promised && free_us <= d->timers->promise_us)
             why_if(out, "had %s's promise to %s run %s longer, it would %s", d->name,
                    n->voted == d->node ? "itself" : node_name(n->voted),
-                   short_time(time_plus(free_us, 1)).at, then);
+                   short_time(time_plus(free_us, 1)).data, then);
         else
             why_if(out, "had %s promised another within the last P = %s, it would %s", d->name,
-                   promise.at, then);
+                   promise.data, then);
     }
     if (what_ifs & IF_FREE) {
         const struct short_text left = short_time(time_minus(n->promise_us, d->t_us));
@@ -424,32 +424,32 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
         if (heartbeat && d->token.term <= n->term)
             why_if(out,
                    "it would take both: a term above %u, and %s free to vote, which it is in %s",
-                   n->term, d->name, left.at);
+                   n->term, d->name, left.data);
         else
-            why_if(out, "%s later %s would be free to vote, and would %s", left.at, d->name,
+            why_if(out, "%s later %s would be free to vote, and would %s", left.data, d->name,
                    heartbeat ? "have voted for it" : then);
     }
     /* One more heartbeat would have renewed the promise, but only for P. */
     if (what_ifs & IF_PROMISED) {
-        if (promised && n->voted != d->node && free_us <= d->timers->stand_us &&
+        if (promised && n->voted != d->node && free_us <= d->timers->pre_vote_interval_us &&
             !rule_broken(d->state->elect.broken, RULE_PROMISE))
             why_if(
                 out,
                 "had a heartbeat of %s come before %s, it would have promised again and not stood",
-                node_name(n->voted), words_moment(n->promise_us).at);
+                node_name(n->voted), words_moment(n->promise_us).data);
         else
             why_if(out, "had it promised its vote within the last P = %s, it would not have stood",
-                   promise.at);
+                   promise.data);
     }
 }
 
 /* Had the message been different. */
-static void say_if_token(const struct decision *d, unsigned what_ifs, struct why *out) {
+static void describe_if_token(const struct decision *d, unsigned what_ifs, struct why *out) {
     const struct token *token = &d->token;
     const struct rule_set broken = d->state->elect.broken;
     if ((what_ifs & IF_RENEWED) && d->n->lease_us != TIME_PAST)
         why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
-               words_moment(d->n->lease_us).at, state_quorum_size(d->state),
+               words_moment(d->n->lease_us).data, state_quorum_size(d->state),
                set_count(state_voters(d->state)));
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
@@ -462,10 +462,10 @@ static void say_if_token(const struct decision *d, unsigned what_ifs, struct why
             time_minus(d->timers->lease_us, time_minus(d->t_us, token->sent_us));
         if (left_us > 0)
             why_if(out, "had it come back %s later, the lease would have been over on arrival",
-                   short_time(left_us).at);
+                   short_time(left_us).data);
         else
             why_if(out, "had it come back %s sooner, %s would have the lease",
-                   short_time(time_plus(-left_us, 1)).at, d->name);
+                   short_time(time_plus(-left_us, 1)).data, d->name);
     }
     if ((what_ifs & IF_QUORUM) && d->state->elect.policy != QUORUM_NONE &&
         !rule_broken(broken, rule_of(d, HAS_QUORUM))) {
@@ -473,7 +473,7 @@ static void say_if_token(const struct decision *d, unsigned what_ifs, struct why
         if (spare >= 0) why_if(out, "with %d fewer it would have been ignored", spare + 1);
         else
             why_if(out, "%d more of %s would have been enough", -spare,
-                   words_names(set_minus(state_voters(d->state), token->votes)).at);
+                   words_names(set_minus(state_voters(d->state), token->votes)).data);
     }
 }
 
@@ -483,10 +483,10 @@ static void follows_stand(const struct decision *d, struct why *out) {
     const struct state *state = d->state;
     if (d->n->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)why_broken(state, RULE_DIRECTLY, out);
-    if (state_stands_directly(state, d->node))
+    if (state_pre_votes_directly(state, d->node))
         why_so(out,
                "the ring has elected nobody, so this time it asks the others directly (rule 8)");
-    if (rule_broken(state->elect.broken, RULE_ELECTION_QUORUM)) return;
+    if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM)) return;
     why_so(out,
            "once a quorum (%u of %u) has passed its candidacy on it asks for votes, in term %u",
            state_quorum_size(state), set_count(state_voters(state)), d->n->term + 1);
@@ -501,12 +501,12 @@ static void follows_vote(const struct decision *d, const struct event *event, st
         (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
-        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.at);
+        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.data);
         why_if(out, "without that promise it could vote in a higher term while it still leads "
                     "(--break self-promise)");
     } else {
         why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
-               left.at);
+               left.data);
     }
     (void)why_broken(d->state, RULE_LEASE_WITHIN_PROMISE, out);
 }
@@ -514,13 +514,13 @@ static void follows_vote(const struct decision *d, const struct event *event, st
 static void follows_role(const struct decision *d, const struct event *event, struct why *out) {
     const struct state *state = d->state;
     switch (event->why) {
-    case WHY_TOKEN_HOME:
+    case WHY_PRE_VOTE_WON:
         why_so(out,
                "it votes for itself in term %u, stored before it asks anybody; it leads only once "
                "a quorum has voted",
                event->term);
         break;
-    case WHY_QUORUM_SIGNED:
+    case WHY_QUORUM_VOTED:
         why_so(out, "it leads from now on, with fencing token %u", event->term);
         break;
     case WHY_TERM_NEEDED:
@@ -533,13 +533,13 @@ static void follows_role(const struct decision *d, const struct event *event, st
     case WHY_NEVER_LED:
         if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, d->node))
             why_so(out, "it could not be renewed: %s can talk to %s, %u needed", d->name,
-                   words_votes(state, state_component(state, d->node)).at,
+                   words_votes(state, state_component(state, d->node)).data,
                    state_quorum_size(state));
         if (d->n->promise_us > d->t_us && !why_broken(state, RULE_RELEASE, out))
             why_so(out,
                    "it may vote for another at once, but stands no sooner than its promise to "
                    "itself would have ended, in %s",
-                   short_time(time_minus(d->n->promise_us, d->t_us)).at);
+                   short_time(time_minus(d->n->promise_us, d->t_us)).data);
         break;
     case WHY_BETTER_LEADER:
         why_so(out, "quorum none: votes are not counted, so two may lead at once");
@@ -557,21 +557,21 @@ static void follows_send(const struct decision *d, const struct event *event, st
                node_name(event->origin), event->term);
     } else if (own && event->direct) {
         why_so(out, "it asks all the others directly, and those that can answer do");
-    } else if (own && event->message == MESSAGE_ELECTION) {
+    } else if (own && event->message == MESSAGE_PRE_VOTE) {
         follows_stand(d, out);
     } else if (own) {
         why_so(out, "back by %s with %u of %u votes it is worth a lease until then",
-               words_moment(time_plus(event->sent_us, d->timers->lease_us)).at,
+               words_moment(time_plus(event->sent_us, d->timers->lease_us)).data,
                state_quorum_size(state), set_count(state_voters(state)));
-    } else if (event->message == MESSAGE_ELECTION) {
+    } else if (event->message == MESSAGE_PRE_VOTE) {
         why_so(out, "it has no objection, and %s", forwards);
         if (event->origin < event->from) (void)why_broken(state, RULE_GIVE_WAY, out);
-    } else if (set_has(event->signatures, event->from)) {
+    } else if (set_has(event->votes, event->from)) {
         why_so(out, "it has voted for it, and %s", forwards);
     } else {
         why_so(out, "it does not vote for it, but still %s", forwards);
-        if (event->why == WHY_BOUND && asks) (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
-        if (event->why != WHY_BOUND && !why_broken(state, RULE_NEED, out) && asks)
+        if (event->why == WHY_PROMISED && asks) (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
+        if (event->why != WHY_PROMISED && !why_broken(state, RULE_NEED, out) && asks)
             why_so(out, "being free to vote it asks for term %u, in which it could", event->need);
     }
     if (event->direct) return;
@@ -587,10 +587,11 @@ static void follows_send(const struct decision *d, const struct event *event, st
     }
 }
 
-static void say_consequences(const struct decision *d, const struct event *event, struct why *out) {
+static void describe_consequences(const struct decision *d, const struct event *event,
+                                  struct why *out) {
     switch (event->kind) {
-    case EVENT_STAND: follows_stand(d, out); break;
-    case EVENT_SIGN: follows_vote(d, event, out); break;
+    case EVENT_PRE_VOTE: follows_stand(d, out); break;
+    case EVENT_VOTE: follows_vote(d, event, out); break;
     case EVENT_ROLE: follows_role(d, event, out); break;
     case EVENT_SEND: follows_send(d, event, out); break;
     case EVENT_FOLLOW:
@@ -599,8 +600,8 @@ static void say_consequences(const struct decision *d, const struct event *event
         break;
     case EVENT_RELEASE: why_so(out, "it may vote for another at once, or stand itself"); break;
     case EVENT_LEASE:
-        why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).at,
-               short_time(time_minus(event->lease_until_us, event->t_us)).at);
+        why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).data,
+               short_time(time_minus(event->lease_until_us, event->t_us)).data);
         if (!why_broken(d->state, RULE_LEASE_FROM_SEND, out))
             why_if(out, "L counts from the sending; counted from the arrival, the lease would "
                         "outlast the promises it rests on (--break lease-from-send)");
@@ -624,8 +625,9 @@ static struct token token_as_sent(const struct state *state, const struct event 
                            .origin = sent->origin,
                            .term = sent->term,
                            .need = sent->need,
-                           .sent_us = sent->message == MESSAGE_LEADER ? sent->sent_us : TIME_PAST,
-                           .votes = sent->signatures,
+                           .sent_us =
+                               sent->message == MESSAGE_HEARTBEAT ? sent->sent_us : TIME_PAST,
+                           .votes = sent->votes,
                            .known = true };
     const struct state_flight *flight = state_flight(state, sent->id);
     /* direct answers are counted together */
@@ -641,24 +643,24 @@ static struct token find_token(const struct state *state, const struct why_case 
 
     /* What the event itself shows of it. */
     struct token token = {
-        .kind = MESSAGE_LEADER, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
+        .kind = MESSAGE_HEARTBEAT, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
     };
     if (arrives) {
         token.kind = event->message;
         token.origin = event->origin;
-    } else if (event->kind == EVENT_STAND || event->why == WHY_TOKEN_HOME) {
-        token.kind = MESSAGE_ELECTION;
-    } else if (event->why == WHY_SIGNED_ANOTHER) {
+    } else if (event->kind == EVENT_PRE_VOTE || event->why == WHY_PRE_VOTE_WON) {
+        token.kind = MESSAGE_PRE_VOTE;
+    } else if (event->why == WHY_VOTED_FOR_ANOTHER) {
         token.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
     } else if (event->kind != EVENT_ROLE && event->kind != EVENT_LEASE) {
-        token.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_LEADER;
+        token.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_HEARTBEAT;
         token.origin = event->leader;
     }
 
     const bool own = token.origin == event->node;
     if (sent != NULL && sent->message == token.kind && own == (sent->origin == event->node)) {
         token = token_as_sent(state, sent);
-    } else if (own && (about->cause == NULL || about->cause->kind == EVENT_STAND)) {
+    } else if (own && (about->cause == NULL || about->cause->kind == EVENT_PRE_VOTE)) {
         /* a node that is alone on the ring has its message back at once */
         token.sent_us = event->t_us;
         token.votes = set_of(event->node);
@@ -668,7 +670,7 @@ static struct token find_token(const struct state *state, const struct why_case 
     if (event->why == WHY_TERM_NEEDED) token.need = event->term;
     if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {
         token.votes =
-            event->kind == EVENT_LEASE ? event->signatures : state_signers(state, event->node);
+            event->kind == EVENT_LEASE ? event->votes : state_votes_for(state, event->node);
         token.known = true;
     }
     return token;
@@ -691,11 +693,11 @@ void decision_explain(const struct state *before, const struct why_case *about, 
 
     const struct explanation *explanation = look_up(&d, outcome, out);
     for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
-        say_clause(&d, *clause, out);
-    say_if_promise(&d, explanation->what_ifs, out);
-    say_if_token(&d, explanation->what_ifs, out);
+        describe_clause(&d, *clause, out);
+    describe_if_promise(&d, explanation->what_ifs, out);
+    describe_if_token(&d, explanation->what_ifs, out);
     if (explanation->what_if != NULL) why_if(out, "%s", explanation->what_if);
 
-    if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_SIGN) why_so(out, "it votes for it");
-    say_consequences(&d, event->kind == EVENT_DELIVER ? outcome : event, out);
+    if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE) why_so(out, "it votes for it");
+    describe_consequences(&d, event->kind == EVENT_DELIVER ? outcome : event, out);
 }

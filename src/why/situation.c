@@ -27,7 +27,7 @@ static const char *verb(struct node_set subject, const char *one, const char *ma
 
 /* " term 3", or nothing for a program that reports none. */
 static struct phrase of_term(uint32_t term) {
-    return term == TERM_NONE ? NO_PHRASE : why_phrase(" term %s", words_term(term).at);
+    return term == TERM_NONE ? NO_PHRASE : why_phrase(" term %s", words_term(term).data);
 }
 
 /* "A (term 1) and B (term 2)" */
@@ -38,7 +38,7 @@ static struct phrase with_lease_terms(const struct state *state, struct node_set
         text_add_separator(&list, index++, set_count(set), " and ");
         text_addf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
     }
-    return why_phrase("%s", list.at);
+    return why_phrase("%s", list.data);
 }
 
 /* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
@@ -126,10 +126,10 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
         if (!set_has(leaders, node) || state->node[node].refused == 0) continue;
         if (!set_is_empty(pair_in_one_term(state, leaders))) break; /* the fence cannot help */
         out->remedy = REMEDY_NONE;
-        return why_phrase("%s lead; the resource has refused a write of %s", who.at,
+        return why_phrase("%s lead; the resource has refused a write of %s", who.data,
                           node_name(node));
     }
-    return why_phrase("%s hold valid leases at once", who.at);
+    return why_phrase("%s hold valid leases at once", who.data);
 }
 
 /* Of several leaders, the one with the highest term. */
@@ -156,11 +156,11 @@ static struct phrase rival_members(const struct state *state, struct node_set le
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
     if (lingers)
-        return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).at,
+        return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).data,
                           verb(old, "has", "have"), node_name(newest),
-                          of_term(state->node[newest].term).at);
+                          of_term(state->node[newest].term).data);
     const bool apart = !set_has(state_component(state, newest), set_first(old));
-    return why_phrase("%s %s lead%s", words_names(leaders).at, both_or_all(leaders),
+    return why_phrase("%s %s lead%s", words_names(leaders).data, both_or_all(leaders),
                       apart ? ", and cannot hear each other" : "");
 }
 
@@ -176,17 +176,17 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     const char *terms =
         n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
     if (!lingers)
-        return why_phrase("%s can %s commit: %s", words_names(leaders).at, both_or_all(leaders),
+        return why_phrase("%s can %s commit: %s", words_names(leaders).data, both_or_all(leaders),
                           n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
     if (!set_is_empty(set_and(old, able)))
-        return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).at,
+        return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).data,
                           state->minority_elects ? "here a leader needs no majority"
                                                  : "a majority still backs the old term");
     if (set_count(old) > 1)
-        return why_phrase("%s do no harm: they reach too few to commit", words_names(old).at);
-    return why_phrase("%s does no harm: %u of %u nodes back it, too few to commit",
-                      words_names(old).at, state_votes(state, state_backers(state, set_first(old))),
-                      set_count(state_voters(state)));
+        return why_phrase("%s do no harm: they reach too few to commit", words_names(old).data);
+    return why_phrase(
+        "%s does no harm: %u of %u nodes back it, too few to commit", words_names(old).data,
+        state_votes(state, state_backers(state, set_first(old))), set_count(state_voters(state)));
 }
 
 /* The awake nodes that have no path to the leader. */
@@ -210,7 +210,7 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
     if (n->stalled) {
         out->remedy = REMEDY_WAKE;
         return why_phrase("%s is stalled, yet its lease holds the others off for %s", name,
-                          words_duration(time_minus(n->lease_us, now_us)).at);
+                          words_duration(time_minus(n->lease_us, now_us)).data);
     }
 
     if (state_reaches_quorum(state, leader)) return NO_PHRASE;
@@ -218,7 +218,7 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
         return why_phrase("others can be elected only after %s's lease, so two never lead", name);
     out->remedy = remedy_for_quorum(state);
     return why_phrase("%s cannot renew its lease: it reaches %s votes, %u needed", name,
-                      words_votes(state, state_component(state, leader)).at,
+                      words_votes(state, state_component(state, leader)).data,
                       state_quorum_size(state));
 }
 
@@ -232,7 +232,7 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
         return why_phrase("%s still calls itself leader of%s, but its lease is over: %s",
-                          node_name(old), of_term(state->node[old].term).at,
+                          node_name(old), of_term(state->node[old].term).data,
                           same ? "two leaders in one term" : "it cannot act");
     }
 
@@ -245,26 +245,27 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
     const struct node_set far = cut_off_from(state, leader);
     if (!set_is_empty(far)) {
         const struct phrase cut =
-            why_phrase("%s %s cut off", words_names(far).at, verb(far, "is", "are"));
+            why_phrase("%s %s cut off", words_names(far).data, verb(far, "is", "are"));
         out->remedy = REMEDY_HEAL;
         if (counts_votes)
-            return why_phrase("%s, and %s votes elect nobody", cut.at, words_votes(state, far).at);
-        return why_phrase("%s, and will choose %s", cut.at,
+            return why_phrase("%s, and %s votes elect nobody", cut.data,
+                              words_votes(state, far).data);
+        return why_phrase("%s, and will choose %s", cut.data,
                           verb(far, "itself", "their own leader"));
     }
 
     const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s not acknowledge %s", words_names(others).at,
+        return why_phrase("%s %s not acknowledge %s", words_names(others).data,
                           verb(others, "does", "do"), name);
     }
 
     if (set_count(state_voters(state)) < state->elect.nodes) return why_phrase(SHRUNKEN_LIST);
     if (set_count(state_awake(state)) == 1) return why_phrase("%s leads alone", name);
     const struct phrase who = all_awake(state);
-    if (!counts_votes) return why_phrase("%s agree, and each ♥ says that %s leads", who.at, name);
-    return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.at, name);
+    if (!counts_votes) return why_phrase("%s agree, and each ♥ says that %s leads", who.data, name);
+    return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.data, name);
 }
 
 /* What keeps the only program that leads from its work.  Empty if nothing does. */
@@ -304,14 +305,14 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set far = cut_off_from(state, leader);
     if (!set_is_empty(far)) {
         out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s cut off from %s", words_names(far).at, verb(far, "is", "are"),
+        return why_phrase("%s %s cut off from %s", words_names(far).data, verb(far, "is", "are"),
                           name);
     }
 
     const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s not follow %s yet", words_names(others).at,
+        return why_phrase("%s %s not follow %s yet", words_names(others).data,
                           verb(others, "does", "do"), name);
     }
 
@@ -319,25 +320,26 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     if (set_count(awake) == 1) return why_phrase("%s leads alone", name);
     if (state_agreed(state, awake, now_us) != leader)
         return why_phrase("%s says that it leads", name);
-    return why_phrase("%s agree that %s leads", all_awake(state).at, name);
+    return why_phrase("%s agree that %s leads", all_awake(state).data, name);
 }
 
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                                       struct summary *out) {
-    const struct node_set candidates = with_status(state, STATUS_ELECTED, now_us);
+    const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
     if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
     if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-    if (set_count(candidates) > 1) return why_phrase("%s want to lead", words_names(candidates).at);
+    if (set_count(candidates) > 1)
+        return why_phrase("%s want to lead", words_names(candidates).data);
     if (!set_is_empty(candidates))
-        return why_phrase("%s wants to lead%s", words_names(candidates).at,
-                          of_term(state->node[set_first(candidates)].term).at);
+        return why_phrase("%s wants to lead%s", words_names(candidates).data,
+                          of_term(state->node[set_first(candidates)].term).data);
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_awake(state), leader);
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (state->node[node].follows != leader) followers = set_without(followers, node);
         }
         if (set_is_empty(followers)) continue;
-        return why_phrase("%s still %s %s, which %s", words_names(followers).at,
+        return why_phrase("%s still %s %s, which %s", words_names(followers).data,
                           verb(followers, "follows", "follow"), node_name(leader),
                           state->node[leader].live ? "no longer leads" : "is down");
     }
@@ -351,11 +353,12 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     bool bound = whom < state->elect.nodes; /* all of them, to the same node */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node)) continue;
-        if (state_stands_us(state, node) < state_stands_us(state, first)) first = node;
+        if (state_next_pre_vote_us(state, node) < state_next_pre_vote_us(state, first))
+            first = node;
         bound &= now_us < state->node[node].promise_us && state->node[node].voted == whom;
     }
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
-    const int64_t stands_us = time_minus(state_stands_us(state, first), now_us);
+    const int64_t stands_us = time_minus(state_next_pre_vote_us(state, first), now_us);
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
     if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
@@ -365,15 +368,15 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     if (bound) {
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
         return why_phrase(
-            "%s %s to %s%s for %s", short_letters(waiting).at,
+            "%s %s to %s%s for %s", short_letters(waiting).data,
             revived ? verb(waiting, "keeps an old promise", "keep an old promise")
                     : verb(waiting, "has promised its vote", "have promised their votes"),
-            node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).at);
+            node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).data);
     }
     if (stands_us <= 0) return why_phrase("%s stands for election in a moment", node_name(first));
     return why_phrase("%s %s in %s", node_name(first),
                       free_us > 0 ? "may vote again" : "stands for election",
-                      words_duration(stands_us).at);
+                      words_duration(stands_us).data);
 }
 
 static struct phrase election(const struct state *state, int64_t now_us, struct summary *out) {
@@ -388,11 +391,11 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
         if (set_is_empty(voters))
             return why_phrase("the active list is empty until a revived node joins");
         return why_phrase("%s votes in reach, %u needed, so that two never lead",
-                          words_votes(state, connected).at, needed);
+                          words_votes(state, connected).data, needed);
     }
 
-    const struct node_set elected = with_status(state, STATUS_ELECTED, now_us);
-    const struct node_set standing = with_status(state, STATUS_STANDING, now_us);
+    const struct node_set elected = with_status(state, STATUS_CANDIDATE, now_us);
+    const struct node_set standing = with_status(state, STATUS_PRE_CANDIDATE, now_us);
     const struct node_set waiting = with_status(state, STATUS_FOLLOWER, now_us);
     bool releasing = false;
     for (int i = 0; i < state->flight_count; i++)
@@ -400,7 +403,7 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
             state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
 
     if (set_count(elected) > 1)
-        return why_phrase("%s ask for votes: each node has one", words_names(elected).at);
+        return why_phrase("%s ask for votes: each node has one", words_names(elected).data);
     if (!set_is_empty(elected)) {
         const uint8_t node = set_first(elected);
         const char *name = node_name(node);
@@ -408,13 +411,14 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
             return why_phrase("%s is leader, and its lease comes with this very step", name);
         if (state->elect.policy == QUORUM_NONE)
             return why_phrase("%s tells the others, and leads when ◉ is home", name);
-        if (state_votes(state, state_signers(state, node)) >= needed)
+        if (state_votes(state, state_votes_for(state, node)) >= needed)
             return why_phrase("%s has enough votes, and leads when ◉ is home", name);
         return why_phrase("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
     }
     if (set_count(standing) > 1) return why_phrase("each candidate stops the ◇ of worse ones");
     if (!set_is_empty(standing))
-        return why_phrase("◇ asks: is there a better candidate than %s?", words_names(standing).at);
+        return why_phrase("◇ asks: is there a better candidate than %s?",
+                          words_names(standing).data);
     if (releasing) return why_phrase("○ sets the others free to vote: nobody has to wait");
     if (set_is_empty(waiting)) return why_phrase("nobody is awake to stand");
     return all_wait(state, waiting, now_us);
@@ -429,7 +433,7 @@ void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct te
         text_addf(out, "%s%s > %s %s", i > 0 ? ", " : "", node_name(x), node_name(y),
                   state_reaches(state, x, y) ? "open" : "cut");
         if (state_reaches(state, x, y) && state->delay_us[x][y] > 0)
-            text_addf(out, ", slower by %s", short_time(state->delay_us[x][y]).at);
+            text_addf(out, ", slower by %s", short_time(state->delay_us[x][y]).data);
     }
     if (state_reaches(state, from, to) != state_reaches(state, to, from))
         text_add(out, ": one way only, so no message is acknowledged");
@@ -443,24 +447,24 @@ static void describe_groups(const struct state *state, struct text *out) {
             if (set_has(left, node) && set_count(state_component(state, node)) > set_count(group))
                 group = state_component(state, node);
         }
-        text_addf(out, "%s%s", out->length > 0 ? "; " : "", short_set(group).at);
+        text_addf(out, "%s%s", out->length > 0 ? "; " : "", short_set(group).data);
         if (state->elect.policy != QUORUM_NONE)
-            text_addf(out, ": %s, %s quorum", words_votes(state, group).at,
+            text_addf(out, ": %s, %s quorum", words_votes(state, group).data,
                       state_is_quorum(state, group) ? "a" : "no");
         left = set_minus(left, group);
     }
     const struct node_set down = set_minus(set_all(state->elect.nodes), state_live(state));
     const struct node_set stalled = set_minus(state_live(state), state_awake(state));
     if (!set_is_empty(down))
-        text_addf(out, "%sdown: %s", out->length > 0 ? "; " : "", short_set(down).at);
+        text_addf(out, "%sdown: %s", out->length > 0 ? "; " : "", short_set(down).data);
     if (!set_is_empty(stalled))
-        text_addf(out, "%sstalled: %s", out->length > 0 ? "; " : "", short_set(stalled).at);
+        text_addf(out, "%sstalled: %s", out->length > 0 ? "; " : "", short_set(stalled).data);
 }
 
 static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
                                                  struct text *says, struct text *means) {
     const bool lingers = beliefs_old_leaders_linger(state, leaders);
-    text_addf(says, "%s lead at once", words_names(leaders).at);
+    text_addf(says, "%s lead at once", words_names(leaders).data);
     if (lingers && subject_info[state->subject].commits_by_majority &&
         !leaders_conflict(state->availability.able))
         text_add(means, "legal: an old leader goes on until it hears of the new term");
@@ -474,13 +478,13 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     const uint8_t one = set_first(leaders);
     if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
-                  words_names(pair).at, words_term(state->node[set_first(pair)].term).at);
+                  words_names(pair).data, words_term(state->node[set_first(pair)].term).data);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else {
         const uint8_t other = set_first(set_without(leaders, one));
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
-                  with_lease_terms(state, leaders).at,
+                  with_lease_terms(state, leaders).data,
                   same ? "one term (S1, S2)" : "different terms (S2)");
         text_addf(means, "each may act as the leader; %s",
                   same ? "not even the fence tells their writes apart"
@@ -499,19 +503,20 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     const char *agreed = subject_info[state->subject].reports_roles
                              ? ", and nobody says otherwise"
                              : ", and all who run acknowledge it";
-    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).at);
+    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).data);
     if (is == BELIEFS_AGREED)
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else
-        text_addf(says, "; %s %s not acknowledge it", words_names(others).at,
+        text_addf(says, "; %s %s not acknowledge it", words_names(others).data,
                   verb(others, "does", "do"));
     if (!subject_info[state->subject].has_promises) return is;
 
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
-                  left.at);
+                  left.data);
     else if (set_is_empty(others))
-        text_addf(means, "its lease runs for another %s, every promise to it for longer", left.at);
+        text_addf(means, "its lease runs for another %s, every promise to it for longer",
+                  left.data);
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
         text_add(means, "legal: its next heartbeat tells them");
     else text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");
@@ -542,12 +547,12 @@ static enum beliefs_case describe_election(const struct state *state, int64_t no
     if (old != NODE_NONE) {
         text_addf(says,
                   "%s still calls itself leader of term %s, but its lease is over: it cannot act",
-                  node_name(old), words_term(state->node[old].term).at);
+                  node_name(old), words_term(state->node[old].term).data);
         if (leader == NODE_NONE)
             text_add(means, "legal: a lease ends by the clock alone, and nobody else leads yet");
         else
             text_addf(means, "legal: %s leads term %s with the only valid lease", node_name(leader),
-                      words_term(state->node[leader].lease_term).at);
+                      words_term(state->node[leader].lease_term).data);
         text_addf(means, "; %s steps down %s", node_name(old),
                   state->node[old].stalled ? "when it wakes" : "in its next step");
         return BELIEFS_OLD_LEADER;
@@ -599,7 +604,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
 
 void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
     *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).at);
+    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
 }
 
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out) {

@@ -31,8 +31,8 @@ struct fixed_lines {
     const char *rule, *so, *what_if, *see;
 };
 
-static void say_fixed(const struct fixed_lines *lines, struct why *out) {
-    if (lines->rule != NULL) why_say(out, WHY_IS_RULE, "%s", lines->rule);
+static void describe_fixed(const struct fixed_lines *lines, struct why *out) {
+    if (lines->rule != NULL) why_add_plain(out, WHY_IS_RULE, "%s", lines->rule);
     if (lines->so != NULL) why_so(out, "%s", lines->so);
     if (lines->what_if != NULL) why_if(out, "%s", lines->what_if);
     if (lines->see != NULL) why_see(out, "%s", lines->see);
@@ -57,17 +57,18 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
 };
 
 /* What a cut means for one of its sides. */
-static void say_side(const struct state *state, struct node_set side, struct why *out) {
+static void describe_side(const struct state *state, struct node_set side, struct why *out) {
     if (set_is_empty(side)) return;
     if (state->elect.policy == QUORUM_NONE) {
-        why_so(out, "%s: without a quorum rule each side may have a leader", words_names(side).at);
+        why_so(out, "%s: without a quorum rule each side may have a leader",
+               words_names(side).data);
         return;
     }
     const char *outlook = "no quorum, it can elect nobody";
     if (state_is_quorum(state, side)) outlook = "can elect";
     else if (!set_is_empty(set_and(side, state_leaders(state, state->now_us))))
         outlook = "no quorum, its leader's lease will run out";
-    why_so(out, "%s: %s, %u needed: %s", words_names(side).at, words_votes(state, side).at,
+    why_so(out, "%s: %s, %u needed: %s", words_names(side).data, words_votes(state, side).data,
            state_quorum_size(state), outlook);
 }
 
@@ -77,27 +78,27 @@ static void explain_command(const struct state *state, const struct command *com
     const enum command_shape shape = command_info[command->kind].shape;
     const char *word = command_word(command->kind);
     why_so(out, "%s: %s", word, command_info[command->kind].help);
-    say_fixed(&by_command[command->kind], out);
+    describe_fixed(&by_command[command->kind], out);
     if (command_info[command->kind].cuts) why_if(out, "`heal` (the key h) restores all links");
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT) why_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE) {
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            if (set_has(command->who, node)) say_side(state, set_of(node), out);
+            if (set_has(command->who, node)) describe_side(state, set_of(node), out);
         }
-        say_side(state, set_minus(state_connected(state), command->who), out);
+        describe_side(state, set_minus(state_connected(state), command->who), out);
     } else if (command->kind == COMMAND_PARTITION) {
         struct node_set rest = set_all(state->elect.nodes);
         for (uint8_t i = 0; i < command->group_count && i < NODES_MAX; i++) {
-            say_side(state, set_and(command->group[i], rest), out);
+            describe_side(state, set_and(command->group[i], rest), out);
             rest = set_minus(rest, command->group[i]);
         }
-        say_side(state, rest, out);
+        describe_side(state, rest, out);
     } else if (command->kind == COMMAND_DRIFT) {
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
         const unsigned rho = (unsigned)state->elect.timers.drift_ppm;
         why_guard(out, ppm <= rho, "within rho: %u ppm %s at %s, rho = %u ppm", ppm,
-                  command->drift_ppm < 0 ? "slow" : "fast", words_names(command->who).at, rho);
+                  command->drift_ppm < 0 ? "slow" : "fast", words_names(command->who).data, rho);
         why_so(out, ppm <= rho ? "promises still outlast leases"
                                : "a lease may outlast the promises it rests on (S5), and then two "
                                  "may lead (S2)");
@@ -111,7 +112,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
     const struct event *event = about->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
     const bool ack = event->message == MESSAGE_HOPACK;
-    why_say(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
+    why_add_plain(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
     switch (event->reason) {
     case DROP_PARTITION:
         why_guard(out, false, "the link is open: %s > %s is cut", from, to);
@@ -133,7 +134,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
     else
         why_so(out, "without an answer %s skips %s after TH = %s (rule 7)", ack ? to : from,
-               ack ? from : to, short_time(state->elect.timers.hop_timeout_us).at);
+               ack ? from : to, short_time(state->elect.timers.hop_timeout_us).data);
     why_see(out, "ringleader list drops; ringleader list statements");
 }
 
@@ -145,10 +146,10 @@ static void explain_skip(const struct state *state, const struct why_case *about
         about->sent != NULL ? time_minus(about->event->t_us, about->sent->t_us) : 0;
     why_rule(PROTOCOL_HOP, out);
     why_guard(out, false, "answered: nothing came back from %s within TH = %s", to,
-              short_time(timeout_us).at);
+              short_time(timeout_us).data);
     if (waited_us >= 2 * timeout_us)
         why_so(out, "nor within %s: it waits longer because other answers came late",
-               short_time(waited_us).at);
+               short_time(waited_us).data);
     if (next >= state->elect.nodes) return;
 
     if (!state->node[next].live)
@@ -161,9 +162,9 @@ static void explain_skip(const struct state *state, const struct why_case *about
         why_so(out, "the link %s > %s is cut: its answer is lost", to, me);
     else if (state->delay_us[node][next] > 0 || state->delay_us[next][node] > 0)
         why_so(out, "the link is slow: %s there, %s back, beyond the hop's %s",
-               short_time(state->delay_us[node][next]).at,
-               short_time(state->delay_us[next][node]).at,
-               short_time(state->elect.timers.hop_us).at);
+               short_time(state->delay_us[node][next]).data,
+               short_time(state->delay_us[next][node]).data,
+               short_time(state->elect.timers.hop_us).data);
     else why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
     why_so(out, "the node after %s is tried; the next message tries %s again", to, to);
     why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
@@ -195,18 +196,18 @@ static void explain_message(const struct state *state, const struct why_case *ab
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "somebody answered: nobody between %s and its origin %s did",
                   node_name(event->node), node_name(event->origin));
-        why_if(out, "one answer within TH = %s would have carried it on", timeout.at);
+        why_if(out, "one answer within TH = %s would have carried it on", timeout.data);
     } else if (sends && event->copy_of != 0) {
-        say_fixed(&duplicate, out);
+        describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_HOPACK) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
-        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout.at);
+        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout.data);
     } else if (sends && (event->why == WHY_SILENCE || skipped)) {
         const char *silent = skipped ? node_name(about->cause->skipped) : "the node before";
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
-                  silent, timeout.at);
+                  silent, timeout.data);
         why_if(out, "had %s answered, the message would be past it by now", silent);
     } else {
         decision_explain(state, about, out);
@@ -231,21 +232,25 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                      "were a message read first, it could renew an expired lease while a new "
                      "leader is in office",
                      "ringleader list statements: wake" },
-    [EVENT_DUTY] = { "a leader's write: sent only if the lease runs at that very instant", NULL,
-                     "with its lease over it must not act: lease exclusivity (S2), fencing (S8)",
-                     "src/election/elect.c" },
+    [EVENT_LEADER_WRITE] = { "a leader's write: sent only if the lease runs at that very instant",
+                             NULL,
+                             "with its lease over it must not act: lease exclusivity (S2), fencing "
+                             "(S8)",
+                             "src/election/elect.c" },
     [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
                       "the greatest it has seen",
                       NULL,
                       "without the fence, a leader that stalled between test and write would "
                       "overwrite its successor's work",
                       "ringleader list properties: fencing (S8); src/election/elect.c" },
-    [EVENT_LIST] = { "the active list: who counts under quorum active. A killed node leaves it, a "
-                     "revived one joins it",
-                     NULL,
-                     "were it always to change at once, a quorum of the old list and one of the "
-                     "new could have no node in common (--break hold-off)",
-                     "README: Quorum policies; src/election/quorum.c" },
+    [EVENT_MEMBERSHIP] = { "the active list: who counts under quorum active. A killed node leaves "
+                           "it, a "
+                           "revived one joins it",
+                           NULL,
+                           "were it always to change at once, a quorum of the old list and one of "
+                           "the "
+                           "new could have no node in common (--break hold-off)",
+                           "README: Quorum policies; src/election/quorum.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
                                      "`ringleader check` finds no such case",
@@ -265,7 +270,7 @@ static void explain_start(const struct state *state, const struct event *event, 
             (void)why_broken(state, RULE_STABLE_STORAGE, out);
         why_so(out, "it is free to vote at once, in term %u, and stands by rule 1", event->term);
         why_if(out, "had it ever voted, it would vote for nobody else for P = %s first",
-               short_time(state->elect.timers.promise_us).at);
+               short_time(state->elect.timers.promise_us).data);
         return;
     }
     why_guard(out, true, "a vote on stable storage: for %s, in term %u",
@@ -274,18 +279,18 @@ static void explain_start(const struct state *state, const struct event *event, 
         why_so(out,
                "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
                "promised is over by then",
-               short_time(time_minus(event->promise_until_us, event->t_us)).at);
+               short_time(time_minus(event->promise_until_us, event->t_us)).data);
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
                 "vote (--break abstain shows it)");
 }
 
 static void explain_list(const struct state *state, const struct event *event, struct why *out) {
     const struct elect_config *elect = &state->elect;
-    const bool changed = event->list_version != state->version;
+    const bool changed = event->membership_version != state->version;
     why_guard(out, changed,
               changed ? "the list changes: version %u is now %s"
                       : "the list changes: not yet, version %u stays %s",
-              event->list_version, words_names(event->members).at);
+              event->membership_version, words_names(event->members).data);
     if (elect->policy != QUORUM_ACTIVE)
         why_so(out, "it does not matter: the quorum of this run is %s",
                quorum_table[elect->policy].name);
@@ -294,12 +299,13 @@ static void explain_list(const struct state *state, const struct event *event, s
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
     if (!set_is_empty(event->leaving))
         why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart",
-               words_names(event->leaving).at, short_time(timers_hold_off_us(&elect->timers)).at);
+               words_names(event->leaving).data,
+               short_time(timers_hold_off_us(&elect->timers)).data);
     if (!set_is_empty(event->joining))
         why_so(out,
                "%s joins P+H+R = %s after its revival, when it is free to vote and has voted for "
                "the leader",
-               words_names(event->joining).at, short_time(timers_join_us(&elect->timers)).at);
+               words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
@@ -309,23 +315,24 @@ static void explain_violation(const struct state *state, const struct event *eve
         const enum property property = (enum property)event->property;
         const char *name = property_name(property), *title = property_info[property].title;
         const char *head = text_temp("%s %s: ", name, title);
-        why_say(out, WHY_IS_RULE, "property %s, %s: %s", name, title, property_info[property].help);
+        why_add_plain(out, WHY_IS_RULE, "property %s, %s: %s", name, title,
+                      property_info[property].help);
         why_guard(out, false, "%s holds: %s", name,
                   event->detail + (text_starts(event->detail, head) ? strlen(head) : 0));
     } else {
-        why_say(out, WHY_IS_RULE, "a property that this program does not know");
+        why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
     }
     if (state->elect.policy == QUORUM_NONE)
-        why_say(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
+        why_add_plain(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
     if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
-        why_say(out, WHY_IS_NOTE, "the timers of this run let a lease outlast its promises");
+        why_add_plain(out, WHY_IS_NOTE, "the timers of this run let a lease outlast its promises");
 }
 
 /* A trace may come from anywhere: does this ring have the nodes that the event is about? */
 static bool has_nodes(const struct state *state, const struct event *event) {
     const uint8_t nodes = state->elect.nodes;
     switch (event->kind) {
-    case EVENT_LIST:
+    case EVENT_MEMBERSHIP:
     case EVENT_COMMAND:
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
@@ -342,13 +349,14 @@ static void explain_election(const struct state *state, const struct why_case *a
                              struct why *out) {
     const struct event *event = about->event;
     if (!has_nodes(state, event)) {
-        why_say(out, WHY_IS_RULE, "the trace names a node that this ring does not have, or none");
+        why_add_plain(out, WHY_IS_RULE,
+                      "the trace names a node that this ring does not have, or none");
         why_see(out, "ringleader list events");
         return;
     }
     const struct state_node *n = &state->node[event->node < NODES_MAX ? event->node : 0];
     const int64_t lease_us = time_minus(n->lease_us, event->t_us);
-    say_fixed(&by_kind[event->kind], out);
+    describe_fixed(&by_kind[event->kind], out);
     switch (event->kind) {
     case EVENT_COMMAND: explain_command(state, &event->command, out); break;
     case EVENT_SEND:
@@ -356,23 +364,23 @@ static void explain_election(const struct state *state, const struct why_case *a
     case EVENT_DROP: explain_message(state, about, out); break;
     case EVENT_SKIP: explain_skip(state, about, out); break;
     case EVENT_START: explain_start(state, event, out); break;
-    case EVENT_LIST: explain_list(state, event, out); break;
+    case EVENT_MEMBERSHIP: explain_list(state, event, out); break;
     case EVENT_VIOLATION: explain_violation(state, event, out); break;
     case EVENT_EXPECT: why_guard(out, event->met, "true in time: %s", event->statement); break;
     case EVENT_STOP:
         if (state_leads(state, event->node, event->t_us))
             why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
-                   short_time(lease_us).at);
+                   short_time(lease_us).data);
         if (why_broken(state, RULE_STABLE_STORAGE, out)) why_so(out, "all that it knew is lost");
         else
             why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
                    n->term, node_name(n->voted));
         break;
-    case EVENT_DUTY:
+    case EVENT_LEADER_WRITE:
         if (lease_us <= 0) why_guard(out, false, "its lease runs: by the events, it is over");
         else
             why_guard(out, true, "its lease runs: in term %u, for another %s", event->term,
-                      short_time(lease_us).at);
+                      short_time(lease_us).data);
         break;
     case EVENT_WRITE:
         why_guard(out, event->accepted,
@@ -387,7 +395,7 @@ static void explain_election(const struct state *state, const struct why_case *a
             decision_explain(state, about, out);
             break;
         }
-        why_say(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");
+        why_add_plain(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");
         why_so(out, "its promise or lease is the same, but ends at another moment of cluster time");
         why_if(out, "beyond rho = %d ppm leases may outlast promises",
                (int)state->elect.timers.drift_ppm);
@@ -425,8 +433,8 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
-    event_say_broken(event, before->elect.broken, &says);
-    why_answer(out, "%s", says.at);
+    event_describe_broken(event, before->elect.broken, &says);
+    why_answer(out, "%s", says.data);
     if (subject_info[before->subject].has_known_rules) explain_election(before, about, out);
     else explain_program(before, about, out);
     if (violation && event->cause_seq > 0)
@@ -437,8 +445,8 @@ void why_event(const struct state *before, const struct why_case *about, struct 
         const enum rule rule = (enum rule)i;
         const bool related = violation || (out->rule >= 0 && rule_table[rule].number == out->rule);
         if (related && rule_broken(before->elect.broken, rule) && !rule_broken(out->broken, rule))
-            why_say(out, WHY_IS_NOTE, "this run breaks a rule on purpose (--break %s): %s",
-                    rule_table[rule].name, rule_table[rule].change);
+            why_add_plain(out, WHY_IS_NOTE, "this run breaks a rule on purpose (--break %s): %s",
+                          rule_table[rule].name, rule_table[rule].change);
     }
     why_sort(out);
 }

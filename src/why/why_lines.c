@@ -22,9 +22,9 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
 
 void why_rule(enum protocol_rule rule, struct why *out) {
     out->rule = (int)rule;
-    why_say(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
-            protocol_table[rule].what);
-    why_say(out, WHY_IS_WHEN, "%s", protocol_table[rule].when);
+    why_add_plain(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
+                  protocol_table[rule].what);
+    why_add_plain(out, WHY_IS_WHEN, "%s", protocol_table[rule].when);
     why_see(out, "ringleader list protocol, rule %d; src/election/elect.c, %s()", out->rule,
             protocol_table[rule].function);
 }
@@ -32,8 +32,8 @@ void why_rule(enum protocol_rule rule, struct why *out) {
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     if (!rule_broken(state->elect.broken, rule)) return false;
     if (!rule_broken(out->broken, rule))
-        why_say(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
-                rule_table[rule].change);
+        why_add_plain(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
+                      rule_table[rule].change);
     out->broken = rule_break(out->broken, rule);
     return true;
 }
@@ -53,7 +53,7 @@ void why_sort(struct why *out) {
 
 struct phrase why_phrase(const char *format, ...) {
     struct phrase phrase;
-    struct text text = text_in(phrase.at, sizeof phrase.at);
+    struct text text = text_in(phrase.data, sizeof phrase.data);
 
     va_list arguments;
     va_start(arguments, format);

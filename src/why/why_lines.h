@@ -12,14 +12,15 @@
 /* Adds a line, formatted as by text_addf().  label: NULL for that of its kind. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-#define why_say(out, kind, ...) why_add(out, kind, NULL, __VA_ARGS__)
-#define why_answer(out, ...) why_say(out, WHY_IS_SAYS, __VA_ARGS__)
-#define why_so(out, ...) why_say(out, WHY_IS_SO, __VA_ARGS__)
-#define why_if(out, ...) why_say(out, WHY_IS_WHAT_IF, __VA_ARGS__)
-#define why_see(out, ...) why_say(out, WHY_IS_SOURCE, __VA_ARGS__)
+#define why_add_plain(out, kind, ...) why_add(out, kind, NULL, __VA_ARGS__)
+#define why_answer(out, ...) why_add_plain(out, WHY_IS_SAYS, __VA_ARGS__)
+#define why_so(out, ...) why_add_plain(out, WHY_IS_SO, __VA_ARGS__)
+#define why_if(out, ...) why_add_plain(out, WHY_IS_WHAT_IF, __VA_ARGS__)
+#define why_see(out, ...) why_add_plain(out, WHY_IS_SOURCE, __VA_ARGS__)
 #define why_fact(out, label, ...) why_add(out, WHY_IS_NOTE, label, __VA_ARGS__)
 /* A guard is the condition, worded as if it held, then a colon and the facts. */
-#define why_guard(out, held, ...) why_say(out, (held) ? WHY_IS_HELD : WHY_IS_FAILED, __VA_ARGS__)
+#define why_guard(out, held, ...)                                                                  \
+    why_add_plain(out, (held) ? WHY_IS_HELD : WHY_IS_FAILED, __VA_ARGS__)
 
 /* Names the rule of the protocol that fired, and where to read it. */
 void why_rule(enum protocol_rule rule, struct why *out);
@@ -31,7 +32,7 @@ void why_sort(struct why *out);
 /* A line or a part of one, passed by value.  In `why_phrase(...).at` the string lasts only to the
  * end of the statement: to use it later, keep the struct. */
 struct phrase {
-    char at[WHY_TEXT_BYTES];
+    char data[WHY_TEXT_BYTES];
 };
 #define NO_PHRASE ((struct phrase){ "" })
 
@@ -39,5 +40,5 @@ struct phrase {
 struct phrase why_phrase(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 static inline bool why_phrase_is_empty(const struct phrase *phrase) {
-    return phrase->at[0] == '\0';
+    return phrase->data[0] == '\0';
 }

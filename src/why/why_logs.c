@@ -40,7 +40,7 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     if (logs->outage_us != TIME_NEVER) {
         text_add(&line[1], "probably out of reach");
         text_add(&line[2], "outage: ");
-        duration_range_say(logs->outage, &line[2]);
+        duration_range_describe(logs->outage, &line[2]);
     } else if (other != NODE_NONE) {
         text_addf(&line[1], "%s says so, too", names->of[other]);
         text_addf(&line[2], "%s %s", names->of[other],
@@ -81,7 +81,7 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
         if (node < view->nodes) text_addf(&line[0], "☆ %s cannot act yet", names->of[node]);
         else text_add(&line[0], "no leader");
         text_add(&line[1], "this outage: ");
-        duration_range_say(logs->outage, &line[1]);
+        duration_range_describe(logs->outage, &line[1]);
         add_since(view, true, logs->outage_us, now_us, &line[2]);
     }
 }
@@ -104,14 +104,15 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
         }
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
             text_add(out, "differs by ");
-            duration_range_say((struct duration_range){ 0, off_us + within_us + US_PER_MS, false },
-                               out);
+            duration_range_describe(
+                (struct duration_range){ 0, off_us + within_us + US_PER_MS, false }, out);
             continue;
         }
         text_add(out, "is ");
-        duration_range_say((struct duration_range){ open ? off_us : off_us - within_us,
-                                                    open ? TIME_NEVER : off_us + within_us, false },
-                           out);
+        duration_range_describe((struct duration_range){ open ? off_us : off_us - within_us,
+                                                         open ? TIME_NEVER : off_us + within_us,
+                                                         false },
+                                out);
         text_add(out, ahead_us > 0 ? " fast" : " slow");
     }
     text_add_char(out, '.');
@@ -162,7 +163,7 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
     }
     text_addf(out, "last %s ", heard);
     if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
-    else text_add(out, words_duration(ago_us).at);
+    else text_add(out, words_duration(ago_us).data);
     text_add(out, " ago");
 }
 
@@ -190,12 +191,13 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     names_fit(&names, &view->header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
     logs_remark(view, &names, node, &text);
-    why_say(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->status],
-            text.length > 0 ? ": " : "", text.at, member->cut_off ? "; it is " LOGS_CUT_OFF : "");
-    if (term != TERM_NONE) why_say(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
-    text = text_in(text.at, text.bytes);
+    why_add_plain(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->status],
+                  text.length > 0 ? ": " : "", text.data,
+                  member->cut_off ? "; it is " LOGS_CUT_OFF : "");
+    if (term != TERM_NONE) why_add_plain(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
+    text = text_in(text.data, text.bytes);
     logs_add_heard(view, node, now_us, false, &text);
-    why_say(out, WHY_IS_NOTE, "%s", text.at);
+    why_add_plain(out, WHY_IS_NOTE, "%s", text.data);
 }
 
 /* ---- one event ------------------------------------------------------------------------------- */
@@ -231,8 +233,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     struct text text = text_local(WHY_TEXT_BYTES);
     names_fit(&names, header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
-    logged_say(header, &names, event, false, &text);
-    why_say(out, WHY_IS_SAYS, "%s", text.at);
+    logged_describe(header, &names, event, false, &text);
+    why_add_plain(out, WHY_IS_SAYS, "%s", text.data);
     if (event->kind != EVENT_LOG) {
         why_so(out, "broken by event %u: ask about that one", event->cause_seq);
         return;
@@ -243,23 +245,23 @@ void why_logged(const struct trace_header *header, const struct event *event, st
                 event->log_line);
         why_add(out, WHY_IS_SOURCE, "line", "%s", logged->text);
         if (logged->caused && event->from < header->elect.nodes)
-            why_say(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`", names.of[event->from],
-                    event->topic);
+            why_add_plain(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`",
+                          names.of[event->from], event->topic);
         if (logged->shifted)
-            why_say(out, WHY_IS_NOTE,
-                    "its writer's clock differs: times here are by the clock of %s",
-                    names.of[header->logs.clock]);
+            why_add_plain(out, WHY_IS_NOTE,
+                          "its writer's clock differs: times here are by the clock of %s",
+                          names.of[header->logs.clock]);
     }
     const char *how = how_known(event);
     if (how != NULL)
         why_add(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", "%s", how);
-    text = text_in(text.at, text.bytes);
+    text = text_in(text.data, text.bytes);
     if (event->waited_ms > 0) {
         logs_add_time(&header->logs, event->t_us + event->waited_ms * US_PER_MS, 0, &text);
         why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
-               text.at);
-        text = text_in(text.at, text.bytes);
+               text.data);
+        text = text_in(text.data, text.bytes);
     }
     logged_add_span(&header->logs, event, &text);
-    if (text.length > 0) why_say(out, WHY_IS_WHEN, "%s", text.at);
+    if (text.length > 0) why_add_plain(out, WHY_IS_WHEN, "%s", text.data);
 }

@@ -27,8 +27,8 @@ static void guard_reach(const struct state *state, uint8_t node, struct why *out
     const struct node_set reach = set_and(state_component(state, node), state_voters(state));
     if (state->elect.policy == QUORUM_NONE) return;
     why_guard(out, state_reaches_quorum(state, node),
-              "a quorum in reach: it can talk to %s (%s), %u needed", words_votes(state, reach).at,
-              words_names(reach).at, state_quorum_size(state));
+              "a quorum in reach: it can talk to %s (%s), %u needed",
+              words_votes(state, reach).data, words_names(reach).data, state_quorum_size(state));
 }
 
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
@@ -41,14 +41,14 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
         return;
     }
     why_answer(out, "%s does not lead: it went down %s", name,
-               words_ago(time_minus(now_us, n->changed_us)).at);
+               words_ago(time_minus(now_us, n->changed_us)).data);
     why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
     if (n->voted == NODE_NONE)
         why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
                name);
     else
         why_if(out, "`revive %s` (the key r): it then votes for nobody else for P = %s (rule 0)",
-               name, short_time(state->elect.timers.promise_us).at);
+               name, short_time(state->elect.timers.promise_us).data);
 }
 
 static void explain_stalled(const struct state *state, uint8_t node, int64_t now_us,
@@ -58,16 +58,16 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     const bool leads = state_leads(state, node, now_us);
     if (leads)
         why_answer(out, "%s still leads in term %u, though stalled: its lease runs for another %s",
-                   name, n->lease_term, short_time(time_minus(n->lease_us, now_us)).at);
+                   name, n->lease_term, short_time(time_minus(n->lease_us, now_us)).data);
     else
         why_answer(out, "%s does not lead: it was stalled %s", name,
-                   words_ago(time_minus(now_us, n->changed_us)).at);
+                   words_ago(time_minus(now_us, n->changed_us)).data);
     why_guard(out, false, "running: %s is stalled", name);
     if (n->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
                   leads ? "even while it sleeps, so nobody else can lead" : "it is over");
     why_guard(out, now_us >= n->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= n->promise_us).at);
+              decision_free_guard(state, node, now_us, now_us >= n->promise_us).data);
     why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
 }
 
@@ -79,32 +79,32 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     const struct node_set rivals = set_without(state_leaders(state, now_us), node);
     if (!state_leads(state, node, now_us)) {
         why_answer(out, "%s does not lead: its lease of term %u ran out %s", node_name(node),
-                   n->term, words_ago(time_minus(now_us, n->lease_us)).at);
-        why_guard(out, false, "its lease runs: it ended at %s", words_moment(n->lease_us).at);
+                   n->term, words_ago(time_minus(now_us, n->lease_us)).data);
+        why_guard(out, false, "its lease runs: it ended at %s", words_moment(n->lease_us).data);
         guard_reach(state, node, out);
         why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
                     "first. It steps down in its next step (rule 6)");
         why_if(out, "a heartbeat back before %s would have renewed it",
-               words_moment(n->lease_us).at);
+               words_moment(n->lease_us).data);
         return;
     }
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
-               n->lease_term, short_time(left_us).at, words_names(n->signatures).at);
-    why_guard(out, true, "its lease runs: until %s", words_moment(n->lease_us).at);
-    why_guard(out, state_is_quorum(state, n->signatures), "%s",
-              decision_quorum_guard(state, MESSAGE_LEADER, n->signatures).at);
+               n->lease_term, short_time(left_us).data, words_names(n->votes).data);
+    why_guard(out, true, "its lease runs: until %s", words_moment(n->lease_us).data);
+    why_guard(out, state_is_quorum(state, n->votes), "%s",
+              decision_quorum_guard(state, MESSAGE_HEARTBEAT, n->votes).data);
     guard_reach(state, node, out);
     if (!set_is_empty(rivals))
         why_guard(out, false, "the only leader: %s holds a lease, too (S2)",
-                  words_names(rivals).at);
+                  words_names(rivals).data);
     why_if(out, "no quorum voted again within %s: it would step down (rule 6)",
-           short_time(left_us).at);
+           short_time(left_us).data);
 }
 
 static void explain_elected(const struct state *state, uint8_t node, int64_t now_us,
                             struct why *out) {
     const struct state_node *n = &state->node[node];
-    const struct node_set votes = state_signers(state, node);
+    const struct node_set votes = state_votes_for(state, node);
     const int64_t until_us = time_plus(n->changed_us, state->elect.timers.lease_us);
     if (state_lease_pending(state, node)) {
         why_answer(out, "%s does not lead yet: its lease comes with this very step",
@@ -112,15 +112,15 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
         return;
     }
     why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
-               node_name(node), n->term, words_votes(state, votes).at, state_quorum_size(state));
+               node_name(node), n->term, words_votes(state, votes).data, state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
-              words_ago(time_minus(now_us, n->changed_us)).at);
+              words_ago(time_minus(now_us, n->changed_us)).data);
     why_guard(out, state_is_quorum(state, votes), "%s",
-              decision_quorum_guard(state, MESSAGE_LEADER, votes).at);
+              decision_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
     why_guard(out, false, "its heartbeat is back: not with enough votes yet");
     guard_reach(state, node, out);
     why_if(out, "no heartbeat comes back with a quorum: it gives up in %s (rule 6)",
-           short_time(time_minus(until_us, now_us)).at);
+           short_time(time_minus(until_us, now_us)).data);
 }
 
 static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
@@ -128,14 +128,14 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     const struct state_node *n = &state->node[node];
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
     const bool has_chance =
-        state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_ELECTION_QUORUM);
+        state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
     why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
-               short_time(time_minus(now_us, n->stood_us)).at);
+               short_time(time_minus(now_us, n->pre_vote_us)).data);
     why_guard(out, now_us >= n->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= n->promise_us).at);
+              decision_free_guard(state, node, now_us, now_us >= n->promise_us).data);
     guard_reach(state, node, out);
     why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
-              short_time(state->elect.timers.ring_us).at);
+              short_time(state->elect.timers.ring_us).data);
     if (best < node)
         why_so(out,
                "%s is the better candidate: if free to vote it ends this candidacy (rule 2), and "
@@ -144,8 +144,8 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     why_if(out, "%s %s %s in %s (rule 1)",
            has_chance ? "it does not come back:" : "back without a quorum it is ignored;",
            node_name(node),
-           state_stands_directly(state, node) ? "asks the others directly" : "stands again",
-           short_time(time_minus(state_stands_us(state, node), now_us)).at);
+           state_pre_votes_directly(state, node) ? "asks the others directly" : "stands again",
+           short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data);
 }
 
 static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
@@ -155,43 +155,43 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const char *name = node_name(node);
     const struct short_text left = short_time(time_minus(n->promise_us, now_us));
     const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
-    const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
+    const int64_t stands_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = why_phrase("stands in a moment");
     if (bound && leader != NODE_NONE)
         reason = why_phrase("it has promised its vote to %s, leader of term %u, for another %s",
-                            node_name(leader), n->follows_term, left.at);
+                            node_name(leader), n->follows_term, left.data);
     else if (!reach)
         reason = why_phrase("no quorum, %s reachable, %u needed",
-                            words_votes(state, state_component(state, node)).at,
+                            words_votes(state, state_component(state, node)).data,
                             state_quorum_size(state));
     else if (bound && n->voted == node)
-        reason = why_phrase("it has promised its vote to itself for another %s", left.at);
+        reason = why_phrase("it has promised its vote to itself for another %s", left.data);
     else if (bound)
         reason = why_phrase("its vote may still be promised to %s, from before it died, for "
                             "another %s",
-                            node_name(n->voted), left.at);
+                            node_name(n->voted), left.data);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
-        reason = why_phrase("lets others try before it stands, in %s", short_time(stands_us).at);
-    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.at);
+        reason = why_phrase("lets others try before it stands, in %s", short_time(stands_us).data);
+    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.data);
     else
         why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
-                   reason.at);
+                   reason.data);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
-    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).at);
+    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).data);
     guard_reach(state, node, out);
     why_guard(out, false, "a candidate: it does not stand for election");
     if (bound && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))
         why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
-               short_time(state->elect.timers.promise_us).at);
+               short_time(state->elect.timers.promise_us).data);
 
     if (bound)
         why_if(
             out,
             "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
-            node_name(n->voted), left.at, reach ? "" : ", but find no quorum");
+            node_name(n->voted), left.data, reach ? "" : ", but find no quorum");
     else if (reach) why_if(out, "it would vote for the first node that asks");
     else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
 }
@@ -199,7 +199,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
     [STATUS_DOWN] = explain_down,         [STATUS_STALLED] = explain_stalled,
     [STATUS_LEADER] = explain_leader,     [STATUS_LAPSED] = explain_leader,
-    [STATUS_ELECTED] = explain_elected,   [STATUS_STANDING] = explain_candidate,
+    [STATUS_CANDIDATE] = explain_elected, [STATUS_PRE_CANDIDATE] = explain_candidate,
     [STATUS_FOLLOWER] = explain_follower,
 };
 
@@ -218,25 +218,25 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     case STATUS_STALLED: status = n->hung ? "waits for its disk" : "is stalled"; break;
     case STATUS_LEADER: status = "leads"; break;
     case STATUS_LAPSED: status = "leads nobody: its lease is over"; break;
-    case STATUS_ELECTED: status = "wants to lead"; break;
+    case STATUS_CANDIDATE: status = "wants to lead"; break;
     default: break;
     }
     if (n->term == TERM_NONE) why_answer(out, "%s %s", node_name(node), status);
-    else why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).at);
+    else why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).data);
     if (!n->started) return;
 
     if (report->role[0] != '\0')
         why_fact(out, "role", "%s %s %s", report->role, n->live ? "since" : "until",
-                 words_moment(n->changed_us).at);
+                 words_moment(n->changed_us).data);
     if (report->why[0] != '\0') why_fact(out, "why", "%s", report->why);
     if (report->follows_us != TIME_PAST && n->live)
         why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
-                 words_moment(report->follows_us).at);
+                 words_moment(report->follows_us).data);
     if (set_has(state->hung_disks, node)) why_fact(out, "disk", "hangs");
     if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
-                 short_count(state->writes.node[node].confirmed).at,
-                 short_count(state->writes.node[node].gone).at);
+                 short_count(state->writes.node[node].acknowledged).data,
+                 short_count(state->writes.node[node].gone).data);
 
     const struct node_set rivals = set_without(beliefs_leaders(state, now_us), node);
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
@@ -244,24 +244,25 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         why_so(out,
                "it leads along with %s: an old leader goes on until it learns of a new "
                "one, or gives up. What it confirms until then may be lost",
-               words_names(rivals).at);
+               words_names(rivals).data);
     /* in a real system only a few heartbeats have events */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
-        (n->live || n->beat_us != TIME_PAST))
+        (n->live || n->heartbeat_us != TIME_PAST))
         why_fact(out, "heard it", "%s",
-                 n->beat_us == TIME_PAST ? "never; another node told it"
-                                         : words_ago(time_minus(now_us, n->beat_us)).at);
+                 n->heartbeat_us == TIME_PAST
+                     ? "never; another node told it"
+                     : words_ago(time_minus(now_us, n->heartbeat_us)).data);
     if (n->live && n->role == ROLE_LEADER && n->lease_us != TIME_NEVER)
-        why_fact(out, "lease", "until %s", words_moment(n->lease_us).at);
+        why_fact(out, "lease", "until %s", words_moment(n->lease_us).data);
     if (report->woken_us != TIME_PAST)
         why_fact(out, "woken", "%s, as it had asked",
-                 words_ago(time_minus(now_us, report->woken_us)).at);
+                 words_ago(time_minus(now_us, report->woken_us)).data);
     if (report->stored_us != TIME_PAST)
         why_fact(out, "stored", "%s, %s", report->stored,
-                 words_ago(time_minus(now_us, report->stored_us)).at);
+                 words_ago(time_minus(now_us, report->stored_us)).data);
     if (report->error_us != TIME_PAST)
         why_fact(out, "error", "%s, %s", report->error,
-                 words_ago(time_minus(now_us, report->error_us)).at);
+                 words_ago(time_minus(now_us, report->error_us)).data);
 }
 
 static void why_election_node(const struct view *view, uint8_t node, int64_t now_us,

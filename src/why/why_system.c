@@ -16,7 +16,7 @@ const char *why_in_system(const struct event *event) {
     case EVENT_STALL: return "all its processes are stopped; their clocks keep running";
     case EVENT_READY:
         return "every member answers and one leads: scenarios and costs count from here";
-    case EVENT_CONFIRM:
+    case EVENT_ACKNOWLEDGED:
         return "each was confirmed to a client; only a later read shows whether they are durable";
     case EVENT_LOST: return "each was confirmed to a client, but a later read did not find them";
     case EVENT_READ: return "a confirmed write that is missing in such a read counts as gone";

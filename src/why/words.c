@@ -27,7 +27,7 @@ struct short_text words_hours(int64_t us) {
 struct short_text words_clock(int64_t us) {
     const int64_t s = time_max(us, 0) / US_PER_S;
     const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
-    if (s >= 3600) return short_format("%s.%d", words_hours(us).at, tenths);
+    if (s >= 3600) return short_format("%s.%d", words_hours(us).data, tenths);
     if (s >= 60) return short_format("%d:%02d.%d", (int)(s / 60), (int)(s % 60), tenths);
     return short_format("%d.%d s", (int)s, tenths);
 }
@@ -40,7 +40,7 @@ struct short_text words_term(uint32_t term) {
 
 struct short_text words_ago(int64_t us) {
     if (us < US_PER_MS / 10) return short_format("just now");
-    return short_format("%s ago", short_time(us).at);
+    return short_format("%s ago", short_time(us).data);
 }
 
 struct short_text words_moment(int64_t us) {

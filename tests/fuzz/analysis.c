@@ -151,7 +151,7 @@ static void check_telling(const struct analysis *analysis) {
     outage_text_story(analysis, true, &counter.sink);
     outage_text_limits(analysis, &counter.sink);
 
-    struct log_recording recording;
+    struct log_events recording;
     struct event event;
     int64_t last_us = 0;
     must(to_events_open(&recording, analysis, false) == ERR_NONE, "no recording");

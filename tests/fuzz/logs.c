@@ -48,14 +48,14 @@ static uint64_t check_log(const struct log *log) {
     return sum;
 }
 
-static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most) {
+static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t most) {
     struct err_info info;
     struct log_reader *reader = log_reader_open();
-    (void)log_reader_rules(reader, "f.logs", rules.at, rules.length, &info);
+    (void)log_reader_rules(reader, "f.logs", rules.data, rules.length, &info);
     struct log_input *input = log_input_open(reader, "a.log", NULL);
     input->written_us = INT64_C(1709700000) * US_PER_S;
     for (size_t at = 0; at < log.length; at += most)
-        (void)log_input_feed(input, log.at + at, log.length - at < most ? log.length - at : most,
+        (void)log_input_feed(input, log.data + at, log.length - at < most ? log.length - at : most,
                              &info);
     (void)log_reader_facts(reader);
     (void)log_input_end(input, &info);
@@ -69,11 +69,11 @@ static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (size == 0 || size > LOG_LINE_BYTES) return 0;
-    struct piece rules = piece_of(plain_rules), log = { (const char *)data, size };
-    const char *between = piece_find(log, piece_of("\n%%\n"));
+    struct slice rules = slice_of(plain_rules), log = { (const char *)data, size };
+    const char *between = slice_find(log, slice_of("\n%%\n"));
     if (between != NULL) {
-        rules = piece_between(log.at, between);
-        log = piece_between(between + 4, log.at + size);
+        rules = slice_between(log.data, between);
+        log = slice_between(between + 4, log.data + size);
     }
     must(read_in_pieces(rules, log, size) == read_in_pieces(rules, log, 1 + size % 13),
          "once so, once so");

@@ -33,7 +33,7 @@ static void check_value(const char *value, const char *line, size_t size) {
 
 static void check_words(const struct text *wrong) {
     must(!wrong->cut, "words that do not fit");
-    for (const char *at = wrong->at; *at != '\0';) {
+    for (const char *at = wrong->data; *at != '\0';) {
         const size_t bytes = text_character(at, wrong->length);
         must(bytes > 0 && !text_is_hidden(text_code(at, bytes)), "what nobody sees");
         at += bytes;
@@ -46,7 +46,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
     const bool good = program_parse(header, line, size, &parsed, &wrong);
     must(good == program_parse(header, line, size, &again, &same), "once so, once so");
-    must(text_equal(wrong.at, same.at), "other words");
+    must(text_equal(wrong.data, same.data), "other words");
     must(good == (wrong.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
     check_words(&wrong);
     check_value(parsed.body, line, size);

@@ -165,7 +165,7 @@ static struct answer ask_check(const char *name, const char *options, unsigned r
         .name = name,
         .states = result.stats.states,
         .is_stopped = !result.violated && result.stats.limit != LIMIT_NONE,
-        .is_partial = result.stats.beyond_terms + result.stats.no_room > 0,
+        .is_partial = result.stats.beyond_terms + result.stats.overflows > 0,
         .violated = result.violated ? result.path.violation.property : PROPERTY_COUNT,
         .recovery_ticks = is_endless ? PLAIN_NEVER : result.liveness.ticks_max,
     };
@@ -189,7 +189,7 @@ static void to_units(int64_t *time_us) {
 static void begin_anywhere(uint64_t start, struct elect nodes[]) {
     for (struct elect *e = nodes; e < nodes + asked.elect.nodes; e++) {
         explore_any_state(&asked, &start, e);
-        to_units(&e->promise_us), to_units(&e->elected_at_us);
+        to_units(&e->promise_us), to_units(&e->candidate_since_us);
     }
 }
 
@@ -350,19 +350,19 @@ static bool is_between_ticks(uint64_t seed) {
 
 /* The first of this seed that is small enough. */
 static struct outcome compare_random_election(uint64_t seed) {
-    struct chooser chooser;
-    chooser_init(&chooser, seed);
+    struct rng rng;
+    rng_init(&rng, seed);
     for (;;) {
         struct text options = text_local(400);
-        const uint32_t nodes = 2 + choose(&chooser, 9) / 4;
-        add_random_ring(&chooser, nodes, 5 - nodes, &options);
-        if (nodes == 2 && choose(&chooser, 12) == 0) text_add(&options, " --start any");
+        const uint32_t nodes = 2 + rng_below(&rng, 9) / 4;
+        add_random_ring(&rng, nodes, 5 - nodes, &options);
+        if (nodes == 2 && rng_below(&rng, 12) == 0) text_add(&options, " --start any");
         if (is_between_ticks(seed)) text_add(&options, " --between-ticks");
-        add_random_flaws(&chooser, &options);
-        if (!configure(&asked, options.at, 0) || explore_starts(&asked) > states_max) continue;
-        const struct outcome outcome = compare(options.at, true);
+        add_random_flaws(&rng, &options);
+        if (!configure(&asked, options.data, 0) || explore_starts(&asked) > states_max) continue;
+        const struct outcome outcome = compare(options.data, true);
         if (outcome.kind == TOO_LARGE) continue;
-        claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.at);
+        claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.data);
         return outcome;
     }
 }
@@ -380,7 +380,7 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
     }
     const uint64_t count = last - first + 1, holding = verdicts[PROPERTY_COUNT];
     claim(count < 100 || (holding > count / 4 && holding < count * 3 / 4 && kinds >= 5),
-          "the verdicts are mixed: %" PRIu64 " hold%s", holding, told.at);
+          "the verdicts are mixed: %" PRIu64 " hold%s", holding, told.data);
 }
 
 /* ---- small searches, depth first ---- */
@@ -421,7 +421,7 @@ static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
 }
 
 /* The moves of a state, and where they lead. */
-struct ways {
+struct fault_search {
     int count; /* 0: one of them violates something */
     struct move move[MOVES_MAX];
     const uint8_t *to[MOVES_MAX];
@@ -430,13 +430,14 @@ struct ways {
 };
 
 /* The caller frees them. */
-static struct ways *ways_from(struct explore_config *config, const uint8_t *packed, size_t bytes) {
+static struct fault_search *ways_from(struct explore_config *config, const uint8_t *packed,
+                                      size_t bytes) {
     static struct explore_state state;
     static struct successor next[MOVES_MAX];
     static uint8_t room[MOVES_MAX * PACK_BYTES_MAX];
     struct successors out = { .next = next, .states = room };
     election_model(config).expand(config, packed, bytes, true, &out);
-    struct ways *self = malloc(sizeof *self + out.used);
+    struct fault_search *self = malloc(sizeof *self + out.used);
     REQUIRE(self != NULL);
     unpack_state(packed, bytes, config, &state);
     self->count = out.violation != 0 ? 0 : explore_moves(&state, self->move);
@@ -458,8 +459,8 @@ static const char *given_ring; /* for all walks; NULL: each has its own */
 
 /* Seeds `c`, and makes `asked` the given ring, or else one of three to five nodes with up to three
  * faults.  One in three of those has flaws. */
-static void choose_large_ring(struct chooser *c, uint64_t seed, char *options, size_t size) {
-    chooser_init(c, seed);
+static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_t size) {
+    rng_init(c, seed);
     if (given_ring != NULL) {
         snprintf(options, size, "%s", given_ring);
         REQUIRE(configure(&asked, options, REDUCE_ALL));
@@ -468,10 +469,10 @@ static void choose_large_ring(struct chooser *c, uint64_t seed, char *options, s
     }
     do {
         struct text text = text_in(options, size);
-        const uint32_t tenths = choose(c, 10);
+        const uint32_t tenths = rng_below(c, 10);
         add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
         if (is_between_ticks(seed)) text_add(&text, " --between-ticks");
-        if (choose(c, 3) == 0) add_random_flaws(c, &text);
+        if (rng_below(c, 3) == 0) add_random_flaws(c, &text);
     } while (!configure(&asked, options, REDUCE_ALL));
     asked.liveness = false;
 }
@@ -526,7 +527,7 @@ static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     unpack_state(packed, bytes, &asked, &state);
     if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick)) return false;
 
-    struct ways *ways = ways_from(&asked, packed, bytes);
+    struct fault_search *ways = ways_from(&asked, packed, bytes);
     int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
     for (int k = 0; k < ways->count; k++) {
         ticks[k] = is_tick(ways->move[k]) ? ways->move[k].a : 0;
@@ -551,9 +552,9 @@ static bool can_follow_walk(bool may_save_faults) {
 }
 
 static enum result follow_a_walk(uint64_t seed) {
-    struct chooser chooser;
+    struct rng rng;
     char options[400];
-    choose_large_ring(&chooser, seed, options, sizeof options);
+    choose_large_ring(&rng, seed, options, sizeof options);
     const struct plain_question question = plain_question();
     plain_walk(&question, seed, &following.walk);
 
@@ -604,7 +605,7 @@ static bool is_covered(const uint8_t *packed, size_t bytes) {
 static bool finish_tick(struct explore_config *config, const uint8_t *packed, size_t bytes,
                         int mark, int *missed) {
     if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark)) return false;
-    struct ways *ways = ways_from(config, packed, bytes);
+    struct fault_search *ways = ways_from(config, packed, bytes);
     bool violates = ways->count == 0;
     for (int k = 0; k < ways->count && !violates; k++) {
         if (is_tick(ways->move[k])) *missed += !is_covered(packed, bytes);
@@ -634,7 +635,7 @@ static void print_state(const uint8_t *packed, size_t bytes) {
         printf("#   %d: %s > %s %s%s of %s, term %u, signed by %s\n", k, node_name(m->from),
                node_name(state.flight[k].to), m->direct ? "direct " : "",
                message_table[m->kind].name, node_name(m->origin), m->term,
-               short_set(m->signatures).at);
+               short_set(m->votes).data);
     }
     printf("#   check tries (enum move_kind, a, b):");
     for (int k = 0, count = explore_moves(&state, moves); k < count; k++)
@@ -644,31 +645,31 @@ static void print_state(const uint8_t *packed, size_t bytes) {
 
 /* Walks through the states of `check`, and tries some of those in which it leaves out a move. */
 static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
-    struct chooser chooser;
+    struct rng rng;
     char options[400];
     uint8_t packed[PACK_BYTES_MAX];
-    choose_large_ring(&chooser, seed, options, sizeof options);
+    choose_large_ring(&rng, seed, options, sizeof options);
     struct explore_config every = asked;
     every.reductions &= ~(1u << REDUCE_ORDER);
-    size_t bytes = pack_start(choose(&chooser, (uint32_t)explore_starts(&asked)), packed);
-    const uint32_t steps_per_fault = 2u << choose(&chooser, 4);
+    size_t bytes = pack_start(rng_below(&rng, (uint32_t)explore_starts(&asked)), packed);
+    const uint32_t steps_per_fault = 2u << rng_below(&rng, 4);
 
     for (int step = 0; step < 120 && bytes > 0; step++) {
-        struct ways *all = ways_from(&every, packed, bytes),
-                    *some = ways_from(&asked, packed, bytes);
+        struct fault_search *all = ways_from(&every, packed, bytes),
+                            *some = ways_from(&asked, packed, bytes);
         const bool tries =
-            some->count != all->count && (all->count == 0 || choose(&chooser, 2) == 0);
+            some->count != all->count && (all->count == 0 || rng_below(&rng, 2) == 0);
         const char *lost = tries ? lost_from(&every, packed, bytes) : NULL;
         if (lost != NULL) {
             printf("# order %" PRIu64 ", %s: %s is lost from\n", seed, options, lost);
             print_state(packed, bytes);
         }
         *tried += tries;
-        const bool wants_fault = choose(&chooser, steps_per_fault) == 0;
+        const bool wants_fault = rng_below(&rng, steps_per_fault) == 0;
         int k = 0, choices = 0;
         for (int other = 0; other < all->count; other++) {
             const bool is_fault = all->move[other].kind >= MOVE_FIRST_FAULT;
-            if ((wants_fault || !is_fault) && choose(&chooser, ++choices) == 0) k = other;
+            if ((wants_fault || !is_fault) && rng_below(&rng, ++choices) == 0) k = other;
         }
         bytes = all->count > 0 ? all->bytes[k] : 0;
         if (bytes > 0) memcpy(packed, all->to[k], bytes);

@@ -32,8 +32,8 @@ void decisions_add(struct decisions *self, struct decision decision) {
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
                        const struct elect_config *config, int64_t now, int64_t unit) {
     const struct elect *e = all[i];
-    const uint8_t voted = e->stable.voted;
-    self->node[i].stands = e->role == ROLE_ELECTED ? '?' : '-';
+    const uint8_t voted = e->hard_state.voted;
+    self->node[i].stands = e->role == ROLE_CANDIDATE ? '?' : '-';
     if (self->node[i].status == 'x') return;
     if (elect_leads(e, now)) {
         self->node[i].stands = '*';
@@ -47,17 +47,17 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
     struct plan *plan = &self->node[i].plan;
     plan->acts_in = (uint8_t)((elect_role_deadline(e, config) - now) / unit);
     plan->is_direct =
-        e->role == ROLE_FOLLOWER ? e->stood_us != TIME_PAST : !set_is_empty(e->answers);
+        e->role == ROLE_FOLLOWER ? e->pre_vote_us != TIME_PAST : !set_is_empty(e->answers);
     for (int k = 0; k < e->waiting_count && config->timers.hop_us == 0; k++) {
         const uint8_t in = (uint8_t)((e->waiting[k].deadline_us - now) / unit);
         if (plan->skips_in == 0 || in < plan->skips_in) plan->skips_in = in;
     }
     for (int other = 0; other < config->nodes; other++)
-        plan->behind |= (all[other]->stable.term < e->stable.term) << other;
+        plan->behind |= (all[other]->hard_state.term < e->hard_state.term) << other;
 }
 
 static void print_nodes(const char *words, unsigned bits, FILE *out) {
-    if (bits != 0) fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).at);
+    if (bits != 0) fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).data);
 }
 
 void decision_print(struct decision decision, FILE *out) {

@@ -40,7 +40,7 @@ struct history {
 /* Every clock shows 0: all times count from now. */
 struct world {
     struct node {
-        struct elect elect; /* of a dead node: zeros, but for `stable` */
+        struct elect elect; /* of a dead node: zeros, but for `hard_state` */
         uint8_t status, rate;
         uint8_t unwritten; /* the term of the write before which it stalled, or 0 */
         int64_t promised;  /* S5: the end of its last promise, which a crash does not end */
@@ -109,7 +109,7 @@ static bool is_majority(unsigned some, unsigned all) {
     return !has_quorum() || 2 * __builtin_popcount(some & all) > __builtin_popcount(all);
 }
 
-static void judge_vote(struct world *w, uint8_t voter, struct stable vote) {
+static void judge_vote(struct world *w, uint8_t voter, struct hard_state vote) {
     struct history *h = &w->history;
     demand(3, vote.term >= h->term[voter]);
     if (judges(3)) h->term[voter] = (uint8_t)vote.term;
@@ -118,7 +118,7 @@ static void judge_vote(struct world *w, uint8_t voter, struct stable vote) {
     demand(3, h->votes[voter][vote.term] == 1u << vote.voted);
 }
 
-static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned signatures) {
+static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned votes) {
     struct history *h = &w->history;
     if (judges(1)) h->leaders[term] |= 1u << leader;
     demand(1, h->leaders[term] == 1u << leader);
@@ -130,7 +130,7 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned
     unsigned voters = 0;
     EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
     /* a vote for an earlier heartbeat does not carry this lease */
-    demand(4, is_majority(voters & signatures, w->active.members.bits));
+    demand(4, is_majority(voters & votes, w->active.members.bits));
     if (judges(5)) h->voters[leader] = (uint8_t)w->active.members.bits;
 }
 
@@ -143,23 +143,24 @@ static void judge_promise(struct world *w, uint8_t i, uint8_t to, int64_t until)
 /* A node that starts keeps only the promise that it knows of. */
 static void judge_start(struct world *w, uint8_t i) {
     const struct elect *elect = &w->node[i].elect;
-    judge_vote(w, i, elect->stable);
-    judge_promise(w, i, elect->stable.voted, elect->promise_us);
+    judge_vote(w, i, elect->hard_state);
+    judge_promise(w, i, elect->hard_state.voted, elect->promise_us);
 }
 
 static void judge_effect(struct world *w, uint8_t i, const struct effect *effect) {
     struct history *h = &w->history;
     const struct message *message = &effect->message;
-    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SIGN)
-        judge_vote(w, i, effect->stable);
-    if (effect->kind == EFFECT_SIGN) judge_promise(w, i, effect->stable.voted, effect->until_us);
+    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_VOTE)
+        judge_vote(w, i, effect->hard_state);
+    if (effect->kind == EFFECT_VOTE)
+        judge_promise(w, i, effect->hard_state.voted, effect->until_us);
     if (effect->kind == EFFECT_RELEASE) w->node[i].promised = 0;
-    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term, effect->signatures.bits);
-    if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_LEADER && message->origin == i &&
+    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term, effect->votes.bits);
+    if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_HEARTBEAT && message->origin == i &&
         judges(6))
         h->announced[i] |= 1u << message->term;
     if (effect->kind == EFFECT_FOLLOW)
-        demand(6, h->announced[effect->stable.voted] >> effect->stable.term & 1);
+        demand(6, h->announced[effect->hard_state.voted] >> effect->hard_state.term & 1);
 }
 
 static void judge_instant(struct world *w) {
@@ -255,7 +256,7 @@ static bool has_room(const struct world *w, uint8_t to) {
 /* Returns the term of the lease that was granted, or 0. */
 static uint32_t perform(struct world *w, uint8_t i, const struct effects *effects) {
     uint32_t granted = 0;
-    is_beyond = w->node[i].elect.stable.term > PLAIN_TERM_MAX;
+    is_beyond = w->node[i].elect.hard_state.term > PLAIN_TERM_MAX;
     for (int k = 0; k < effects->count && !is_beyond; k++) {
         const struct effect *effect = &effects->v[k];
         judge_effect(w, i, effect);
@@ -271,7 +272,7 @@ static void start(struct world *w, uint8_t i) {
     struct effects effects;
     struct node *node = &w->node[i];
     node->status = UP;
-    elect_start(&node->elect, &question->config, i, node->elect.stable, 0, 0, &effects);
+    elect_start(&node->elect, &question->config, i, node->elect.hard_state, 0, 0, &effects);
     judge_start(w, i);
 }
 
@@ -288,11 +289,12 @@ static int64_t too_old(void) {
 static void age_message(const struct world *w, struct message *m, uint8_t trier) {
     const int64_t slowest = time_max(timers->hop_timeout_us, timers->heartbeat_us) + 1;
     if (!m->direct) m->tried_us = aged(m->tried_us, w->node[trier].rate, -slowest);
-    if (m->kind != MESSAGE_LEADER) return;
+    if (m->kind != MESSAGE_HEARTBEAT) return;
     /* Its origin knows its last heartbeat by this equation, however old it is. */
     const struct node *origin = &w->node[m->origin];
-    if (origin->status != DOWN && m->sent_us + timers->heartbeat_us == origin->elect.beat_us)
-        m->sent_us = aged(origin->elect.beat_us, origin->rate, too_old()) - timers->heartbeat_us;
+    if (origin->status != DOWN && m->sent_us + timers->heartbeat_us == origin->elect.heartbeat_us)
+        m->sent_us =
+            aged(origin->elect.heartbeat_us, origin->rate, too_old()) - timers->heartbeat_us;
     else if ((m->sent_us -= origin->rate) <= too_old()) m->sent_us = LONG_AGO;
 }
 
@@ -314,10 +316,10 @@ static void let_a_tick_pass(struct world *w) {
         w->node[i].promised = aged(w->node[i].promised, by, 0);
         if (w->node[i].status == DOWN) continue;
         e->promise_us = aged(e->promise_us, by, -slot);
-        e->stood_us = aged(e->stood_us, by, -slot - timers->stand_us);
+        e->pre_vote_us = aged(e->pre_vote_us, by, -slot - timers->pre_vote_interval_us);
         e->lease_us = aged(e->lease_us, by, 0);
-        e->elected_at_us = aged(e->elected_at_us, by, -timers->lease_us);
-        e->beat_us = aged(e->beat_us, by, too_old());
+        e->candidate_since_us = aged(e->candidate_since_us, by, -timers->lease_us);
+        e->heartbeat_us = aged(e->heartbeat_us, by, too_old());
         for (int k = 0; k < e->waiting_count; k++)
             e->waiting[k].deadline_us = aged(e->waiting[k].deadline_us, by, 0);
     }
@@ -387,7 +389,7 @@ static void tape_time(int64_t *time) {
 
 /* No node reads `why`. */
 static void tape_message(struct message *m) {
-    SMALL(m->kind), SMALL(m->from), SMALL(m->origin), SMALL(m->signatures.bits);
+    SMALL(m->kind), SMALL(m->from), SMALL(m->origin), SMALL(m->votes.bits);
     SMALL(m->direct), SMALL(m->term), SMALL(m->need), SMALL(m->hop);
     tape_time(&m->sent_us), tape_time(&m->tried_us);
 }
@@ -395,11 +397,12 @@ static void tape_message(struct message *m) {
 static void tape_node(struct node *node) {
     struct elect *e = &node->elect;
     SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), tape_time(&node->promised);
-    SMALL(e->me), SMALL(e->role), SMALL(e->stable.term), SMALL(e->stable.voted), SMALL(e->follows);
+    SMALL(e->me), SMALL(e->role), SMALL(e->hard_state.term), SMALL(e->hard_state.voted),
+        SMALL(e->follows);
     SMALL(e->lease_term), SMALL(e->resigned), SMALL(e->answers.bits), SMALL(e->hop);
     SMALL(e->backoff), SMALL(e->waiting_count);
-    tape_time(&e->promise_us), tape_time(&e->lease_us), tape_time(&e->stood_us);
-    tape_time(&e->elected_at_us), tape_time(&e->beat_us);
+    tape_time(&e->promise_us), tape_time(&e->lease_us), tape_time(&e->pre_vote_us);
+    tape_time(&e->candidate_since_us), tape_time(&e->heartbeat_us);
     for (int k = 0; k < e->waiting_count; k++) {
         tape_message(&e->waiting[k].message);
         SMALL(e->waiting[k].to), tape_time(&e->waiting[k].deadline_us);
@@ -468,7 +471,7 @@ enum cause { BY_ITSELF, BY_TIME, BY_FAULT, BY_TIME_AND_FAULT };
 
 /* A random walk keeps one of the states that it can reach, each with the same chance. */
 static struct {
-    struct chooser chooser;
+    struct rng rng;
     bool is_on, wants_fault, has_ticked;
     uint32_t choices;
     uint8_t chosen[sizeof(struct world)];
@@ -484,7 +487,7 @@ static void reach(struct world *w, enum cause cause) {
     renumber_hops(w);
     judge_instant(w);
     if (walk.is_on) {
-        if (choose(&walk.chooser, ++walk.choices) != 0) return;
+        if (rng_below(&walk.rng, ++walk.choices) != 0) return;
         tape.at = walk.chosen, tape.reads = false;
         tape_world(w);
         walk.has_ticked = cause == BY_TIME || cause == BY_TIME_AND_FAULT;
@@ -525,7 +528,7 @@ static struct world *spend(enum plain_fault fault) {
 static void step(struct world *w, uint8_t i, struct input input, enum cause cause) {
     struct effects effects;
     renewable_term = leads(w, i) ? w->node[i].elect.lease_term : 0;
-    input.roster = active_roster(&w->active);
+    input.membership = active_membership(&w->active);
     elect_step(&w->node[i].elect, &question->config, &input, &effects);
     const uint32_t granted = perform(w, i, &effects);
     if (granted != 0 && w->left[PLAIN_STALL] > 0 && may_fail() && !question->between_ticks) {
@@ -591,7 +594,7 @@ static void fail_or_recover(uint8_t i) {
         return;
     }
     if (may(PLAIN_KILL)) {
-        spend(PLAIN_KILL)->node[i] = (struct node){ .elect.stable = node->elect.stable,
+        spend(PLAIN_KILL)->node[i] = (struct node){ .elect.hard_state = node->elect.hard_state,
                                                     .status = DOWN,
                                                     .rate = node->rate,
                                                     .promised = node->promised };
@@ -658,7 +661,7 @@ static void begin(unsigned fast_clocks, uint64_t number) {
     EACH_NODE(i) {
         const int fifths = !question->drift ? 5 : fast_clocks >> i & 1 ? 6 : 4;
         now.node[i].rate = (uint8_t)(question->tick * fifths / 5);
-        now.node[i].elect.stable.voted = NODE_NONE;
+        now.node[i].elect.hard_state.voted = NODE_NONE;
         start(&now, i);
     }
     if (question->begin_with != NULL) {
@@ -669,7 +672,7 @@ static void begin(unsigned fast_clocks, uint64_t number) {
     }
     EACH_NODE(i) { /* the first tick is empty */
         struct elect *e = &now.node[i].elect;
-        if (question->between_ticks && e->stable.voted == NODE_NONE) e->promise_us = 1;
+        if (question->between_ticks && e->hard_state.voted == NODE_NONE) e->promise_us = 1;
     }
     reach(anew(), BY_FAULT);
 }
@@ -741,18 +744,18 @@ static void add_hint(struct plain_hint *hint) {
 /* Faults and their ends come more often on some walks than on others. */
 void plain_walk(const struct plain_question *asked, uint64_t seed, struct plain_walk *out) {
     take_up(asked, true);
-    chooser_init(&walk.chooser, seed);
-    const uint32_t steps_per_fault = 2u << choose(&walk.chooser, 5);
-    const int calm_ticks = (int)choose(&walk.chooser, 5);
-    const uint32_t fast_clocks = choose(&walk.chooser, clocks);
+    rng_init(&walk.rng, seed);
+    const uint32_t steps_per_fault = 2u << rng_below(&walk.rng, 5);
+    const int calm_ticks = (int)rng_below(&walk.rng, 5);
+    const uint32_t fast_clocks = rng_below(&walk.rng, clocks);
     walk.choices = 0;
-    begin(fast_clocks, choose(&walk.chooser, starts));
+    begin(fast_clocks, rng_below(&walk.rng, starts));
     memset(out, 0, sizeof *out);
     for (uint32_t k = 0; k < 50 * nodes + 8 * steps_per_fault && walk.choices > 0; k++) {
         go_to(walk.chosen);
         add_hint(&out->hint[out->ticks]);
         walk.choices = 0;
-        walk.wants_fault = out->ticks >= calm_ticks && choose(&walk.chooser, steps_per_fault) == 0;
+        walk.wants_fault = out->ticks >= calm_ticks && rng_below(&walk.rng, steps_per_fault) == 0;
         make_all_moves();
         if (answer.violated) break;
         if (walk.choices > 0 && walk.has_ticked) out->decision[out->ticks++] = decision_of(&now);

@@ -65,42 +65,42 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
 }
 
 /* Mostly one that the rule is there for. */
-static const char *random_property(struct chooser *c, const char *caught, bool has_quorum) {
+static const char *random_property(struct rng *c, const char *caught, bool has_quorum) {
     static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
     const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
     if (strchr(caught, 'S') == NULL) caught = "L1";
-    const char *name = names[choose(c, count)];
+    const char *name = names[rng_below(c, count)];
     for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
-        name = names[choose(c, count)];
+        name = names[rng_below(c, count)];
     return name;
 }
 
-void add_random_ring(struct chooser *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
+void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
     static const enum quorum_policy policies[] = { QUORUM_MAJORITY, QUORUM_MAJORITY, QUORUM_ACTIVE,
                                                    QUORUM_ACTIVE, QUORUM_NONE };
-    const enum quorum_policy policy = policies[choose(c, COUNT_OF(policies))];
+    const enum quorum_policy policy = policies[rng_below(c, COUNT_OF(policies))];
     text_addf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
     uint8_t bound[BOUND_COUNT] = { 0 };
-    for (uint32_t left = 1 + choose(c, faults_max); left > 0; left--)
-        bound[choose(c, 4) == 0 ? BOUND_KILLS : choose(c, BOUND_COUNT)]++;
+    for (uint32_t left = 1 + rng_below(c, faults_max); left > 0; left--)
+        bound[rng_below(c, 4) == 0 ? BOUND_KILLS : rng_below(c, BOUND_COUNT)]++;
     for (int k = 0; k < BOUND_COUNT; k++) {
         if (bound[k] > 0) text_addf(out, " --%s %d", bound_names[k], bound[k]);
     }
-    if (choose(c, 8) == 0) text_add(out, " --hop 1");
-    if (choose(c, 12) == 0) text_add(out, " --clocks drift");
+    if (rng_below(c, 8) == 0) text_add(out, " --hop 1");
+    if (rng_below(c, 12) == 0) text_add(out, " --clocks drift");
 }
 
-void add_random_flaws(struct chooser *c, struct text *out) {
+void add_random_flaws(struct rng *c, struct text *out) {
     const char *caught = "S1/S2/S3/S5/S8/L1";
-    for (uint32_t left = choose(c, 6); left > 0; left--) {
-        const struct rule_row *rule = &rule_table[choose(c, RULE_COUNT)];
+    for (uint32_t left = rng_below(c, 6); left > 0; left--) {
+        const struct rule_row *rule = &rule_table[rng_below(c, RULE_COUNT)];
         text_addf(out, " --break %s", rule->name);
         caught = rule->caught;
     }
-    if (choose(c, 3) == 0) text_addf(out, " --lease %u", 2 + choose(c, 5));
-    if (choose(c, 3) == 0) text_addf(out, " --promise %u", 1 + choose(c, 5));
-    if (choose(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + choose(c, 4));
-    if (choose(c, 5) == 0) text_addf(out, " --stand %u", 1 + choose(c, 4));
-    if (choose(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + choose(c, 3));
-    text_addf(out, " --property %s", random_property(c, caught, strstr(out->at, "none") == NULL));
+    if (rng_below(c, 3) == 0) text_addf(out, " --lease %u", 2 + rng_below(c, 5));
+    if (rng_below(c, 3) == 0) text_addf(out, " --promise %u", 1 + rng_below(c, 5));
+    if (rng_below(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + rng_below(c, 4));
+    if (rng_below(c, 5) == 0) text_addf(out, " --stand %u", 1 + rng_below(c, 4));
+    if (rng_below(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + rng_below(c, 3));
+    text_addf(out, " --property %s", random_property(c, caught, strstr(out->data, "none") == NULL));
 }

@@ -13,7 +13,7 @@
 bool configure(struct explore_config *config, const char *options, unsigned reductions);
 
 /* A policy, and from one to `faults_max` faults. */
-void add_random_ring(struct chooser *c, uint32_t nodes, uint32_t faults_max, struct text *out);
+void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out);
 
 /* Broken rules and timers that may be unsafe, and one property. */
-void add_random_flaws(struct chooser *c, struct text *out);
+void add_random_flaws(struct rng *c, struct text *out);

@@ -17,43 +17,42 @@
 
 TEST(random_numbers_are_the_published_ones_of_splitmix64_and_xoshiro256) {
     struct text split = text_local(300), xoshiro = text_local(300);
-    struct chooser seeded, chooser = { .state = { 1, 2, 3, 4 } };
-    chooser_init(&seeded, 1234567);
+    struct rng seeded, rng = { .state = { 1, 2, 3, 4 } };
+    rng_init(&seeded, 1234567);
     for (int i = 0; i < 4; i++) text_addf(&split, "%llu ", (unsigned long long)seeded.state[i]);
-    for (int i = 0; i < 10; i++)
-        text_addf(&xoshiro, "%llu ", (unsigned long long)chooser_next(&chooser));
-    EXPECT_TEXT(split.at,
+    for (int i = 0; i < 10; i++) text_addf(&xoshiro, "%llu ", (unsigned long long)rng_next(&rng));
+    EXPECT_TEXT(split.data,
                 "6457827717110365317 3203168211198807973 9817491932198370423 4593380528125082431 ");
-    EXPECT_TEXT(xoshiro.at, "11520 0 1509978240 1215971899390074240 1216172134540287360 "
-                            "607988272756665600 16172922978634559625 8476171486693032832 "
-                            "10595114339597558777 2904607092377533576 ");
+    EXPECT_TEXT(xoshiro.data, "11520 0 1509978240 1215971899390074240 1216172134540287360 "
+                              "607988272756665600 16172922978634559625 8476171486693032832 "
+                              "10595114339597558777 2904607092377533576 ");
 }
 
 TEST(a_choice_takes_one_draw_and_can_be_any_value_below_its_bound) {
-    struct chooser chooser, counter;
-    chooser_init(&chooser, 7);
-    counter = chooser;
+    struct rng rng, counter;
+    rng_init(&rng, 7);
+    counter = rng;
     for (uint32_t bound = 1; bound <= 20; bound++) {
         uint32_t seen = 0;
         for (int i = 0; i < 2000; i++) {
-            seen |= UINT32_C(1) << choose(&chooser, bound);
-            (void)chooser_next(&counter);
+            seen |= UINT32_C(1) << rng_below(&rng, bound);
+            (void)rng_next(&counter);
         }
         assert_int_equal(seen, (UINT32_C(1) << bound) - 1);
-        assert_memory_equal(&chooser, &counter, sizeof chooser);
+        assert_memory_equal(&rng, &counter, sizeof rng);
     }
-    for (int i = 0; i < 1000; i++) assert_true(choose(&chooser, UINT32_MAX) < UINT32_MAX);
+    for (int i = 0; i < 1000; i++) assert_true(rng_below(&rng, UINT32_MAX) < UINT32_MAX);
 }
 
 TEST(what_is_certain_or_impossible_takes_no_draw) {
-    struct chooser chooser, before;
-    chooser_init(&chooser, 5);
-    before = chooser;
-    assert_false(choose_ppm(&chooser, 0));
-    assert_true(choose_ppm(&chooser, 1000000) && choose_ppm(&chooser, UINT32_MAX));
-    assert_memory_equal(&chooser, &before, sizeof chooser);
-    (void)choose_ppm(&chooser, 1);
-    assert_memory_not_equal(&chooser, &before, sizeof chooser);
+    struct rng rng, before;
+    rng_init(&rng, 5);
+    before = rng;
+    assert_false(rng_chance_ppm(&rng, 0));
+    assert_true(rng_chance_ppm(&rng, 1000000) && rng_chance_ppm(&rng, UINT32_MAX));
+    assert_memory_equal(&rng, &before, sizeof rng);
+    (void)rng_chance_ppm(&rng, 1);
+    assert_memory_not_equal(&rng, &before, sizeof rng);
 }
 
 TEST(days_and_dates_agree_for_a_thousand_years) {
@@ -75,7 +74,7 @@ TEST(a_time_of_day_is_never_rounded_up) {
     text_add_char(&text, ' ');
     calendar_add_time(&text, -1, 1);
     calendar_add_zone(&text, -(3 * 3600 + 1800));
-    EXPECT_TEXT(text.at, "1969-12-31 23:59:59.9-03:30");
+    EXPECT_TEXT(text.data, "1969-12-31 23:59:59.9-03:30");
 }
 
 TEST(only_nodes_are_in_a_set) {
@@ -87,10 +86,11 @@ TEST(every_error_has_a_text_and_an_exit_code) {
     struct text all = text_local(600);
     for (enum err err = 0; err < ERR_COUNT; err++)
         text_addf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
-    EXPECT_TEXT(all.at, "0 no error, 2 bad usage, 2 bad trace, 3 the trace was cut short, "
-                        "3 budget exhausted, 4 no file descriptors left, 4 cannot start a thread, "
-                        "4 out of memory, 4 no usable terminal, 4 [...], 4 cannot read, "
-                        "4 cannot write, 0 the reader of our output went away, ");
+    EXPECT_TEXT(all.data,
+                "0 no error, 2 bad usage, 2 bad trace, 3 the trace was cut short, "
+                "3 budget exhausted, 4 no file descriptors left, 4 cannot start a thread, "
+                "4 out of memory, 4 no usable terminal, 4 [...], 4 cannot read, "
+                "4 cannot write, 0 the reader of our output went away, ");
 }
 
 TEST(a_violation_outranks_every_other_exit_code) {

@@ -38,8 +38,8 @@ TEST(a_text_is_cut_between_two_characters) {
 
 static void show(const char *foreign, struct text *out) {
     text_addf(out, "%s", foreign);
-    EXPECT_TEXT(text_temp("%s", out->at), out->at); /* a second time changes nothing */
-    assert_int_equal(text_columns(foreign), text_columns(out->at));
+    EXPECT_TEXT(text_temp("%s", out->data), out->data); /* a second time changes nothing */
+    assert_int_equal(text_columns(foreign), text_columns(out->data));
 }
 
 TEST(hidden_characters_and_bad_utf8_are_made_visible) {
@@ -65,9 +65,9 @@ TEST(times_for_people_are_rounded_down) {
     static const int64_t us[] = { 0,       999,      1000,     9999, 10000,     999999,    1000000,
                                   1059999, 75000000, -1500000, -300, TIME_PAST, TIME_NEVER };
     struct text out = text_local(200);
-    for (size_t i = 0; i < COUNT_OF(us); i++) text_addf(&out, "%s|", short_time(us[i]).at);
-    EXPECT_TEXT(out.at, "0.0 ms|0.9 ms|1.0 ms|9.9 ms|10 ms|999 ms|1.00 s|"
-                        "1.05 s|75.00 s|-1.50 s|-0.3 ms|-|-|");
+    for (size_t i = 0; i < COUNT_OF(us); i++) text_addf(&out, "%s|", short_time(us[i]).data);
+    EXPECT_TEXT(out.data, "0.0 ms|0.9 ms|1.0 ms|9.9 ms|10 ms|999 ms|1.00 s|"
+                          "1.05 s|75.00 s|-1.50 s|-0.3 ms|-|-|");
 }
 
 /* ---- reading ---- */
@@ -102,7 +102,7 @@ static void read_signed(const char *string, struct text *out) {
 
 static void read_duration(const char *string, struct text *out) {
     int64_t us = UNTOUCHED;
-    if (text_parse_duration(string, strlen(string), &us)) text_add(out, short_duration(us).at);
+    if (text_parse_duration(string, strlen(string), &us)) text_add(out, short_duration(us).data);
     else assert_int_equal(us, UNTOUCHED);
 }
 
@@ -115,7 +115,7 @@ static void read_percent(const char *string, struct text *out) {
 static void refuses(void (*read)(const char *, struct text *), const char *string) {
     struct text out = text_local(40);
     read(string, &out);
-    if (out.length > 0) fail_msg("`%s` is read as %s", string, out.at);
+    if (out.length > 0) fail_msg("`%s` is read as %s", string, out.data);
 }
 
 TEST(unsigned_numbers_are_decimal_or_hexadecimal) {
@@ -140,7 +140,7 @@ TEST(signed_numbers_have_one_sign) {
         refuses(read_signed, bad);
     struct text lowest = text_local(40);
     text_add_int(&lowest, INT64_MIN);
-    EXPECT_TEXT(lowest.at, "-9223372036854775808");
+    EXPECT_TEXT(lowest.data, "-9223372036854775808");
 }
 
 TEST(durations_need_a_unit_and_are_exact_to_the_microsecond) {
@@ -160,7 +160,7 @@ TEST(durations_need_a_unit_and_are_exact_to_the_microsecond) {
     FOR_EACH (bad, "5", "s", ".s", "-1s", "+1s", "1 s", "1h", "1S", "1.2.3s", "1e3s", "",
               "99999999999999999999s", "9223372036854775807us")
         refuses(read_duration, bad);
-    EXPECT_TEXT(short_duration(-2500).at, "-2500us");
+    EXPECT_TEXT(short_duration(-2500).data, "-2500us");
 }
 
 TEST(percentages_go_from_0_to_100) {
@@ -292,10 +292,10 @@ TEST(members_of_json_are_read_one_by_one) {
 static void decodes(const char *json, const char *string) {
     struct text out = text_local(40);
     json_string(json, &out);
-    EXPECT_TEXT(out.at, string);
+    EXPECT_TEXT(out.data, string);
     assert_true(json_string_is(json, string));
-    out.at[out.length - 1] = '\0';
-    assert_false(json_string_is(json, out.at) || json_string_is(json, ""));
+    out.data[out.length - 1] = '\0';
+    assert_false(json_string_is(json, out.data) || json_string_is(json, ""));
 }
 
 TEST(json_strings_are_decoded) {

@@ -59,7 +59,7 @@ TEST(without_a_command_it_is_the_dashboard) {
 static void accept(const char *line) {
     struct text out = text_local(500);
     parse(line, &out);
-    if (text_starts(out.at, "error")) fail_msg("%s: %s", line, out.at);
+    if (text_starts(out.data, "error")) fail_msg("%s: %s", line, out.data);
 }
 
 /* "NAME: LINE": the number or the two numbers of that option. */
@@ -110,7 +110,7 @@ TEST(each_kind_of_option_has_its_value) {
 static void settings(const char *line, struct text *out) {
     accept(line);
     settings_print(&options.settings, out);
-    out->at[strcspn(out->at, "\n")] = '\0';
+    out->data[strcspn(out->data, "\n")] = '\0';
 }
 
 TEST(settings_are_options_of_each_command_that_runs_something) {
@@ -184,12 +184,12 @@ static void run_with(const char *line, struct text *out) {
     assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
     const struct scenario *file = take(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
-    assert_true(setup_header(&options.settings, file, "t", &header, &(struct complaints){ 0 }));
+    assert_true(setup_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
     const struct elect_config *elect = &header.elect;
     text_addf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
               quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
-              short_duration(elect->timers.hop_us).at, short_duration(elect->timers.lease_us).at,
-              (int)elect->timers.drift_ppm);
+              short_duration(elect->timers.hop_us).data,
+              short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
     if (rule_broken(elect->broken, RULE_ABSTAIN)) text_add(out, " -abstain");
     if (rule_broken(elect->broken, RULE_PROMISE)) text_add(out, " -promise");
 }

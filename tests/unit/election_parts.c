@@ -41,12 +41,12 @@ static void change(const char *text, struct text *out) {
     }
     while (active_advance(list, now_us)) continue;
 
-    text_addf(out, "list %u: %s", list->version, letters(list->members).at);
+    text_addf(out, "list %u: %s", list->version, letters(list->members).data);
     const struct node_set leaving = active_leaving(list), joining = active_joining(list);
-    if (!set_is_empty(leaving)) text_addf(out, ", %s to leave", letters(leaving).at);
-    if (!set_is_empty(joining)) text_addf(out, ", %s to join", letters(joining).at);
+    if (!set_is_empty(leaving)) text_addf(out, ", %s to leave", letters(leaving).data);
+    if (!set_is_empty(joining)) text_addf(out, ", %s to join", letters(joining).data);
     if (active_next_us(list) != TIME_NEVER)
-        text_addf(out, " at %s", ms_of(active_next_us(list)).at);
+        text_addf(out, " at %s", ms_of(active_next_us(list)).data);
     for (int i = list->pending_count; i < NODES_MAX; i++) { /* equal lists are equal bytes */
         static const struct active_change nothing;
         assert_memory_equal(&list->pending[i], &nothing, sizeof nothing);
@@ -116,17 +116,17 @@ TEST(without_the_rule_hold_off_the_list_changes_at_once) {
 TEST(the_roster_has_the_members_the_dead_and_the_highest_granted_term) {
     list_of(4, INTACT);
     STORY(change, "0 kill DC => list 2: ABC, C to leave at 200\n");
-    EXPECT_TEXT(letters(active_roster(&room.list).members).at, "ABC");
-    EXPECT_TEXT(letters(active_roster(&room.list).absent).at, "D");
-    assert_int_equal(active_roster(&room.list).version, 2);
+    EXPECT_TEXT(letters(active_membership(&room.list).members).data, "ABC");
+    EXPECT_TEXT(letters(active_membership(&room.list).absent).data, "D");
+    assert_int_equal(active_membership(&room.list).version, 2);
     active_revived(&room.list, D, MS(10)); /* no member yet, but it must get messages */
-    EXPECT_TEXT(letters(active_roster(&room.list).members).at, "ABC");
-    EXPECT_TEXT(letters(active_roster(&room.list).absent).at, "-");
+    EXPECT_TEXT(letters(active_membership(&room.list).members).data, "ABC");
+    EXPECT_TEXT(letters(active_membership(&room.list).absent).data, "-");
 
     static const uint32_t granted[] = { 0, 4, 3, 4, 7 }, highest[] = { 0, 4, 4, 4, 7 };
     for (size_t i = 0; i < COUNT_OF(granted); i++) {
         active_granted(&room.list, granted[i]);
-        assert_int_equal(active_roster(&room.list).granted, highest[i]);
+        assert_int_equal(active_membership(&room.list).granted, highest[i]);
     }
 }
 
@@ -199,20 +199,20 @@ static bool reach_each_other(struct node_set set, const struct node_set blocked[
 
 /* Against every subset, one after the other. */
 TEST(a_quorum_is_connected_when_all_in_it_reach_each_other) {
-    struct chooser chance;
+    struct rng chance;
     int found = 0;
-    chooser_init(&chance, 8);
+    rng_init(&chance, 8);
     enum { RINGS = 1000 };
     for (int ring = 0; ring < RINGS; ring++) {
         struct node_set blocked[NODES_MAX] = { { 0 } };
-        const uint8_t nodes = (uint8_t)(NODES_MIN + choose(&chance, NODES_MAX - 1));
-        const struct node_set members = { (uint16_t)choose(&chance, 1u << nodes) };
-        const struct node_set absent = set_of((uint8_t)choose(&chance, NODES_MAX));
+        const uint8_t nodes = (uint8_t)(NODES_MIN + rng_below(&chance, NODES_MAX - 1));
+        const struct node_set members = { (uint16_t)rng_below(&chance, 1u << nodes) };
+        const struct node_set absent = set_of((uint8_t)rng_below(&chance, NODES_MAX));
         const struct node_set awake = set_minus(set_all(nodes), absent);
         const enum quorum_policy policy = ring % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY;
-        for (uint32_t cuts = choose(&chance, 3u * nodes); cuts > 0; cuts--) {
-            const uint8_t from = (uint8_t)choose(&chance, nodes);
-            const uint8_t to = (uint8_t)choose(&chance, nodes);
+        for (uint32_t cuts = rng_below(&chance, 3u * nodes); cuts > 0; cuts--) {
+            const uint8_t from = (uint8_t)rng_below(&chance, nodes);
+            const uint8_t to = (uint8_t)rng_below(&chance, nodes);
             if (from != to) blocked[from] = set_with(blocked[from], to);
         }
         bool expected = false;
@@ -243,14 +243,14 @@ static void derive(const char *text, struct text *out) {
         if (text_equal(word, "H")) t.heartbeat_us = next_time(&line);
         if (text_equal(word, "L")) t.lease_us = next_time(&line);
         if (text_equal(word, "P")) t.promise_us = next_time(&line);
-        if (text_equal(word, "E")) t.stand_us = next_time(&line);
+        if (text_equal(word, "E")) t.pre_vote_interval_us = next_time(&line);
     }
     t = timers_derive(nodes, policy, &t);
-    text_addf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).at,
-              ms_of(t.ring_us).at, ms_of(t.heartbeat_us).at, ms_of(t.lease_us).at,
-              ms_of(t.promise_us).at, ms_of(t.stand_us).at);
+    text_addf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).data,
+              ms_of(t.ring_us).data, ms_of(t.heartbeat_us).data, ms_of(t.lease_us).data,
+              ms_of(t.promise_us).data, ms_of(t.pre_vote_interval_us).data);
     assert_int_equal(t.stagger_us, MS(2));
-    assert_int_equal(t.duty_us, t.heartbeat_us);
+    assert_int_equal(t.leader_write_us, t.heartbeat_us);
 }
 
 TEST(the_timers_follow_from_the_ring_and_from_those_that_the_user_sets) {
@@ -270,16 +270,18 @@ TEST(the_timers_follow_from_the_ring_and_from_those_that_the_user_sets) {
 }
 
 TEST(the_bounds_of_recovery_follow_from_the_timers) {
-    struct timers t = {
-        .lease_us = 2000, .promise_us = 3000, .ring_us = 10, .heartbeat_us = 100, .stand_us = 500
-    };
+    struct timers t = { .lease_us = 2000,
+                        .promise_us = 3000,
+                        .ring_us = 10,
+                        .heartbeat_us = 100,
+                        .pre_vote_interval_us = 500 };
     assert_int_equal(timers_hand_over_us(&t), 30);                  /* 3R */
     assert_int_equal(timers_crash_recovery_us(&t), 3530);           /* P + E + 3R */
     assert_int_equal(timers_join_us(&t), 3110);                     /* P + H + R */
     assert_int_equal(timers_recovery_us(&t), 5540);                 /* L + P + E + 4R */
     assert_int_equal(timers_half_connected_recovery_us(&t), 10540); /* L + P more */
     assert_int_equal(timers_duration_us(&t, (struct duration){ 1500, DURATION_PROMISE }), 4500);
-    t.stand_us = 50;
+    t.pre_vote_interval_us = 50;
     assert_int_equal(timers_recovery_us(&t), 5220); /* L + P + 2H + 2R is longer now */
 }
 
@@ -334,7 +336,8 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
         { INEQUALITY_LEASE_COVERS_HEARTBEAT, offsetof(struct timers, lease_us), 165001, 165000,
           "L > H + R does not hold: L = 165ms, H = 110ms, R = 55ms (a leader must renew before its "
           "lease runs out)" },
-        { INEQUALITY_STAND_COVERS_RING, offsetof(struct timers, stand_us), 55001, 55000,
+        { INEQUALITY_PRE_VOTE_COVERS_RING, offsetof(struct timers, pre_vote_interval_us), 55001,
+          55000,
           "E > R does not hold: E = 55ms, R = 55ms (a candidacy must be back before its node "
           "stands again)" },
         { INEQUALITY_HEARTBEAT_COVERS_RING, offsetof(struct timers, heartbeat_us), 55000, 54999,
@@ -370,24 +373,24 @@ TEST(in_ticks_an_inequality_names_no_duration) {
 
 /* ---- the leader's duty ---- */
 
-static struct duty duty;
+static struct write_schedule write_schedule;
 
 /* A state of the node, a time, or `deadline` and a time. */
 static void work(const char *line, struct text *out) {
-    struct duty_write write = { 0 };
+    struct leader_write write = { 0 };
     if (node_of(line) != NODE_NONE) {
         given(line);
     } else if (take(&line, "deadline")) {
-        const int64_t at_us = duty_deadline(&duty, &node, MS(take_number(&line)));
-        text_add(out, at_us == TIME_PAST ? "at once" : ms_of(at_us).at);
-    } else if (duty_step(&duty, &config, &node, MS(take_number(&line)), &write)) {
+        const int64_t at_us = leader_write_deadline(&write_schedule, &node, MS(take_number(&line)));
+        text_add(out, at_us == TIME_PAST ? "at once" : ms_of(at_us).data);
+    } else if (leader_write_step(&write_schedule, &config, &node, MS(take_number(&line)), &write)) {
         text_addf(out, "%s's write %u of term %u", node_name(write.node), write.count, write.term);
     }
 }
 
 TEST(a_leader_writes_at_intervals_while_its_lease_runs_and_shows_the_term_of_that_lease) {
     ring_of(3, QUORUM_MAJORITY);
-    duty_init(&duty);
+    leader_write_init(&write_schedule);
     STORY(work, "B follower, term 5, voted B, promise 900\n"
                 "10\n"
                 "deadline 10 => never\n"

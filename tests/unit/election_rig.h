@@ -46,15 +46,15 @@ static struct rule_set tried_without;
 
 static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
     config = config_of(nodes, policy, (struct timers){ 0 });
-    config.timers = (struct timers){ .hop_us = MS(1),          /* d */
-                                     .hop_timeout_us = MS(10), /* TH */
-                                     .heartbeat_us = MS(100),  /* H */
-                                     .lease_us = MS(200),      /* L */
-                                     .promise_us = MS(300),    /* P */
-                                     .stand_us = MS(50),       /* E */
-                                     .stagger_us = MS(2),      /* D */
-                                     .ring_us = MS(30),        /* R */
-                                     .duty_us = MS(100) };
+    config.timers = (struct timers){ .hop_us = MS(1),                /* d */
+                                     .hop_timeout_us = MS(10),       /* TH */
+                                     .heartbeat_us = MS(100),        /* H */
+                                     .lease_us = MS(200),            /* L */
+                                     .promise_us = MS(300),          /* P */
+                                     .pre_vote_interval_us = MS(50), /* E */
+                                     .stagger_us = MS(2),            /* D */
+                                     .ring_us = MS(30),              /* R */
+                                     .leader_write_us = MS(100) };
 }
 
 /* ---- reading ---- */
@@ -65,23 +65,23 @@ static inline void given(const char *text) {
     node.me = node_of(next_word(&line));
     const char *word = next_word(&line);
     while (!text_equal(word, role_names[node.role])) REQUIRE(++node.role < ROLE_COUNT);
-    node.stable.voted = NODE_NONE;
-    node.stood_us = node.lease_us = node.elected_at_us = node.beat_us = TIME_PAST;
+    node.hard_state.voted = NODE_NONE;
+    node.pre_vote_us = node.lease_us = node.candidate_since_us = node.heartbeat_us = TIME_PAST;
     if (node.role != ROLE_FOLLOWER) {
-        node.stable = (struct stable){ 1, node.me };
+        node.hard_state = (struct hard_state){ 1, node.me };
         node.promise_us = MS(300);
-        node.stood_us = node.elected_at_us = 0;
-        node.beat_us = MS(100);
+        node.pre_vote_us = node.candidate_since_us = 0;
+        node.heartbeat_us = MS(100);
     }
     if (node.role == ROLE_LEADER) node.lease_us = MS(200);
     while (*(word = next_word(&line)) != '\0') {
-        if (text_equal(word, "term")) node.stable.term = next_number(&line);
-        else if (text_equal(word, "voted")) node.stable.voted = node_of(next_word(&line));
+        if (text_equal(word, "term")) node.hard_state.term = next_number(&line);
+        else if (text_equal(word, "voted")) node.hard_state.voted = node_of(next_word(&line));
         else if (text_equal(word, "follows")) node.follows = true;
         else if (text_equal(word, "promise")) node.promise_us = next_time(&line);
-        else if (text_equal(word, "tried")) node.stood_us = next_time(&line);
-        else if (text_equal(word, "since")) node.elected_at_us = next_time(&line);
-        else if (text_equal(word, "beat")) node.beat_us = next_time(&line);
+        else if (text_equal(word, "tried")) node.pre_vote_us = next_time(&line);
+        else if (text_equal(word, "since")) node.candidate_since_us = next_time(&line);
+        else if (text_equal(word, "beat")) node.heartbeat_us = next_time(&line);
         else if (text_equal(word, "lease")) node.lease_us = next_time(&line);
         else if (text_equal(word, "token")) node.lease_term = next_number(&line);
         else if (text_equal(word, "answers")) node.answers = nodes_of(next_word(&line));
@@ -89,23 +89,23 @@ static inline void given(const char *text) {
         else if (text_equal(word, "backoff")) node.backoff = (uint8_t)next_number(&line);
         else fail_msg("`%s` in `%s`", word, text);
     }
-    if (node.role == ROLE_LEADER && node.lease_term == 0) node.lease_term = node.stable.term;
+    if (node.role == ROLE_LEADER && node.lease_term == 0) node.lease_term = node.hard_state.term;
 }
 
 static inline struct message new_message(enum message_kind kind, uint8_t origin, uint32_t term,
                                          int64_t sent_us) {
     return (struct message){ .kind = kind,
                              .origin = origin,
-                             .signatures = kind == MESSAGE_RELEASE ? SET_EMPTY : set_of(origin),
-                             .term = kind == MESSAGE_ELECTION ? 0 : term,
-                             .sent_us = kind == MESSAGE_LEADER ? sent_us : 0 };
+                             .votes = kind == MESSAGE_RELEASE ? SET_EMPTY : set_of(origin),
+                             .term = kind == MESSAGE_PRE_VOTE ? 0 : term,
+                             .sent_us = kind == MESSAGE_HEARTBEAT ? sent_us : 0 };
 }
 
 static inline struct input input_of(const char *text) {
     char *line = text_temp("%s", text);
     struct input input = { .kind = INPUT_TIME,
                            .now_us = next_time(&line),
-                           .roster = { .members = set_all(config.nodes), .version = 1 } };
+                           .membership = { .members = set_all(config.nodes), .version = 1 } };
     struct message *message = &input.message;
     for (const char *word; *(word = next_word(&line)) != '\0';) {
         if (text_equal(word + 1, "'s")) {
@@ -125,17 +125,17 @@ static inline struct input input_of(const char *text) {
         else if (text_equal(word, "direct")) message->direct = true;
         else if (text_equal(word, "term")) message->term = next_number(&line);
         else if (text_equal(word, "sent")) message->sent_us = next_time(&line);
-        else if (text_equal(word, "votes")) message->signatures = nodes_of(next_word(&line));
+        else if (text_equal(word, "votes")) message->votes = nodes_of(next_word(&line));
         else if (text_equal(word, "need")) message->need = next_number(&line);
         else if (text_equal(word, "hop")) message->hop = next_number(&line);
         else if (text_equal(word, "took")) message->tried_us -= next_time(&line);
-        else if (text_equal(word, "absent")) input.roster.absent = nodes_of(next_word(&line));
-        else if (text_equal(word, "members")) input.roster.members = nodes_of(next_word(&line));
-        else if (text_equal(word, "granted")) input.roster.granted = next_number(&line);
+        else if (text_equal(word, "absent")) input.membership.absent = nodes_of(next_word(&line));
+        else if (text_equal(word, "members")) input.membership.members = nodes_of(next_word(&line));
+        else if (text_equal(word, "granted")) input.membership.granted = next_number(&line);
         else fail_msg("`%s` in `%s`", word, text);
     }
     if (message->direct) message->hop = 0;
-    input.roster.members = set_minus(input.roster.members, input.roster.absent);
+    input.membership.members = set_minus(input.membership.members, input.membership.absent);
     return input;
 }
 
@@ -153,11 +153,11 @@ static inline void show_differences(struct text *out, const struct message *sent
                                     const struct message *usual) {
     assert_int_equal(sent->kind, usual->kind);
     assert_int_equal(sent->origin, usual->origin);
-    if (sent->term != usual->term) text_addf(out, ", term %s", term_of(sent->term).at);
-    if (sent->sent_us != usual->sent_us) text_addf(out, ", sent %s", ms_of(sent->sent_us).at);
-    if (sent->need != usual->need) text_addf(out, ", need %s", term_of(sent->need).at);
-    if (set_equal(sent->signatures, usual->signatures)) return;
-    text_addf(out, ", votes %s", letters(sent->signatures).at);
+    if (sent->term != usual->term) text_addf(out, ", term %s", term_of(sent->term).data);
+    if (sent->sent_us != usual->sent_us) text_addf(out, ", sent %s", ms_of(sent->sent_us).data);
+    if (sent->need != usual->need) text_addf(out, ", need %s", term_of(sent->need).data);
+    if (set_equal(sent->votes, usual->votes)) return;
+    text_addf(out, ", votes %s", letters(sent->votes).data);
 }
 
 /* `known` is the node as the effects so far show it, and `came` is the message at hand. */
@@ -167,9 +167,9 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
     const char *directly = message->direct ? " directly" : "";
     switch (effect->kind) {
     case EFFECT_PERSIST:
-        known->stable = effect->stable;
-        text_addf(out, "store term %s for %s", term_of(known->stable.term).at,
-                  node_name(known->stable.voted));
+        known->hard_state = effect->hard_state;
+        text_addf(out, "store term %s for %s", term_of(known->hard_state.term).data,
+                  node_name(known->hard_state.voted));
         return;
     case EFFECT_SEND:
         if (message->origin != node.me || message->why == WHY_SILENCE) {
@@ -177,7 +177,7 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
             show_differences(out, message, came);
         } else {
             const struct message fresh =
-                new_message(message->kind, node.me, known->stable.term, now_us);
+                new_message(message->kind, node.me, known->hard_state.term, now_us);
             text_addf(out, "%s%s to %s", message_table[message->kind].words, directly,
                       node_name(effect->to));
             show_differences(out, message, &fresh);
@@ -189,18 +189,18 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         return;
     case EFFECT_DROP:
         text_addf(out, "drop%s", effect->reason == DROP_SUPERSEDED ? " " : "");
-        if (effect->reason == DROP_SUPERSEDED) text_add(out, name_of(message).at);
-        else assert_string_equal(name_of(message).at, name_of(came).at);
+        if (effect->reason == DROP_SUPERSEDED) text_add(out, name_of(message).data);
+        else assert_string_equal(name_of(message).data, name_of(came).data);
         text_addf(out, ": %s", drop_table[effect->reason].name);
         return;
-    case EFFECT_STAND:
-        known->stood_us = now_us;
+    case EFFECT_PRE_VOTE:
+        known->pre_vote_us = now_us;
         text_add(out, "campaign");
         break;
     case EFFECT_ROLE:
         known->role = effect->role;
         if (known->role == ROLE_FOLLOWER) { /* elect_check() sees to that */
-            known->lease_us = known->elected_at_us = known->beat_us = TIME_PAST;
+            known->lease_us = known->candidate_since_us = known->heartbeat_us = TIME_PAST;
             known->lease_term = 0;
         }
         text_addf(out, "%s by rule %d", role_names[effect->role], reason_table[effect->why].rule);
@@ -208,47 +208,48 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
     case EFFECT_LEASE:
         known->lease_us = effect->until_us;
         known->lease_term = effect->term;
-        text_addf(out, "lease %s by %s", ms_of(effect->until_us).at,
-                  letters(effect->signatures).at);
+        text_addf(out, "lease %s by %s", ms_of(effect->until_us).data, letters(effect->votes).data);
         break;
-    case EFFECT_SIGN:
+    case EFFECT_VOTE:
         known->promise_us = effect->until_us;
-        text_addf(out, "promise %s", ms_of(effect->until_us).at);
-        assert_int_equal(effect->stable.voted, known->stable.voted);
+        text_addf(out, "promise %s", ms_of(effect->until_us).data);
+        assert_int_equal(effect->hard_state.voted, known->hard_state.voted);
         break;
     case EFFECT_FOLLOW:
         known->follows = true;
-        text_addf(out, "follow %s", node_name(effect->stable.voted));
+        text_addf(out, "follow %s", node_name(effect->hard_state.voted));
         break;
-    case EFFECT_RELEASE: text_addf(out, "free of %s", node_name(effect->stable.voted)); break;
+    case EFFECT_RELEASE: text_addf(out, "free of %s", node_name(effect->hard_state.voted)); break;
     }
-    assert_int_equal(effect->term, known->stable.term);
+    assert_int_equal(effect->term, known->hard_state.term);
 }
 
 static inline void show_changes(struct text *out, const struct elect *known) {
     struct text all = text_local(200);
     assert_int_equal(node.role, known->role);
-    assert_int_equal(node.stable.term, known->stable.term);
-    assert_int_equal(node.stable.voted, known->stable.voted);
+    assert_int_equal(node.hard_state.term, known->hard_state.term);
+    assert_int_equal(node.hard_state.voted, known->hard_state.voted);
     assert_int_equal(node.lease_us, known->lease_us);
     assert_int_equal(node.lease_term, known->lease_term);
     if (node.promise_us != known->promise_us) {
-        text_addf(&all, ", promise %s", ms_of(node.promise_us).at);
+        text_addf(&all, ", promise %s", ms_of(node.promise_us).data);
     }
     if (node.follows != known->follows) text_add(&all, node.follows ? ", follows" : ", no leader");
-    if (node.stood_us != known->stood_us) text_addf(&all, ", tried %s", ms_of(node.stood_us).at);
-    if (node.elected_at_us != known->elected_at_us) {
-        text_addf(&all, ", since %s", ms_of(node.elected_at_us).at);
+    if (node.pre_vote_us != known->pre_vote_us)
+        text_addf(&all, ", tried %s", ms_of(node.pre_vote_us).data);
+    if (node.candidate_since_us != known->candidate_since_us) {
+        text_addf(&all, ", since %s", ms_of(node.candidate_since_us).data);
     }
-    if (node.beat_us != known->beat_us) text_addf(&all, ", beat %s", ms_of(node.beat_us).at);
+    if (node.heartbeat_us != known->heartbeat_us)
+        text_addf(&all, ", beat %s", ms_of(node.heartbeat_us).data);
     if (!set_equal(node.answers, known->answers)) {
-        text_addf(&all, ", answers %s", letters(node.answers).at);
+        text_addf(&all, ", answers %s", letters(node.answers).data);
     }
     if (node.resigned != known->resigned) {
         text_add(&all, node.resigned ? ", resigned" : ", not resigned");
     }
     if (node.backoff != known->backoff) text_addf(&all, ", backoff %d", node.backoff);
-    if (all.length > 0) text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.at + 2);
+    if (all.length > 0) text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
 }
 
 /* ---- what holds at every step ---- */
@@ -283,7 +284,7 @@ static inline void check_hops(const struct elect *before, const struct input *in
         if (owes_ack) {
             assert_true(effect->to == came->from && sent->origin == came->origin);
             assert_true(sent->hop == came->hop && sent->tried_us == came->tried_us);
-            assert_true(!sent->direct && set_is_empty(sent->signatures));
+            assert_true(!sent->direct && set_is_empty(sent->votes));
             owes_ack = false;
         } else if (!sent->direct) {
             assert_true(sent->hop == ++hop && sent->tried_us == input->now_us);
@@ -307,10 +308,10 @@ static inline void apply(const char *line, struct text *out) {
     struct elect known = node;
     if (restarts) {
         given(text_temp("%s follower, promise %d", node_name(node.me), atoi(line)));
-        node.stable = known.stable;
+        node.hard_state = known.hard_state;
         known = node;
         memset(&node, 0xee, sizeof node);
-        elect_start(&node, &config, known.me, known.stable, 77, input.now_us, &effects);
+        elect_start(&node, &config, known.me, known.hard_state, 77, input.now_us, &effects);
         known.hop = 77;
         assert_int_equal(node.hop, 77);
     } else {
@@ -337,12 +338,12 @@ static inline void step(const char *line, struct text *out) {
     static struct elect before;
     static char last[200];
     if (take(&line, "deadline")) {
-        text_add(out, ms_of(elect_deadline(&node, &config)).at);
+        text_add(out, ms_of(elect_deadline(&node, &config)).data);
     } else if (take(&line, "waiting")) {
         for (int i = 0; i < node.waiting_count; i++) {
             const struct waiting *hop = &node.waiting[i];
-            text_addf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).at,
-                      node_name(hop->to), ms_of(hop->deadline_us).at);
+            text_addf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).data,
+                      node_name(hop->to), ms_of(hop->deadline_us).data);
         }
     } else if (take(&line, "without")) {
         assert_in_range(rule_by_name(line), 0, RULE_COUNT - 1);

@@ -730,7 +730,7 @@ TEST(broken_rules_of_leading) {
                 "A leader\n"
                 "50 resign => [...] | promise 50, tried 250, resigned\n"
                 "without stand-last => [...] | promise 50, tried 250\n");
-    config.broken = rule_break(config.broken, RULE_ELECTED_TIMEOUT);
+    config.broken = rule_break(config.broken, RULE_CANDIDATE_TIMEOUT);
     STORY(step, "A elected, beat 250\n"
                 "deadline => 250\n");
 }

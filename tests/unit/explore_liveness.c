@@ -58,14 +58,14 @@ static uint32_t state_at(const struct search_path *path, uint32_t step) {
     return state;
 }
 
-static void make_up(struct chooser *chance) {
-    graph.bound_ticks = (uint8_t)choose(chance, 12);
+static void make_up(struct rng *chance) {
+    graph.bound_ticks = (uint8_t)rng_below(chance, 12);
     for (int a = 0; a < STATES; a++) {
-        graph.leaderless[a] = choose(chance, 4) == 0;
-        graph.leaves[a] = choose(chance, 20) == 0;
+        graph.leaderless[a] = rng_below(chance, 4) == 0;
+        graph.leaves[a] = rng_below(chance, 20) == 0;
         for (int b = 0; b < STATES; b++)
             graph.ticks[a][b] =
-                choose(chance, b > a ? 4 : 25) == 0 ? (int)choose(chance, 4) : NO_PATH;
+                rng_below(chance, b > a ? 4 : 25) == 0 ? (int)rng_below(chance, 4) : NO_PATH;
     }
 }
 
@@ -102,10 +102,10 @@ static struct explore_liveness by_definition(struct livelock *out) {
     return stats;
 }
 
-TEST(random_graphs_are_judged_as_the_definitions_say) {
+TEST(random_graphs_are_judged_as_the_definitions_describe) {
     int kinds[LIVELOCK_UNSTABLE + 1] = { 0 };
-    struct chooser chance;
-    chooser_init(&chance, 1);
+    struct rng chance;
+    rng_init(&chance, 1);
     for (int round = 0; round < 1500; round++) {
         struct search_stats stats;
         struct explore_liveness found = { 0 };

@@ -54,7 +54,7 @@ static void mirror_fault(struct move move, uint8_t nodes) {
     case MOVE_KILL: command_node(COMMAND_KILL, move.a); return;
     case MOVE_REVIVE: command_node(COMMAND_REVIVE, move.a); return;
     case MOVE_STALL:
-    case MOVE_STALL_DUTY: command_node(COMMAND_STALL, move.a); return;
+    case MOVE_STALL_MID_WRITE: command_node(COMMAND_STALL, move.a); return;
     case MOVE_WAKE: command_node(COMMAND_WAKE, move.a); return;
     case MOVE_RESIGN: command_node(COMMAND_RESIGN, move.a); return;
     case MOVE_PARTITION:
@@ -88,7 +88,7 @@ static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     case MOVE_LOSE:
     case MOVE_HOLD: return; /* it is delivered later, or never */
     case MOVE_TIMER: ring_time(&ring, move.a); return;
-    case MOVE_LIST: ring_update_list(&ring); return;
+    case MOVE_LIST: ring_update_membership(&ring); return;
     case MOVE_TICK:
     case MOVE_TICK_LATE: ring.now_us += move.a * tick_us; return;
     default: mirror_fault(move, nodes); return;
@@ -103,7 +103,7 @@ static void assert_same_waiting(const struct elect *a, const struct elect *b) {
         assert_int_equal(x->deadline_us, y->deadline_us);
         assert_int_equal(x->message.kind, y->message.kind);
         assert_int_equal(x->message.origin, y->message.origin);
-        assert_int_equal(x->message.signatures.bits, y->message.signatures.bits);
+        assert_int_equal(x->message.votes.bits, y->message.votes.bits);
         assert_int_equal(x->message.term, y->message.term);
         assert_int_equal(x->message.need, y->message.need);
         assert_int_equal(x->message.sent_us, y->message.sent_us);
@@ -114,8 +114,8 @@ static void assert_same_node(uint8_t node) {
     const struct elect *a = &explored.node[node].elect, *b = &ring.node[node].elect;
     const bool up = explored.node[node].life != LIFE_DOWN;
     assert_int_equal(up, ring.node[node].alive);
-    assert_int_equal(a->stable.term, ring.node[node].stable.term);
-    assert_int_equal(a->stable.voted, ring.node[node].stable.voted);
+    assert_int_equal(a->hard_state.term, ring.node[node].hard_state.term);
+    assert_int_equal(a->hard_state.voted, ring.node[node].hard_state.voted);
     if (!up) return;
     assert_int_equal(explored.node[node].life == LIFE_STALLED, ring.node[node].stalled);
     assert_int_equal(a->role, b->role);
@@ -124,9 +124,9 @@ static void assert_same_node(uint8_t node) {
     assert_int_equal(a->promise_us, b->promise_us);
     assert_int_equal(a->lease_us, b->lease_us);
     assert_int_equal(a->lease_term, b->lease_term);
-    assert_int_equal(a->stood_us, b->stood_us);
-    assert_int_equal(a->elected_at_us, b->elected_at_us);
-    assert_int_equal(a->beat_us, b->beat_us);
+    assert_int_equal(a->pre_vote_us, b->pre_vote_us);
+    assert_int_equal(a->candidate_since_us, b->candidate_since_us);
+    assert_int_equal(a->heartbeat_us, b->heartbeat_us);
     assert_same_waiting(a, b);
 }
 
@@ -141,10 +141,10 @@ static void assert_same_ring(const struct explore_config *config) {
 
 static void walk_both(struct setup setup, uint64_t seed) {
     struct explore_config config = config_for(setup);
-    struct chooser chooser;
+    struct rng rng;
     struct move moves[MOVES_MAX];
     config.channel = CHANNEL_MAX; /* the ring itself has no bound */
-    chooser_init(&chooser, seed);
+    rng_init(&rng, seed);
     explore_start(&explored, &config, 0, &move_log);
     reduce_normalize(&explored);
     ring_init(&ring, &config.elect);
@@ -155,7 +155,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
     for (uint8_t i = 0; i < setup.nodes; i++) ring_start(&ring, i);
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
-        const struct move move = pick_move(&chooser, moves, explore_moves(&explored, moves));
+        const struct move move = pick_move(&rng, moves, explore_moves(&explored, moves));
         /* a state keeps the list only where it counts */
         if (setup.policy != QUORUM_ACTIVE) {
             active_init(&ring.active, setup.nodes, &config.elect.timers, config.elect.broken);
@@ -191,14 +191,14 @@ TEST(the_model_and_the_ring_stay_equal) {
 /* S6 is judged from the tokens that exist; so none may come from nowhere. */
 TEST(a_token_that_was_never_received_is_forged) {
     const struct message token = {
-        .kind = MESSAGE_LEADER, .from = 0, .origin = 0, .term = 3, .sent_us = 24
+        .kind = MESSAGE_HEARTBEAT, .from = 0, .origin = 0, .term = 3, .sent_us = 24
     };
     struct effects effects = { .count = 1, .v = { { .kind = EFFECT_SEND, .to = 2 } } };
     struct message *sent = &effects.v[0].message;
     const struct waiting waited = { .message = token, .to = 2 };
     *sent = token;
     sent->from = 1;
-    sent->signatures = set_of(1);
+    sent->votes = set_of(1);
     assert_false(explore_forges(&effects, 1, &token, NULL, 0));
     assert_false(explore_forges(&effects, 1, NULL, &waited, 1));
     assert_false(explore_forges(&effects, 0, NULL, NULL, 0)); /* its own */
@@ -208,7 +208,7 @@ TEST(a_token_that_was_never_received_is_forged) {
     sent->term = 3;
     sent->sent_us = 36;
     assert_true(explore_forges(&effects, 1, &token, NULL, 0));
-    sent->kind = MESSAGE_ELECTION; /* carries no vote */
+    sent->kind = MESSAGE_PRE_VOTE; /* carries no vote */
     assert_false(explore_forges(&effects, 1, NULL, NULL, 0));
 }
 
@@ -257,10 +257,10 @@ static bool walk(struct setup setup, uint64_t seed) {
     const struct explore_config config = config_for(setup);
     struct judge_safety judge;
     struct violation violation;
-    struct chooser chooser;
-    chooser_init(&chooser, seed);
+    struct rng rng;
+    rng_init(&rng, seed);
     judge_safety_init(&whole, &(struct trace_header){ .elect = config.elect });
-    explore_start(&kept, &config, chooser_next(&chooser) % explore_starts(&config), &kept_log);
+    explore_start(&kept, &config, rng_next(&rng) % explore_starts(&config), &kept_log);
     assert_false(whole_judge_finds_one());
     state_judge_resume(&judge, &kept);
     assert_false(state_judge_move(&judge, &kept, &kept_log, &violation));
@@ -276,7 +276,7 @@ static bool walk(struct setup setup, uint64_t seed) {
         assert_int_equal(explore_moves(&copy, copy_moves), count);
         assert_memory_equal(moves, copy_moves, (size_t)count * sizeof moves[0]);
 
-        const struct move move = pick_move(&chooser, moves, count);
+        const struct move move = pick_move(&rng, moves, count);
         (void)make_move(&kept, move, &kept_log);
         const bool violated = make_move(&copy, move, &copy_log);
         assert_int_equal(violated, whole_judge_finds_one());

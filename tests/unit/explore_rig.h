@@ -60,10 +60,10 @@ static inline struct explore_config config_for(struct setup setup) {
 }
 
 /* Faults are rare, or nothing would ever get done. */
-static inline struct move pick_move(struct chooser *chooser, const struct move *moves, int count) {
+static inline struct move pick_move(struct rng *rng, const struct move *moves, int count) {
     for (int tries = 0; tries < 20; tries++) {
-        const struct move move = moves[choose(chooser, (uint32_t)count)];
-        if (move.kind < MOVE_FIRST_FAULT || choose(chooser, 12) == 0) return move;
+        const struct move move = moves[rng_below(rng, (uint32_t)count)];
+        if (move.kind < MOVE_FIRST_FAULT || rng_below(rng, 12) == 0) return move;
     }
     return moves[0];
 }

@@ -14,7 +14,7 @@
 static void start_with(struct elect_config config) {
     trace_begin(config, put_to_monitor);
     judge_from_start(LIVENESS);
-    JUDGE("0 %s start", letters(set_all(config.nodes)).at);
+    JUDGE("0 %s start", letters(set_all(config.nodes)).data);
 }
 
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {
@@ -203,7 +203,8 @@ TEST(l1_with_quorum_active_waits_for_the_list) {
 TEST(liveness_is_not_judged_with_quorum_none_or_with_unsafe_timers) {
     ring_of(3, QUORUM_NONE);
     JUDGE("100000");
-    start_with(config_of(3, QUORUM_MAJORITY, (struct timers){ .stand_us = MS(28) })); /* E = R */
+    start_with(config_of(3, QUORUM_MAJORITY,
+                         (struct timers){ .pre_vote_interval_us = MS(28) })); /* E = R */
     JUDGE("100000");
 }
 

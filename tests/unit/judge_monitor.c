@@ -180,7 +180,7 @@ TEST(s2_a_stalled_leader_counts_again_when_it_wakes) {
                  "925.001 => S2\n");
 }
 
-TEST(s6_a_node_that_is_followed_must_soon_say_that_it_leads) {
+TEST(s6_a_node_that_is_followed_must_soon_describe_that_it_leads) {
     programs(0);
     STORY(judge, "1 A is candidate in term 1\n"
                  "2 B follows A in term 1\n"
@@ -252,7 +252,7 @@ TEST(s6_is_excused_if_the_leader_is_in_a_later_term_when_it_hears_of_it) {
                  "19000 => S6\n");
 }
 
-TEST(s6_is_excused_if_the_leader_died_before_it_could_say_so) {
+TEST(s6_is_excused_if_the_leader_died_before_it_could_describe_so) {
     programs(0);
     STORY(judge, "1 A is candidate in term 1\n"
                  "2 A sends to B, term 1\n"
@@ -302,9 +302,9 @@ TEST(what_cannot_be_judged_is_named_with_the_reason) {
     programs(0);
     JUDGE("1 A leads term 1");
     const struct unjudged unjudged = monitor_unjudged(&monitor, MS(1));
-    unjudged_say(&unjudged, &text);
-    EXPECT_TEXT(text.at, "S2 (no node [...] a lease), S6 (no node [...] whom it follows), "
-                         "L1 (give --recover)");
+    unjudged_describe(&unjudged, &text);
+    EXPECT_TEXT(text.data, "S2 (no node [...] a lease), S6 (no node [...] whom it follows), "
+                           "L1 (give --recover)");
 }
 
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
@@ -312,7 +312,7 @@ TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
     programs(0);
     for (int i = 0; i < 30; i++) JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
     write_verdict_line(&monitor.verdict, &trace.header, &line);
-    EXPECT_TEXT(line.at, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
+    EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
 }
 
 /* ---- log files ---- */

@@ -31,7 +31,7 @@ static long ms_of(int64_t us) {
 
 static void add_seconds(struct text *out, const char *before, int64_t us) {
     text_add(out, before);
-    text_add(out, short_decimal(ms_of(us), 1000).at);
+    text_add(out, short_decimal(ms_of(us), 1000).data);
 }
 
 /* Each fact as SECOND, as EARLIEST..LATEST, or as FIRST-LASTxCOUNT; a / begins another log. */
@@ -168,7 +168,7 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
     }
     const struct facts *facts = end_log();
     for (size_t i = 0; i < facts->log_count; i++) text_addf(&order, "%s ", facts->logs[i].path);
-    EXPECT_TEXT(order.at,
+    EXPECT_TEXT(order.data,
                 "a.log.1 a.log.10.gz a.log.2 a.log b.log-20240304.bz2 b.log-20240305 b.log ");
 }
 
@@ -236,13 +236,13 @@ TEST(a_long_log_keeps_only_the_pauses_near_an_event_and_the_unusual_ones) {
 static void members_of(const char *line, struct text *out) {
     char *rest = text_temp("%s", line);
     const char *paths[8];
-    struct piece stems[8];
+    struct slice stems[8];
     size_t count = 0;
     while (rest != NULL) paths[count++] = strsep(&rest, " ");
     stems_find(paths, count, stems);
     for (size_t i = 0; i < count; i++) {
         text_add(out, i > 0 ? " " : "");
-        text_add_n(out, stems[i].at, stems[i].length);
+        text_add_n(out, stems[i].data, stems[i].length);
     }
 }
 

@@ -269,7 +269,7 @@ static void match(const char *both, struct text *out) {
         if (fact->count != 0) text_addf(&fields, " count=%u", fact->count);
         if (fact->long_us >= 0) text_addf(&fields, " us=%ld", (long)fact->long_us);
     }
-    text_add(out, fields.length > 0 ? fields.at + 1 : found.fact_count > 0 ? "yes" : "no");
+    text_add(out, fields.length > 0 ? fields.data + 1 : found.fact_count > 0 ? "yes" : "no");
 }
 
 TEST(each_field_matches_its_kind_of_text) {
@@ -355,9 +355,9 @@ static const char *timing(const char *rules) {
     const struct log_system *it = found.facts[0].rule->system;
     return text_format(
         bytes, sizeof bytes, "timeout %s..%s, silence %.1fT %s..%.1fT %s, term %s",
-        short_duration(it->timeout_least_us).at, short_duration(it->timeout_most_us).at,
-        it->silence.least.permille / 1e3, short_duration(it->silence.least.plus_us).at,
-        it->silence.most.permille / 1e3, short_duration(it->silence.most.plus_us).at, it->term);
+        short_duration(it->timeout_least_us).data, short_duration(it->timeout_most_us).data,
+        it->silence.least.permille / 1e3, short_duration(it->silence.least.plus_us).data,
+        it->silence.most.permille / 1e3, short_duration(it->silence.most.plus_us).data, it->term);
 }
 
 TEST(settings_and_delays_are_read_and_have_defaults) {
@@ -373,7 +373,8 @@ TEST(settings_and_delays_are_read_and_have_defaults) {
     EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->timeout_name, it->minor,
                           rule->receives, rule->sends, rule->words),
                 "mine|My own|tick x limit|meta|ask|no|two  blanks");
-    assert_true(it->leading == LEADS_WATCHED && it->beat_us == 10000000 && it->news_us == 2000000);
+    assert_true(it->leading == LEADS_WATCHED && it->heartbeat_us == 10000000 &&
+                it->news_us == 2000000);
     assert_true(rule->means == (MEANS(DOWN) | MEANS(LOST)) && rule->line == 10);
     assert_true(rule->delay.given && !rule->delay.least.permille &&
                 rule->delay.most.permille == 900);

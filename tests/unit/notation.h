@@ -33,7 +33,7 @@ static inline struct short_text letters(struct node_set set) {
 static inline struct short_text ms_of(int64_t us) {
     struct short_text out = { "never" };
     if (us == TIME_PAST || us == TIME_NEVER) return out;
-    snprintf(out.at, sizeof out.at, "%.12g", (double)us / 1000);
+    snprintf(out.data, sizeof out.data, "%.12g", (double)us / 1000);
     return out;
 }
 

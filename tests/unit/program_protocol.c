@@ -29,8 +29,8 @@ static void add_state(struct text *out) {
     if (has & STATE_HAS_ROLE) text_addf(out, " role=%s", parsed.role);
     if (has & STATE_HAS_TERM) text_addf(out, " term=%u", parsed.term);
     if (has & STATE_HAS_LEADER) text_addf(out, " leader=%s", node_name(parsed.leader));
-    if (has & STATE_HAS_WAKE) text_addf(out, " wake=%s", short_time(parsed.wake_us).at);
-    if (has & STATE_HAS_LEASE) text_addf(out, " lease=%s", short_time(parsed.lease_us).at);
+    if (has & STATE_HAS_WAKE) text_addf(out, " wake=%s", short_time(parsed.wake_us).data);
+    if (has & STATE_HAS_LEASE) text_addf(out, " lease=%s", short_time(parsed.lease_us).data);
     if (has & STATE_HAS_WHY) add_json(out, " why=", parsed.why);
     if (has & STATE_HAS_MEMORY) add_json(out, " memory=", parsed.memory);
 }
@@ -56,8 +56,8 @@ static void line(const char *written, struct text *out) {
     case PARSED_STORE: add_json(out, "store ", parsed.stored_value); break;
     case PARSED_IGNORED: text_add(out, parsed.body != NULL ? "ignored" : "no message"); break;
     }
-    if (wrong.length > 0) text_addf(out, " ! %s", wrong.at);
-    swap_quotes(out->at);
+    if (wrong.length > 0) text_addf(out, " ! %s", wrong.data);
+    swap_quotes(out->data);
 }
 
 static void to_ringleader(const char *body, struct text *out) {
@@ -202,9 +202,9 @@ TEST(a_leader_renews_its_lease_only_by_naming_it) {
 static void stderr_says(const char *log, const char *reason, const char *last) {
     struct text found = text_local(300), end = text_local(300);
     stderr_exit_reason(log, strlen(log), &found);
-    EXPECT_TEXT(found.at, reason);
+    EXPECT_TEXT(found.data, reason);
     stderr_last_line(log, strlen(log), &end);
-    EXPECT_TEXT(end.at, last != NULL ? last : reason);
+    EXPECT_TEXT(end.data, last != NULL ? last : reason);
 }
 
 TEST(the_reason_is_the_last_line_that_is_not_empty) {

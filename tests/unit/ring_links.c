@@ -25,12 +25,12 @@ static void ignore(struct ring *self, uint8_t node, const struct frame *frame) {
 
 /* A hop takes 1. */
 static void silent_ring(void) {
-    static struct chooser chance;
+    static struct rng chance;
     static struct node_kind silent = { .take = ignore };
     ring_init(&ring, &(struct elect_config){ .nodes = 3, .timers.hop_us = MS(1) });
-    chooser_init(&chance, 7);
+    rng_init(&chance, 7);
     ring.kind = &silent;
-    ring.chooser = &chance;
+    ring.rng = &chance;
     ring.transport = carry;
     ring.node[A].alive = ring.node[B].alive = true;
     kept_count = 0;
@@ -48,7 +48,7 @@ static void step(const char *line, struct text *out) {
     if (take(&line, "send")) {
         assert_int_equal(send(node_of(line), node_of(line + 2)), 1);
         kept[kept_count++] = sent[0];
-        text_addf(out, "due at %s", ms_of(sent[0].due_us).at);
+        text_addf(out, "due at %s", ms_of(sent[0].due_us).data);
     } else if (take(&line, "deliver")) {
         text_add(out, ring_receive(&ring, &kept[take_number(&line) - 1]) ? "arrives" : "is lost");
     } else {
@@ -143,17 +143,17 @@ TEST(never_and_past_are_the_same_on_every_clock) {
 }
 
 TEST(cluster_is_the_earliest_time_at_which_local_is_reached) {
-    struct chooser chance;
-    chooser_init(&chance, 1);
+    struct rng chance;
+    rng_init(&chance, 1);
     for (int i = 0; i < 20000; i++) {
-        struct node_clock clock = { .local_us = choose(&chance, 10000000) };
-        const int32_t ppm = (int32_t)choose(&chance, 1800001) - 900000;
-        node_clock_set_rate(&clock, choose(&chance, 5000000), ppm);
+        struct node_clock clock = { .local_us = rng_below(&chance, 10000000) };
+        const int32_t ppm = (int32_t)rng_below(&chance, 1800001) - 900000;
+        node_clock_set_rate(&clock, rng_below(&chance, 5000000), ppm);
         node_clock_set_rate(&clock, 5000000, i % 3 == 0 ? 0 : ppm / 2);
-        const int64_t t_us = choose(&chance, 2000000000);
+        const int64_t t_us = rng_below(&chance, 2000000000);
         const int64_t local_us = node_clock_local(&clock, t_us);
         assert_true(node_clock_cluster(&clock, local_us) <= t_us);
-        const int64_t wanted_us = choose(&chance, 2000000000);
+        const int64_t wanted_us = rng_below(&chance, 2000000000);
         const int64_t at_us = node_clock_cluster(&clock, wanted_us);
         assert_true(node_clock_local(&clock, at_us) >= wanted_us);
         assert_true(node_clock_local(&clock, at_us - 1) < wanted_us);
@@ -161,14 +161,14 @@ TEST(cluster_is_the_earliest_time_at_which_local_is_reached) {
 }
 
 TEST(a_change_of_rate_neither_jumps_nor_turns_back) {
-    struct chooser chance;
+    struct rng chance;
     struct node_clock clock = { .local_us = 0 };
     int64_t now_us = 0, last_us = 0;
-    chooser_init(&chance, 2);
+    rng_init(&chance, 2);
     for (int i = 0; i < 5000; i++) {
-        now_us += choose(&chance, 100000);
+        now_us += rng_below(&chance, 100000);
         const int64_t before_us = node_clock_local(&clock, now_us);
-        node_clock_set_rate(&clock, now_us, (int32_t)choose(&chance, 1800001) - 900000);
+        node_clock_set_rate(&clock, now_us, (int32_t)rng_below(&chance, 1800001) - 900000);
         assert_int_equal(node_clock_local(&clock, now_us), before_us);
         assert_true(before_us >= last_us);
         last_us = before_us;

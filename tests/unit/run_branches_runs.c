@@ -152,11 +152,11 @@ static bool fork_at(const struct run *run, size_t count) {
 
 /* same: the branch must continue like its parent. */
 static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
-    struct chooser chance;
-    chooser_init(&chance, seed);
+    struct rng chance;
+    rng_init(&chance, seed);
     for (int i = 0; i < FORKS; i++) {
         const uint32_t all = (uint32_t)run->history.count;
-        const uint32_t count = i == 0 ? all : choose(&chance, all) + 1;
+        const uint32_t count = i == 0 ? all : rng_below(&chance, all) + 1;
         const int64_t t_us = history_get(&run->history, count - 1, &event)->t_us;
         if (!fork_at(run, count))
             fail_msg("seed %d, %d nodes, fork at %u: %s", (int)seed, run->header.elect.nodes, count,
@@ -199,11 +199,11 @@ TEST(a_simulated_run_branches_anywhere) {
 }
 
 /* Drops one event, and replaces one by a copy of another. */
-static void damage(struct run *run, struct chooser *chance) {
+static void damage(struct run *run, struct rng *chance) {
     struct history kept = run->history;
-    const uint32_t gone = choose(chance, (uint32_t)kept.count);
-    const uint32_t from = choose(chance, (uint32_t)kept.count);
-    const uint32_t to = choose(chance, (uint32_t)kept.count);
+    const uint32_t gone = rng_below(chance, (uint32_t)kept.count);
+    const uint32_t from = rng_below(chance, (uint32_t)kept.count);
+    const uint32_t to = rng_below(chance, (uint32_t)kept.count);
     assert_true(history_open(&run->history, &run->header));
     for (size_t i = 0; i < kept.count; i++) {
         const int64_t t_us = history_get(&kept, i, &event)->t_us;
@@ -218,10 +218,10 @@ TEST(a_damaged_run_is_refused_or_harmless) {
     static struct run run;
     int refused = 0;
     for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
-        struct chooser chance;
+        struct rng chance;
         draw_plan(&run, seed, FAULTS_US);
         record_sim(&run);
-        chooser_init(&chance, seed);
+        rng_init(&chance, seed);
         damage(&run, &chance);
         if (!fork_at(&run, run.history.count)) {
             refused++;

@@ -19,7 +19,7 @@
 
 #include "unit/test.h"
 
-static struct ways ways;
+static struct fault_search ways;
 static struct session session;
 static struct history past;
 static struct fault_plan plan;
@@ -77,10 +77,11 @@ static const char *ask(int64_t t_us, uint64_t work) {
     ways.past = &past;
     ways.count = past.count;
     ways.t_us = t_us;
-    while (ways.stage == WAYS_SHORTENING || (ways.stage == WAYS_SEARCHING && ways.work < work))
-        ways_try(&ways);
-    assert_int_not_equal(ways.stage, WAYS_FAILED);
-    if (ways.stage == WAYS_FOUND) ways_say(&ways, &text);
+    while (ways.stage == FAULT_SEARCH_SHRINKING ||
+           (ways.stage == FAULT_SEARCH_SEARCHING && ways.work < work))
+        fault_search_try(&ways);
+    assert_int_not_equal(ways.stage, FAULT_SEARCH_FAILED);
+    if (ways.stage == FAULT_SEARCH_FOUND) fault_search_describe(&ways, &text);
     return way;
 }
 
@@ -136,7 +137,7 @@ TEST(a_way_breaks_the_run_itself_and_needs_each_of_its_commands) {
 TEST(one_step_is_covered_when_each_was_tried) {
     draw_calm(3, QUORUM_MAJORITY);
     (void)ask(US_PER_S, 1);
-    while (ways.covered == 0) ways_try(&ways);
+    while (ways.covered == 0) fault_search_try(&ways);
     assert_int_equal(ways.tried, 1 + 9 + 6 + 1);
 }
 

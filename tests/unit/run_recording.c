@@ -29,24 +29,25 @@
     "{'type':'verdict','exit':0,'events':2,'violations':0,'expectations':{'met':0,'failed':0},"    \
     "'elections':7,'messages':{'ELECTION':0,'LEADER':0,'HOPACK':0}};"
 
-static struct recording recording;
+static struct trace_source recording;
 static struct event event;
 
 static void read_path(const char *path, struct text *out) {
     struct err_info info;
-    enum err err = recording_open(&recording, path, &info);
+    enum err err = trace_source_open(&recording, path, &info);
     if (err == ERR_NONE) {
         enum engine_answer answer;
         int count = 0;
-        while ((answer = recording_next(&recording, &event, &err, &info)) == ENGINE_EVENT) count++;
+        while ((answer = trace_source_next(&recording, &event, &err, &info)) == ENGINE_EVENT)
+            count++;
         assert_int_equal(answer, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
         text_addf(out, "%d read, ", count);
         if (err == ERR_NONE) {
             assert_int_equal(recording.lines.taken_bytes, recording.lines.file_bytes);
             text_addf(out, "%d nodes, %s, %d elections", recording.header.elect.nodes,
-                      short_duration(recording.t_us).at, (int)recording.verdict.elections);
+                      short_duration(recording.t_us).data, (int)recording.verdict.elections);
         }
-        recording_close(&recording);
+        trace_source_close(&recording);
     }
     if (err == ERR_NONE) return;
     text_add(out, err == ERR_CUT_SHORT ? "cut short" : err_text(err));
@@ -69,7 +70,7 @@ static void read_trace(const char *text, struct text *out) {
 static void reads_as(const char *trace, const char *expected) {
     struct text out = text_local(500);
     read_trace(trace, &out);
-    EXPECT_TEXT(out.at, expected);
+    EXPECT_TEXT(out.data, expected);
 }
 
 TEST(a_trace_is_read_to_its_verdict_past_empty_lines_gaps_and_long_unknown_fields) {
@@ -134,7 +135,7 @@ AFTER_EACH_TEST {
 /* Two events every 10 us.  Now and then a node starts; the rest are votes. */
 static const struct event *nth(size_t number) {
     static struct event made; /* so its padding is zero */
-    made.kind = number % START_EVERY == 0 ? EVENT_START : EVENT_SIGN;
+    made.kind = number % START_EVERY == 0 ? EVENT_START : EVENT_VOTE;
     made.node = (uint8_t)(number % 3);
     made.leader = NODE_NONE;
     made.seq = number + 1;

@@ -32,7 +32,7 @@
 
 static struct scenario opened, played;
 static struct trace_header header;
-static struct complaints complaints;
+static struct diagnostics complaints;
 static struct engine engine;
 static bool engine_is_open;
 static struct session session;
@@ -59,7 +59,7 @@ static bool set_up(const char *text) {
     struct settings none;
     settings_init(&none);
     parse(&opened, text);
-    complaints = (struct complaints){ 0 };
+    complaints = (struct diagnostics){ 0 };
     return setup_header(&none, &opened, "t.ring", &header, &complaints);
 }
 
@@ -279,8 +279,8 @@ static void live(const char *line, struct text *out) {
         while (session_next(&session, false, &event) == ENGINE_EVENT) {
             if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT) continue;
             text_add(out, out->length > 0 ? "; " : "");
-            if (event.kind == EVENT_COMMAND) text_addf(out, "%s ", short_duration(event.t_us).at);
-            event_say(&event, out);
+            if (event.kind == EVENT_COMMAND) text_addf(out, "%s ", short_duration(event.t_us).data);
+            event_describe(&event, out);
         }
     }
 }

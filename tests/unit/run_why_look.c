@@ -26,7 +26,7 @@ static struct why why;
 static void keep(struct event_sink *self, const struct event *event) {
     struct event other = *event;
     if (history.count == EVENTS_MAX) return;
-    if (other.kind == EVENT_SIGN || other.kind == EVENT_SEND) other.why = WHY_NONE;
+    if (other.kind == EVENT_VOTE || other.kind == EVENT_SEND) other.why = WHY_NONE;
     history_add(&history, event);
     history_add(&no_reasons, &other);
 }
@@ -61,7 +61,7 @@ static bool has(enum why_kind kind) {
 static void fail_about(const struct event *event, const char *what) {
     char words[400];
     struct text text = text_in(words, sizeof words);
-    event_say(event, &text);
+    event_describe(event, &text);
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, words, what);
     for (int i = 0; i < why.count; i++) {
@@ -105,7 +105,7 @@ static void compare_with_facts(const struct event *event, size_t number) {
         history.count = number + (stepped ? 2 : 1);
         compare(&history, event, number);
         history.count = count;
-    } else if ((event->kind == EVENT_SIGN || event->kind == EVENT_SEND) && number % 4 == 0) {
+    } else if ((event->kind == EVENT_VOTE || event->kind == EVENT_SEND) && number % 4 == 0) {
         compare(&no_reasons, event, number);
     }
 }

@@ -39,7 +39,7 @@ static void is_canonical(const char *text) {
     const struct statement statement = parsed(text);
     struct text printed = text_local(400);
     statement_print(&statement, &printed);
-    EXPECT_TEXT(printed.at, text);
+    EXPECT_TEXT(printed.data, text);
 }
 
 static void reprint(const char *line, struct text *out) {
@@ -234,7 +234,7 @@ TEST(a_long_note_is_refused_and_a_long_word_is_quoted_in_part) {
     is_canonical(text_temp("note %.175s", x));
     STORY(reprint, text_temp("note %.176s => 6: [...]: expected at most 175 bytes, not 176", x));
     reprint(x, &out);
-    EXPECT_TEXT(out.at, text_temp("[...], not `%.40s...`", x));
+    EXPECT_TEXT(out.data, text_temp("[...], not `%.40s...`", x));
 }
 
 /* As a file is checked: the size of the ring is known only after it was read. */
@@ -439,8 +439,8 @@ static void condition(const char *text, struct text *out) {
     condition_after("", text, "", out);
     condition_after("wait ", text, "", &waited);
     condition_after("expect ", text, strstr(text, " for ") ? "" : " within 1s", &expected);
-    EXPECT_TEXT(waited.at, out->at);
-    EXPECT_TEXT(expected.at, out->at);
+    EXPECT_TEXT(waited.data, out->data);
+    EXPECT_TEXT(expected.data, out->data);
 }
 
 TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
@@ -515,7 +515,7 @@ static const char *reprinted(const char *bytes, size_t length, const char *name)
 static void file(const char *lines, struct text *out) {
     struct text text = text_local(400);
     for (const char *at = lines; *at != '\0'; at++) text_add_char(&text, *at == ';' ? '\n' : *at);
-    for (const char *at = reprinted(text.at, text.length, ""); *at != '\0'; at++)
+    for (const char *at = reprinted(text.data, text.length, ""); *at != '\0'; at++)
         text_add_char(out, *at == '\n' ? ';' : *at);
 }
 
@@ -600,8 +600,8 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     add_errors(
         scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 4 }, errors, ERRORS_MAX),
         &out);
-    EXPECT_TEXT(out.at, "3:13: there is no node `E`: the nodes are A to D / "
-                        "4:24: there is no node `F`: the nodes are A to D");
+    EXPECT_TEXT(out.data, "3:13: there is no node `E`: the nodes are A to D / "
+                          "4:24: there is no node `F`: the nodes are A to D");
     assert_int_equal(
         scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 6 }, errors, ERRORS_MAX),
         0);
@@ -610,9 +610,9 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
 TEST(too_many_lines_are_refused_with_the_limit) {
     struct text text = text_local(SCENARIO_LINES_MAX * 16);
     for (int i = 0; i < SCENARIO_LINES_MAX; i++) text_add(&text, "+0s kill A\n");
-    EXPECT_TEXT(reprinted(text.at, text.length, ""), text.at);
+    EXPECT_TEXT(reprinted(text.data, text.length, ""), text.data);
     text_add(&text, "+0s kill A\n+0s kill A\n");
-    EXPECT_TEXT(reprinted(text.at, text.length, ""),
+    EXPECT_TEXT(reprinted(text.data, text.length, ""),
                 "2049:1: too many timed lines: a scenario holds at most 2048");
 }
 
@@ -643,7 +643,7 @@ static void override(const char *line, struct text *out) {
     settings_override(&scenario.header, &options);
     if (settings_check(&scenario.header, &error)) settings_print(&scenario.header, out);
     else text_addf(out, "%u: %s", error.column, error.message);
-    for (char *end; (end = strchr(out->at, '\n')) != NULL;) *end = ';';
+    for (char *end; (end = strchr(out->data, '\n')) != NULL;) *end = ';';
 }
 
 TEST(a_bad_value_of_an_option_is_refused) {

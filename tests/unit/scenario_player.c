@@ -38,7 +38,10 @@ static void load(const char *text) {
     const struct elect_config elect = {
         .nodes = 3,
         .next = { 1, 2, 0 },
-        .timers = { .lease_us = 100000, .promise_us = 100000, .stand_us = 50000, .ring_us = 10000 },
+        .timers = { .lease_us = 100000,
+                    .promise_us = 100000,
+                    .pre_vote_interval_us = 50000,
+                    .ring_us = 10000 },
     };
     struct statement_error error;
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1)) fail_msg("%s", error.message);
@@ -71,17 +74,17 @@ static void node_event(uint8_t node, const char *line) {
         emit_as(event, EVENT_ROLE);
         emit_as(event, EVENT_LEASE);
     } else if (take(&verb, "follows")) {
-        emit_as(event, EVENT_SIGN);
+        emit_as(event, EVENT_VOTE);
         emit_as(event, EVENT_FOLLOW);
     } else if (take(&verb, "campaigns")) {
-        emit_as(event, EVENT_STAND);
+        emit_as(event, EVENT_PRE_VOTE);
         event.from = event.origin = node;
         event.to = ring.elect.next[node];
-        event.message = MESSAGE_ELECTION;
+        event.message = MESSAGE_PRE_VOTE;
         event.id = 1;
         emit_as(event, EVENT_SEND);
     } else if (text_starts(verb, "elected") || text_starts(verb, "follower")) {
-        event.role = take(&verb, "elected") ? ROLE_ELECTED : ROLE_FOLLOWER;
+        event.role = take(&verb, "elected") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
         emit_as(event, EVENT_ROLE);
     } else {
         while (!take(&verb, event_name(event.kind))) assert_true(++event.kind < EVENT_COUNT);
@@ -146,8 +149,8 @@ static void run(const char *line, struct text *out) {
     if (player.reader) add_page(out);
     if (next.kind == PLAYER_DONE) text_add(out, "done");
     else if (next.until_us != TIME_NEVER && (!player.reader || next.until_us < US_PER_S))
-        text_addf(out, "until %s", short_duration(next.until_us).at);
-    else if (out->length > 0) out->at[out->length -= 2] = '\0';
+        text_addf(out, "until %s", short_duration(next.until_us).data);
+    else if (out->length > 0) out->data[out->length -= 2] = '\0';
 }
 
 /* ---- time and commands ---- */
@@ -419,7 +422,7 @@ static void who_may_exit(const char *lines, struct text *out) {
     char text[200];
     snprintf(text, sizeof text, "0s %.*s\n0s%s within 1s", length, lines, lines + length + 1);
     load(text);
-    text_add(out, short_set(scenario_may_end(&scenario)).at);
+    text_add(out, short_set(scenario_may_end(&scenario)).data);
 }
 
 TEST(a_program_may_exit_if_it_is_expected_to_be_down_and_is_not_killed) {
@@ -597,7 +600,7 @@ TEST(enter_skips_every_task_but_not_time) {
 TEST(a_long_text_continues_on_the_next_page) {
     struct text lesson = text_local(400);
     for (int i = 0; i <= PAGE_LINES_MAX; i++) text_add(&lesson, "say x\n");
-    load_lesson(lesson.at);
+    load_lesson(lesson.data);
     STORY(run, "0           => 1/2 'x|x|x|x|x|x|x|x|x|x|x|x' press Enter\n"
                "0 key Enter => 2/2 'x' press Enter\n");
 }

@@ -13,7 +13,7 @@ static inline void print_line(const struct scenario_line *line, struct text *out
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;
     if (!needs_none || !line->relative || line->time.amount != 0) {
         if (line->relative) text_add_char(out, '+');
-        text_add(out, short_counted(line->time).at);
+        text_add(out, short_counted(line->time).data);
         text_add_char(out, ' ');
     }
     text_add(out, line->built_in ? "built-in " : "");

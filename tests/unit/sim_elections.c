@@ -25,7 +25,7 @@
 
 #include "sim_rig.h"
 
-static struct chooser chance;
+static struct rng chance;
 static const struct timers *const timers = &sim.ring.config.timers;
 
 /* With its nodes in random order. */
@@ -33,7 +33,7 @@ static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed)
     struct elect_config config = config_of(nodes, policy, (struct timers){ 0 });
     uint8_t order[NODES_MAX] = { 0 };
     for (uint8_t i = 0; i < nodes; i++) {
-        const uint32_t at = choose(&chance, i + 1u);
+        const uint32_t at = rng_below(&chance, i + 1u);
         order[i] = order[at];
         order[at] = i;
     }
@@ -64,7 +64,7 @@ static int candidacies(uint8_t nodes, enum quorum_policy policy, int hop_ms, boo
     counting_ring(nodes, policy, hop_ms, reversed);
     run_for(2 * timers->ring_us);
     assert_int_equal(agreed(), A);
-    return sent[MESSAGE_ELECTION];
+    return sent[MESSAGE_PRE_VOTE];
 }
 
 TEST(a_common_start_costs_one_candidacy_round_the_ring) {
@@ -85,7 +85,7 @@ static int messages_in_a_minute(enum quorum_policy policy, const char *delay) {
     counting_ring(NODES_MAX, policy, 1, false);
     command(text_temp("delay %s", delay));
     run_for(MS(60000));
-    return sent[MESSAGE_ELECTION] + sent[MESSAGE_LEADER] + sent[MESSAGE_HOPACK];
+    return sent[MESSAGE_PRE_VOTE] + sent[MESSAGE_HEARTBEAT] + sent[MESSAGE_HOPACK];
 }
 
 TEST(slow_links_do_not_multiply_messages) {
@@ -137,7 +137,7 @@ static void check_one_lease(const struct event *event) {
 
 /* Ends at any moment between two heartbeats. */
 static void run_at_least(int ms) {
-    run_for(MS(ms) + choose(&chance, (uint32_t)timers->heartbeat_us));
+    run_for(MS(ms) + rng_below(&chance, (uint32_t)timers->heartbeat_us));
 }
 
 /* The leader resigns; all must follow another within three rounds of hops.  Returns that one. */
@@ -153,8 +153,9 @@ static uint8_t hand_over(void) {
         for (uint8_t i = 0; i < sim.ring.config.nodes; i++) {
             const struct ring_node *node = &sim.ring.node[i];
             if (!node->alive || node->elect.role != ROLE_FOLLOWER) continue;
-            const int64_t at_us = elect_stand_deadline(&node->elect, &sim.ring.config);
-            assert_int_equal(state_stands_us(&seen, i), node_clock_cluster(&node->clock, at_us));
+            const int64_t at_us = elect_pre_vote_deadline(&node->elect, &sim.ring.config);
+            assert_int_equal(state_next_pre_vote_us(&seen, i),
+                             node_clock_cluster(&node->clock, at_us));
             assert_int_equal(seen.node[i].resigned, node->elect.resigned);
         }
     }
@@ -164,17 +165,17 @@ static uint8_t hand_over(void) {
 
 TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_dead_node_in_the_ring) {
     for (uint64_t seed = 1; seed <= 60; seed++) {
-        chooser_init(&chance, seed);
+        rng_init(&chance, seed);
         for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
             for (enum quorum_policy policy = 0; policy < QUORUM_COUNT; policy++) {
                 random_ring(nodes, policy, seed);
                 run_at_least(1000);
                 assert_int_equal(hand_over(), B);
-                if (choose(&chance, 2) == 0) run_at_least(0);
+                if (rng_below(&chance, 2) == 0) run_at_least(0);
                 assert_int_equal(hand_over(), A);
                 if (nodes == 2) continue;
                 run_at_least(0);
-                command(text_temp("kill %s", node_name((uint8_t)choose(&chance, nodes))));
+                command(text_temp("kill %s", node_name((uint8_t)rng_below(&chance, nodes))));
                 run_at_least(10000);
                 (void)hand_over();
             }
@@ -188,9 +189,9 @@ TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_dead_node_in_
 static void cut_links(void) {
     const uint8_t nodes = sim.ring.config.nodes;
     const struct node_set all = set_all(nodes);
-    for (uint32_t left = 1 + choose(&chance, 3u * nodes); left > 0; left--) {
-        const uint8_t from = (uint8_t)choose(&chance, nodes);
-        const uint8_t to = (uint8_t)((from + 1 + choose(&chance, nodes - 1u)) % nodes);
+    for (uint32_t left = 1 + rng_below(&chance, 3u * nodes); left > 0; left--) {
+        const uint8_t from = (uint8_t)rng_below(&chance, nodes);
+        const uint8_t to = (uint8_t)((from + 1 + rng_below(&chance, nodes - 1u)) % nodes);
         struct cuts wanted = sim.ring.cuts;
         wanted.blocked[from] = set_with(wanted.blocked[from], to);
         if (!quorum_is_connected(QUORUM_MAJORITY, nodes, all, all, wanted.blocked)) continue;
@@ -209,16 +210,17 @@ static bool finds_a_steady_leader(void) {
 
 static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
     for (uint64_t seed = 0; seed < 400; seed++) {
-        chooser_init(&chance, seed);
-        random_ring((uint8_t)(3 + choose(&chance, NODES_MAX - 2)), policy, seed);
+        rng_init(&chance, seed);
+        random_ring((uint8_t)(3 + rng_below(&chance, NODES_MAX - 2)), policy, seed);
         /* During the first election, or under a leader. */
-        const int64_t scale_us = choose(&chance, 2) == 0 ? timers->ring_us : 3 * timers->lease_us;
-        run_for(scale_us * choose(&chance, 1000) / 1000);
+        const int64_t scale_us =
+            rng_below(&chance, 2) == 0 ? timers->ring_us : 3 * timers->lease_us;
+        run_for(scale_us * rng_below(&chance, 1000) / 1000);
         if (slow_before) { /* Nodes back off.  What is still on its way afterwards is lost. */
-            command(text_temp("delay %s", short_duration(timers->heartbeat_us).at));
-            run_for(choose(&chance, 20) * timers->lease_us / 4);
+            command(text_temp("delay %s", short_duration(timers->heartbeat_us).data));
+            run_for(rng_below(&chance, 20) * timers->lease_us / 4);
             command("delay 0");
-            command(text_temp("isolate %s", short_set(set_all(sim.ring.config.nodes)).at));
+            command(text_temp("isolate %s", short_set(set_all(sim.ring.config.nodes)).data));
             command("heal");
         }
         cut_links();
@@ -260,15 +262,15 @@ TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_the_rule_direc
 
 /* ---- terms ---- */
 
-static void set_node(uint8_t node, enum role role, struct stable stable, int64_t promise_us,
-                     int64_t beat_us) {
+static void set_node(uint8_t node, enum role role, struct hard_state hard_state, int64_t promise_us,
+                     int64_t heartbeat_us) {
     struct elect *elect = &sim.ring.node[node].elect;
     const int64_t now_us = ring_local_us(&sim.ring, node);
     elect->role = role;
-    elect->stable = stable;
+    elect->hard_state = hard_state;
     elect->promise_us = now_us + promise_us;
-    elect->elected_at_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us;
-    elect->beat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + beat_us;
+    elect->candidate_since_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us;
+    elect->heartbeat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + heartbeat_us;
     sim_schedule(&sim, node);
 }
 
@@ -278,10 +280,10 @@ static void set_node(uint8_t node, enum role role, struct stable stable, int64_t
 TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
     prepare(config_of(4, QUORUM_MAJORITY, (struct timers){ .lease_us = MS(2000) }), 42, false);
     sim_start(&sim, &sink);
-    set_node(A, ROLE_ELECTED, (struct stable){ 5, A }, timers->promise_us, 0);
-    set_node(B, ROLE_ELECTED, (struct stable){ 5, B }, timers->promise_us, MS(50));
-    set_node(C, ROLE_FOLLOWER, (struct stable){ 5, A }, timers->promise_us, 0);
-    set_node(D, ROLE_FOLLOWER, (struct stable){ 9, D }, MS(1725), 0);
+    set_node(A, ROLE_CANDIDATE, (struct hard_state){ 5, A }, timers->promise_us, 0);
+    set_node(B, ROLE_CANDIDATE, (struct hard_state){ 5, B }, timers->promise_us, MS(50));
+    set_node(C, ROLE_FOLLOWER, (struct hard_state){ 5, A }, timers->promise_us, 0);
+    set_node(D, ROLE_FOLLOWER, (struct hard_state){ 9, D }, MS(1725), 0);
     run_for(timers_recovery_us(timers));
     assert_int_not_equal(agreed(), NODE_NONE);
 }
@@ -301,7 +303,8 @@ TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
         prepare(config_of(3, policy, (struct timers){ 0 }), 42, false);
         judge_safety_init(&judge, &(struct trace_header){ .elect = sim.ring.config });
         on_event = check_safety;
-        for (uint8_t node = A; node <= C; node++) sim.ring.node[node].stable.term = UINT32_MAX - 1;
+        for (uint8_t node = A; node <= C; node++)
+            sim.ring.node[node].hard_state.term = UINT32_MAX - 1;
         sim_start(&sim, &sink);
         run_until(MS(10));
         assert_true(agreed() == A && seen.node[A].lease_term == UINT32_MAX);

@@ -46,11 +46,11 @@ static inline void show_message(struct text *out, const struct event *event) {
 
 static inline void show_event(struct text *out, const struct event *event) {
     static const char *const verbs[EVENT_COUNT] = {
-        [EVENT_START] = "starts",     [EVENT_STOP] = "stops",      [EVENT_STALL] = "stalls",
-        [EVENT_WAKE] = "wakes",       [EVENT_STAND] = "campaigns", [EVENT_ROLE] = "is",
-        [EVENT_SIGN] = "votes for",   [EVENT_LEASE] = "leases",    [EVENT_FOLLOW] = "follows",
-        [EVENT_RELEASE] = "releases", [EVENT_DUTY] = "writes",     [EVENT_WRITE] = "passes",
-        [EVENT_SEND] = "sends",       [EVENT_DELIVER] = "gets",    [EVENT_DROP] = "drops",
+        [EVENT_START] = "starts",     [EVENT_STOP] = "stops",          [EVENT_STALL] = "stalls",
+        [EVENT_WAKE] = "wakes",       [EVENT_PRE_VOTE] = "campaigns",  [EVENT_ROLE] = "is",
+        [EVENT_VOTE] = "votes for",   [EVENT_LEASE] = "leases",        [EVENT_FOLLOW] = "follows",
+        [EVENT_RELEASE] = "releases", [EVENT_LEADER_WRITE] = "writes", [EVENT_WRITE] = "passes",
+        [EVENT_SEND] = "sends",       [EVENT_DELIVER] = "gets",        [EVENT_DROP] = "drops",
         [EVENT_SKIP] = "skips",
     };
     const bool bounces = event->kind == EVENT_WRITE && !event->accepted;
@@ -62,27 +62,27 @@ static inline void show_event(struct text *out, const struct event *event) {
         assert_int_equal(event->revived, event->t_us > 0);
         if (event->voted_for == NODE_NONE) return;
         text_addf(out, " in term %u, voted %s, until %s", event->term, node_name(event->voted_for),
-                  ms_of(event->promise_until_us).at);
+                  ms_of(event->promise_until_us).data);
         return;
     case EVENT_ROLE:
         text_addf(out, " %s in term %u", role_names[event->role], event->term);
         if (event->why == WHY_LEASE_ENDED) text_add(out, ": its lease is over");
         return;
-    case EVENT_SIGN:
+    case EVENT_VOTE:
         text_addf(out, " %s in term %u until %s", node_name(event->leader), event->term,
-                  ms_of(event->promise_until_us).at);
+                  ms_of(event->promise_until_us).data);
         return;
     case EVENT_LEASE:
-        text_addf(out, " term %u by %s until %s", event->term, letters(event->signatures).at,
-                  ms_of(event->lease_until_us).at);
+        text_addf(out, " term %u by %s until %s", event->term, letters(event->votes).data,
+                  ms_of(event->lease_until_us).data);
         if (sim.ring.config.policy == QUORUM_ACTIVE)
-            text_addf(out, ", list %u", event->list_version);
+            text_addf(out, ", list %u", event->membership_version);
         return;
     case EVENT_FOLLOW:
     case EVENT_RELEASE:
         text_addf(out, " %s in term %u", node_name(event->leader), event->term);
         return;
-    case EVENT_DUTY:
+    case EVENT_LEADER_WRITE:
     case EVENT_WRITE:
         text_addf(out, " in term %u", event->term);
         if (bounces) text_addf(out, ": the fence is at %u", event->highest_token);
@@ -91,12 +91,12 @@ static inline void show_event(struct text *out, const struct event *event) {
     case EVENT_DELIVER:
     case EVENT_DROP: show_message(out, event); return;
     case EVENT_SKIP: text_addf(out, " %s", node_name(event->skipped)); return;
-    case EVENT_LIST:
-        text_addf(out, "list %u %s", event->list_version, letters(event->members).at);
+    case EVENT_MEMBERSHIP:
+        text_addf(out, "list %u %s", event->membership_version, letters(event->members).data);
         if (!set_is_empty(event->joining))
-            text_addf(out, " joining %s", letters(event->joining).at);
+            text_addf(out, " joining %s", letters(event->joining).data);
         if (!set_is_empty(event->leaving))
-            text_addf(out, " leaving %s", letters(event->leaving).at);
+            text_addf(out, " leaving %s", letters(event->leaving).data);
         return;
     case EVENT_COMMAND: command_print(&event->command, out); return;
     default: return;
@@ -110,7 +110,7 @@ static inline void put_event(struct event_sink *self, const struct event *event)
     if (played == NULL) return;
     const bool is_shown = shown_kinds[0] == '\0' || strstr(shown_kinds, event_name(event->kind));
     if (!is_shown && event->kind != EVENT_COMMAND) return;
-    text_addf(played, "%s ", ms_of(event->t_us).at);
+    text_addf(played, "%s ", ms_of(event->t_us).data);
     show_event(played, event);
     text_add(played, "\n");
 }
@@ -161,7 +161,7 @@ static inline void play(const char *expected, const char *file, int line) {
         struct command parsed;
         if (*rest == '\0') {
             run_until(t_us);
-            text_addf(played, "%s\n", ms_of(t_us).at);
+            text_addf(played, "%s\n", ms_of(t_us).data);
         } else if (command_parse(rest, sim.ring.config.nodes, &parsed)) {
             run_until(t_us);
             command(rest);

@@ -30,7 +30,7 @@ static void then(const char *text, struct text *out) {
     story_time(&now, &seen, sim.ring.now_us);
     for (int i = 0; i < now.count; i++) {
         if (i > 0) text_add(out, "; ");
-        story_step_say(&now.step[i], true, out);
+        story_step_describe(&now.step[i], true, out);
     }
     if (!now.over) text_add(out, " ...");
 }
@@ -87,7 +87,7 @@ TEST(without_a_majority_the_story_goes_on_and_repetitions_are_one_step) {
 TEST(a_candidate_dies_in_its_election) {
     a_second_of(5, QUORUM_MAJORITY);
     command("kill A");
-    while (seen.node[B].role != ROLE_ELECTED) run_for(MS(1));
+    while (seen.node[B].role != ROLE_CANDIDATE) run_for(MS(1));
     STORY(then, "1000 kill B => A is killed; promises over; B stands; B asks for votes; "
                 "B is killed; promises over; C stands; C asks for votes; C leads term 3\n");
 }
@@ -139,14 +139,14 @@ static void check_story(const struct story *whole) {
     incidents++;
     long_ones += whole->count > 10;
     without_cause += whole->step[0].kind == STORY_HEARTBEAT;
-    assert_true(whole->step[0].kind != STORY_STAND && whole->step[0].kind != STORY_FOLLOW);
+    assert_true(whole->step[0].kind != STORY_PRE_VOTE && whole->step[0].kind != STORY_FOLLOW);
     for (int i = 0; i < whole->count; i++) {
         const struct story_step *step = &whole->step[i];
         struct text brief = text_local(200), full = text_local(200);
-        story_step_say(step, true, &brief);
-        story_step_say(step, false, &full);
-        assert_in_range(text_columns(brief.at), 1, 18);
-        assert_in_range(text_columns(full.at), 1, 35);
+        story_step_describe(step, true, &brief);
+        story_step_describe(step, false, &full);
+        assert_in_range(text_columns(brief.data), 1, 18);
+        assert_in_range(text_columns(full.data), 1, 35);
         assert_int_equal(text_columns(story_step_sign(step)), 1);
         assert_true(step->first <= step->last && step->last <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));

@@ -55,9 +55,9 @@ static void check_command(const struct command *command) {
     struct text written = text_local(256), again = text_local(256);
     struct command read;
     command_print(command, &written);
-    if (!command_parse(written.at, plan.config.nodes, &read)) fail_msg("%s", written.at);
+    if (!command_parse(written.data, plan.config.nodes, &read)) fail_msg("%s", written.data);
     command_print(&read, &again);
-    assert_string_equal(written.at, again.at);
+    assert_string_equal(written.data, again.data);
     assert_in_range(command->drift_ppm + rho, 0, 2 * rho);
 }
 
@@ -214,18 +214,18 @@ static const struct finding {
     [RULE_LEASE_FROM_SEND] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_LEASE_WITHIN_PROMISE] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_TERM_ORDER] = { 20, "S3", QUORUM_MAJORITY, 0 },
-    [RULE_HOME_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
-    [RULE_HOME_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
+    [RULE_RETURNED_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
+    [RULE_RETURNED_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
     [RULE_HOLD_OFF] = { 200, "S1 S2 L3", QUORUM_ACTIVE, 4 },
     [RULE_FREE_TO_PASS] = { 50, "L1 L3", QUORUM_MAJORITY, 0 },
     [RULE_GRANTED_TERM] = { 50, "S3", QUORUM_ACTIVE, 0 },
-    [RULE_ELECTED_TIMEOUT] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_CANDIDATE_TIMEOUT] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_NEED] = { 50, "L1", QUORUM_MAJORITY, 0 },
-    [RULE_ELECTION_QUORUM] = { 50, "L1", QUORUM_MAJORITY, 3 },
+    [RULE_PRE_VOTE_QUORUM] = { 50, "L1", QUORUM_MAJORITY, 3 },
     [RULE_HOP_SKIP] = { 100, "L1 L3", QUORUM_ACTIVE, 3 },
     [RULE_DIRECTLY] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_RELEASE_TERM] = { 200, "S5", QUORUM_MAJORITY, 0 },
-    [RULE_STAND_LAST] = { 200, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_RESIGNED_GOES_LAST] = { 200, "L1", QUORUM_MAJORITY, 0 },
     [RULE_NEED_WHEN_FREE] = { .as = "" },
     [RULE_EXTINCTION] = { .as = "" },
     [RULE_GIVE_WAY] = { .as = "" },

@@ -70,8 +70,8 @@ static const char *cost_since(int64_t from_s) {
     static char bytes[200];
     const struct write_cost cost = writes_cost(&writes, from_s * US_PER_S, clients.now_us);
     return text_format(bytes, sizeof bytes, "longest pause %s, all %s, two leaders %s",
-                       short_seconds(cost.pause_us).at, short_seconds(cost.paused_us).at,
-                       short_seconds(cost.two_us).at);
+                       short_seconds(cost.pause_us).data, short_seconds(cost.paused_us).data,
+                       short_seconds(cost.two_us).data);
 }
 
 TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
@@ -86,12 +86,12 @@ TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
         read_back(NUMBERS, true);
         write_for(100, REFUSES, KEEPS);
     }
-    writes_say(&writes, &report);
-    EXPECT_TEXT(report.at, "322 confirmed, 130 of them gone, written to A from 5.1 s to 18.0 s");
+    writes_describe(&writes, &report);
+    EXPECT_TEXT(report.data, "322 confirmed, 130 of them gone, written to A from 5.1 s to 18.0 s");
     EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, all 3.0 s, two leaders 9.9 s");
     EXPECT_TEXT(cost_since(9), "longest pause 0.0 s, [...]");
     assert_int_equal(writes_fate(&writes, A, 0, 5 * US_PER_S), WRITES_KEPT);
-    assert_int_equal(writes_fate(&writes, A, 0, 6 * US_PER_S), WRITES_GONE);
+    assert_int_equal(writes_fate(&writes, A, 0, 6 * US_PER_S), WRITES_LOST);
     assert_int_equal(writes_fate(&writes, B, 0, 6 * US_PER_S), WRITES_NONE);
 }
 

@@ -94,14 +94,14 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
         assert_false(input.cut);
         story += input.length + (story[input.length] == '\n');
 
-        char *arrow = strstr(input.at, " =>");
+        char *arrow = strstr(input.data, " =>");
         const char *expected = arrow == NULL ? "" : arrow + (arrow[3] == ' ' ? 4 : 3);
-        while (arrow != NULL && arrow > input.at && arrow[-1] == ' ') arrow--;
+        while (arrow != NULL && arrow > input.data && arrow[-1] == ' ') arrow--;
         if (arrow != NULL) *arrow = '\0';
 
-        step(input.at, &actual);
-        const char *where = text_temp("step %d: %s", number, input.at);
-        good = compare_text(where, actual.at, expected, file, line) && good;
+        step(input.data, &actual);
+        const char *where = text_temp("step %d: %s", number, input.data);
+        good = compare_text(where, actual.data, expected, file, line) && good;
     }
     if (!good) _fail(file, line);
 }

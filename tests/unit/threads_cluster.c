@@ -41,7 +41,8 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
         if (event.node == A && event.kind == EVENT_DROP) assert_int_equal(event.reason, DROP_DOWN);
     }
     EXPECT_TEXT(next_event(), "nobody list");
-    EXPECT_TEXT(text_temp("%u: %s", event.list_version, short_set(event.members).at), "2: B C");
+    EXPECT_TEXT(text_temp("%u: %s", event.membership_version, short_set(event.members).data),
+                "2: B C");
 }
 
 TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
@@ -77,15 +78,17 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
     start(3);
     RUN_UNTIL(leader() == A);
     submit("stall A mid-duty");
-    struct event duty = event;
-    while (!text_equal(next_event(), "A stall")) duty = event;
-    assert_true(duty.kind == EVENT_DUTY && duty.node == A && duty.t_us == event.t_us);
+    struct event write_schedule = event;
+    while (!text_equal(next_event(), "A stall")) write_schedule = event;
+    assert_true(write_schedule.kind == EVENT_LEADER_WRITE && write_schedule.node == A &&
+                write_schedule.t_us == event.t_us);
     wait_for("B write accepted");
     assert_int_equal(ring.refused, 0);
     submit("wake A");
     wait_for("A write refused");
-    assert_true(event.term == duty.term && event.write_number == duty.write_number &&
-                event.highest_token > duty.term);
+    assert_true(event.term == write_schedule.term &&
+                event.write_number == write_schedule.write_number &&
+                event.highest_token > write_schedule.term);
 }
 
 TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {

@@ -26,7 +26,7 @@ static void pace(const char *line, struct text *out) {
     const int64_t real_ns = ORIGIN_NS + real_us * 1000;
     if (take(&line, "wait for") && take_duration(&line, &us)) {
         const int64_t wait_ns = pacer_wait_ns(&pacer, us, real_ns);
-        text_add(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).at);
+        text_add(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).data);
         return;
     }
     if (take(&line, "init")) pacer_init(&pacer, real_ns);
@@ -38,9 +38,9 @@ static void pace(const char *line, struct text *out) {
         const bool changes = take(&line, "from") && take_duration(&line, &us);
         pacer_speed(&pacer, speed, us, changes ? (uint32_t)take_number(&line) : 0, real_ns);
     }
-    text_add(out, short_duration(pacer_read(&pacer, real_ns)).at);
+    text_add(out, short_duration(pacer_read(&pacer, real_ns)).data);
     if (pacer.left_out_ns > 0)
-        text_addf(out, ", %s left out", short_duration(pacer.left_out_ns / 1000).at);
+        text_addf(out, ", %s left out", short_duration(pacer.left_out_ns / 1000).data);
 }
 
 TEST(the_clock_starts_paused_and_paused_time_does_not_count) {
@@ -96,19 +96,19 @@ TEST(more_than_250_ms_without_a_reading_are_left_out) {
 }
 
 TEST(a_wait_is_never_too_short_and_no_longer_than_needed) {
-    struct chooser dice;
-    chooser_init(&dice, 3);
+    struct rng dice;
+    rng_init(&dice, 3);
     STORY(pace, "0 init run => 0s");
     int64_t real_ns = ORIGIN_NS, last_us = 0;
-    for (int round = 0; round < 20000; round++, real_ns += choose(&dice, 20000000)) {
+    for (int round = 0; round < 20000; round++, real_ns += rng_below(&dice, 20000000)) {
         const int64_t now_us = pacer_read(&pacer, real_ns);
         assert_true(now_us >= last_us);
         last_us = now_us;
         if (round % 10 == 0) {
-            pacer_speed(&pacer, 30 + choose(&dice, 9971), now_us + choose(&dice, 100000),
-                        30 + choose(&dice, 9971), real_ns);
+            pacer_speed(&pacer, 30 + rng_below(&dice, 9971), now_us + rng_below(&dice, 100000),
+                        30 + rng_below(&dice, 9971), real_ns);
         }
-        const int64_t wanted_us = now_us + choose(&dice, 5000);
+        const int64_t wanted_us = now_us + rng_below(&dice, 5000);
         const int64_t wait_ns = pacer_wait_ns(&pacer, wanted_us, real_ns);
         struct pacer early = pacer, on_time = pacer;
         assert_true(wait_ns >= 0 && pacer_read(&on_time, real_ns + wait_ns) >= wanted_us);
@@ -145,7 +145,7 @@ static void assert_no_election(void) {
     const uint8_t old = leader();
     for (int i = 0; i < 2; i++) wait_for("[...] lease");
     assert_int_equal(counts[EVENT_LEASE][old], TOTAL(EVENT_LEASE));
-    assert_int_equal(TOTAL(EVENT_STAND), 0);
+    assert_int_equal(TOTAL(EVENT_PRE_VOTE), 0);
 }
 
 TEST(the_nodes_do_not_notice_a_pause_of_an_hour) {

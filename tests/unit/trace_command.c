@@ -92,7 +92,7 @@ static void cut(const char *line, struct text *out) {
     for (uint8_t from = A; from <= C; from++) {
         const struct node_set reached = set_minus(set_all(3), cuts.blocked[from]);
         assert_true(cuts_reach(&cuts, from, from));
-        text_addf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).at);
+        text_addf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).data);
     }
     text_addf(out, "(%u, %u)", cuts.generation[A][B], cuts.generation[B][A]);
     if (cuts_any(&cuts)) text_add(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");

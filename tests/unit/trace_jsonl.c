@@ -75,7 +75,7 @@ static void event(const char *fields) {
 static const char *words(struct rule_set broken) {
     static char buffer[512];
     struct text text = text_in(buffer, sizeof buffer);
-    event_say_broken(&record.event, broken, &text);
+    event_describe_broken(&record.event, broken, &text);
     return buffer;
 }
 
@@ -157,12 +157,12 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     check("'role','node':'B','role':'elected','term':4,'list':2,"
           "'why':'its ELECTION token came home with a quorum while it was free'",
           "B asks for votes, term 4: a quorum is free to vote for it");
-    EXPECT_TEXT(words(rule_break(none, RULE_ELECTION_QUORUM)),
+    EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
                 "B asks for votes, term 4: its candidacy came back while it was free to "
                 "vote; whoever passed it on (--break election-quorum)");
     record.event.role = ROLE_LEADER;
-    record.event.why = WHY_QUORUM_SIGNED;
-    EXPECT_TEXT(words(rule_break(none, RULE_HOME_QUORUM)),
+    record.event.why = WHY_QUORUM_VOTED;
+    EXPECT_TEXT(words(rule_break(none, RULE_RETURNED_QUORUM)),
                 "B leads, term 4: its heartbeat came back in time, in its term; nobody "
                 "counts its votes (--break home-quorum)");
     EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
@@ -238,8 +238,8 @@ static void parse_event(const char *fields, struct text *out) {
     parse(text_temp("{'type':'event','t_us':5,'seq':1,'event':%s}", fields), &error);
     const char *prefix = text_temp("event `%.*s`: ", (int)strcspn(fields + 1, "'"), fields + 1);
     if (error.length == 0) return;
-    assert_true(text_starts(error.at, prefix));
-    text_add(out, error.at + strlen(prefix));
+    assert_true(text_starts(error.data, prefix));
+    text_add(out, error.data + strlen(prefix));
 }
 
 TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
@@ -247,7 +247,7 @@ TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
               "{'type':'ev\xff'}", "{'type':!}") {
         struct text error = text_local(400);
         parse(line, &error);
-        EXPECT_TEXT(error.at, "expected one JSON object per line");
+        EXPECT_TEXT(error.data, "expected one JSON object per line");
     }
     assert_int_equal(column, 9);
     assert_false(read_bytes("{'type':'event'}", 16)); /* with real apostrophes */
@@ -373,7 +373,7 @@ static void parse_header(const char *fields, struct text *out) {
         if (strstr(fields, name) == NULL) text_addf(&line, ",%s", good);
     }
     text_add(&line, "}");
-    parse(line.at, out);
+    parse(line.data, out);
 }
 
 TEST(a_header_is_read) {

@@ -87,8 +87,8 @@ static inline void read_details(char *line, struct event *event, int64_t *promis
         else if (text_equal(word, "term")) event->term = next_number(&line);
         else if (text_equal(word, "until")) *end_of(event) = next_time(&line);
         else if (text_equal(word, "promised")) *promised_us = next_time(&line);
-        else if (text_equal(word, "by")) event->signatures = nodes_of(next_word(&line));
-        else if (text_equal(word, "list")) event->list_version = next_number(&line);
+        else if (text_equal(word, "by")) event->votes = nodes_of(next_word(&line));
+        else if (text_equal(word, "list")) event->membership_version = next_number(&line);
         else if (text_equal(word, "joining")) event->joining = nodes_of(next_word(&line));
         else if (text_equal(word, "leaving")) event->leaving = nodes_of(next_word(&line));
         else if (text_equal(word, "direct")) event->direct = true;
@@ -107,9 +107,9 @@ static inline void read_details(char *line, struct event *event, int64_t *promis
 }
 
 static inline void put_role(struct event event, const char *role) {
-    static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_TOKEN_HOME, WHY_QUORUM_SIGNED };
+    static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_PRE_VOTE_WON, WHY_QUORUM_VOTED };
     event.kind = EVENT_ROLE;
-    event.role = text_equal(role, "elected") ? ROLE_ELECTED : role_by_name(role);
+    event.role = text_equal(role, "elected") ? ROLE_CANDIDATE : role_by_name(role);
     if (trace_reports_roles()) text_copy(event.role_name, sizeof event.role_name, role);
     else if (event.why != WHY_RESIGNED) event.why = usual[event.role];
     trace.put(&event);
@@ -122,7 +122,7 @@ static inline void put_as(struct event event, enum event_kind kind, uint8_t node
 }
 
 static inline void put_votes(const struct event *lease, int64_t promised_us) {
-    struct event vote = blank_event(EVENT_SIGN, lease->node);
+    struct event vote = blank_event(EVENT_VOTE, lease->node);
     vote.leader = lease->node;
     vote.term = lease->term;
     vote.promise_until_us = promised_us;
@@ -130,7 +130,7 @@ static inline void put_votes(const struct event *lease, int64_t promised_us) {
 
     struct event heartbeat = blank_event(EVENT_SEND, lease->node);
     heartbeat.id = ++trace.last_id;
-    heartbeat.message = MESSAGE_LEADER;
+    heartbeat.message = MESSAGE_HEARTBEAT;
     heartbeat.from = heartbeat.origin = lease->node;
     heartbeat.to = trace.header.elect.next[lease->node];
     heartbeat.term = lease->term;
@@ -138,8 +138,8 @@ static inline void put_votes(const struct event *lease, int64_t promised_us) {
     trace.put(&heartbeat);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (node == lease->node || !set_has(lease->signatures, node)) continue;
-        put_as(vote, EVENT_SIGN, node);
+        if (node == lease->node || !set_has(lease->votes, node)) continue;
+        put_as(vote, EVENT_VOTE, node);
         put_as(vote, EVENT_FOLLOW, node);
     }
 }
@@ -155,13 +155,17 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         const char *verb;
         enum event_kind kind;
     } verbs[] = {
-        { "starts", EVENT_START },     { "stops", EVENT_STOP },      { "stalls", EVENT_STALL },
-        { "wakes", EVENT_WAKE },       { "campaigns", EVENT_STAND }, { "is", EVENT_ROLE },
-        { "resigns", EVENT_ROLE },     { "votes", EVENT_SIGN },      { "follows", EVENT_FOLLOW },
-        { "releases", EVENT_RELEASE }, { "leases", EVENT_LEASE },    { "leads", EVENT_LEASE },
-        { "wins", EVENT_LEASE },       { "writes", EVENT_DUTY },     { "passes", EVENT_WRITE },
-        { "bounces", EVENT_WRITE },    { "sends", EVENT_SEND },      { "gets", EVENT_DELIVER },
-        { "drops", EVENT_DROP },       { "fails", EVENT_ERROR },     { "stores", EVENT_STORE },
+        { "starts", EVENT_START },       { "stops", EVENT_STOP },
+        { "stalls", EVENT_STALL },       { "wakes", EVENT_WAKE },
+        { "campaigns", EVENT_PRE_VOTE }, { "is", EVENT_ROLE },
+        { "resigns", EVENT_ROLE },       { "votes", EVENT_VOTE },
+        { "follows", EVENT_FOLLOW },     { "releases", EVENT_RELEASE },
+        { "leases", EVENT_LEASE },       { "leads", EVENT_LEASE },
+        { "wins", EVENT_LEASE },         { "writes", EVENT_LEADER_WRITE },
+        { "passes", EVENT_WRITE },       { "bounces", EVENT_WRITE },
+        { "sends", EVENT_SEND },         { "gets", EVENT_DELIVER },
+        { "drops", EVENT_DROP },         { "fails", EVENT_ERROR },
+        { "stores", EVENT_STORE },
     };
     const struct elect_config *config = &trace.header.elect;
     size_t row = 0;
@@ -173,17 +177,17 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     const bool is_message = sends || event.kind == EVENT_DELIVER || event.kind == EVENT_DROP;
     if (is_message) {
         event.id = trace.last_id + sends;
-        event.message = MESSAGE_LEADER;
+        event.message = MESSAGE_HEARTBEAT;
         if (!trace_reports_roles()) event.term = 1;
     } else if (event.kind == EVENT_LEASE) {
         event.lease_until_us =
             trace_reports_roles() ? TIME_NEVER : trace.now_us + config->timers.lease_us;
-        if (!trace_reports_roles()) event.signatures = set_of(node);
-    } else if (event.kind == EVENT_SIGN || event.kind == EVENT_START) {
+        if (!trace_reports_roles()) event.votes = set_of(node);
+    } else if (event.kind == EVENT_VOTE || event.kind == EVENT_START) {
         event.promise_until_us =
-            trace.now_us + (event.kind == EVENT_SIGN ? config->timers.promise_us : 0);
+            trace.now_us + (event.kind == EVENT_VOTE ? config->timers.promise_us : 0);
     }
-    event.list_version = trace.version;
+    event.membership_version = trace.version;
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
     event.accepted = is_verb(verb, "passes");
     event.ended = event.kind == EVENT_ERROR;
@@ -226,8 +230,8 @@ static inline void put_line(const char *text) {
     char *line = text_temp("%s", text);
     const char *who = next_word(&line);
     if (text_equal(who, "list")) {
-        event = blank_event(EVENT_LIST, NODE_NONE);
-        event.list_version = trace.version = next_number(&line);
+        event = blank_event(EVENT_MEMBERSHIP, NODE_NONE);
+        event.membership_version = trace.version = next_number(&line);
         event.members = nodes_of(next_word(&line));
         read_details(line, &event, &promised_us);
         trace.put(&event);

@@ -35,25 +35,25 @@ static void step(const char *line, struct text *out) {
     } else if (take(&line, "agreed by")) {
         text_add(out, node_name(state_agreed(&ring, nodes_of(line), now_us)));
     } else if (take(&line, "leaders")) {
-        text_addf(out, "%s, first %s", letters(state_leaders(&ring, now_us)).at,
+        text_addf(out, "%s, first %s", letters(state_leaders(&ring, now_us)).data,
                   node_name(state_leader(&ring, now_us)));
     } else if (take(&line, "side of")) {
-        text_add(out, letters(state_component(&ring, node_of(line))).at);
+        text_add(out, letters(state_component(&ring, node_of(line))).data);
     } else if (take(&line, "largest side")) {
-        text_add(out, letters(state_connected(&ring)).at);
+        text_add(out, letters(state_connected(&ring)).data);
     } else if (take(&line, "longest outage")) {
-        text_add(out, ms_of(times.longest.length_us).at);
-        outage_say(&times.longest, out);
+        text_add(out, ms_of(times.longest.length_us).data);
+        outage_describe(&times.longest, out);
     } else if (take(&line, "in all")) {
-        text_addf(out, "%s without a leader, %s with two", ms_of(times.leaderless_us).at,
-                  ms_of(times.split_us).at);
+        text_addf(out, "%s without a leader, %s with two", ms_of(times.leaderless_us).data,
+                  ms_of(times.split_us).data);
     } else {
         put_line(line);
     }
 }
 
 static void five(enum quorum_policy policy) {
-    trace_begin(config_of(5, policy, (struct timers){ .stand_us = MS(110) }), fold);
+    trace_begin(config_of(5, policy, (struct timers){ .pre_vote_interval_us = MS(110) }), fold);
     state_init(&ring, &trace.header);
     put_line("ABCDE start");
 }
@@ -173,9 +173,9 @@ TEST(a_renewal_is_no_election_but_a_return_is) {
 TEST(a_promise_that_is_restated_for_a_new_clock_rate_is_no_heartbeat) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A wins term 4 by ABC\n50 drift B 5000\n50 B votes for A in term 4");
-    assert_int_equal(ring.node[B].beat_us, MS(10));
+    assert_int_equal(ring.node[B].heartbeat_us, MS(10));
     STORY(step, "100 B votes for A in term 4");
-    assert_int_equal(ring.node[B].beat_us, MS(100));
+    assert_int_equal(ring.node[B].heartbeat_us, MS(100));
 }
 
 TEST(of_two_leaders_that_of_the_higher_term_comes_first) {
@@ -244,7 +244,7 @@ TEST(events_that_name_no_node_do_no_harm) {
         fold(&event);
     }
     assert_int_equal(ring.events, 5 + EVENT_COUNT);
-    EXPECT_TEXT(letters(state_live(&ring)).at, "ABCDE");
+    EXPECT_TEXT(letters(state_live(&ring)).data, "ABCDE");
 }
 
 /* ---- traces made from log files ---- */
@@ -310,7 +310,7 @@ TEST(names_stay_distinct_and_safe_to_print) {
 static const char *length(int64_t least_ms, int64_t most_us) {
     static char buffer[64];
     struct text text = text_in(buffer, sizeof buffer);
-    duration_range_say((struct duration_range){ least_ms * US_PER_MS, most_us, false }, &text);
+    duration_range_describe((struct duration_range){ least_ms * US_PER_MS, most_us, false }, &text);
     return buffer;
 }
 

@@ -143,7 +143,7 @@ TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
 /* ---- figures, bars and strips ---- */
 
 static void duration(const char *line, struct text *out) {
-    text_add(out, words_duration(take(&line, "never") ? TIME_NEVER : take_number(&line)).at);
+    text_add(out, words_duration(take(&line, "never") ? TIME_NEVER : take_number(&line)).data);
 }
 
 TEST(durations_clocks_and_terms_are_rounded_down_and_stay_short) {
@@ -159,12 +159,12 @@ TEST(durations_clocks_and_terms_are_rounded_down_and_stay_short) {
                     "720000000   => 12 min\n"
                     "86400000000 => 24 h\n"
                     "never       => 999 d\n");
-    EXPECT_TEXT(words_clock(12345678).at, "12.3 s");
-    EXPECT_TEXT(words_clock(83400000).at, "1:23.4");
-    EXPECT_TEXT(words_clock(INT64_C(3723400000)).at, "1:02:03.4");
-    EXPECT_TEXT(words_term(99999).at, "99999");
-    EXPECT_TEXT(words_term(100000).at, "100k");
-    EXPECT_TEXT(words_term(UINT32_MAX).at, "4294M");
+    EXPECT_TEXT(words_clock(12345678).data, "12.3 s");
+    EXPECT_TEXT(words_clock(83400000).data, "1:23.4");
+    EXPECT_TEXT(words_clock(INT64_C(3723400000)).data, "1:02:03.4");
+    EXPECT_TEXT(words_term(99999).data, "99999");
+    EXPECT_TEXT(words_term(100000).data, "100k");
+    EXPECT_TEXT(words_term(UINT32_MAX).data, "4294M");
 }
 
 static void bar(const char *line, struct text *out) {
@@ -367,8 +367,8 @@ static uint32_t paper(enum theme theme, enum style style) {
     return theme_paper(theme, theme_look(theme, DEPTH_256, style));
 }
 
-static const enum style roles[] = { STYLE_FOLLOWER, STYLE_STANDING, STYLE_ELECTED, STYLE_LEADER,
-                                    STYLE_BAD };
+static const enum style roles[] = { STYLE_FOLLOWER, STYLE_PRE_CANDIDATE, STYLE_CANDIDATE,
+                                    STYLE_LEADER, STYLE_BAD };
 enum { ROLES = COUNT_OF(roles) };
 
 /* 20 is far above the smallest visible difference (2.3; Mahy et al., 1994). */

@@ -91,7 +91,7 @@ static inline void open_ring(const char *settings) {
     clock_still();
     settings_init(&none);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
-    assert_true(setup_header(&none, &scenario, NULL, &header, &(struct complaints){ 0 }));
+    assert_true(setup_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };

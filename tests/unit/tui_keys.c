@@ -106,7 +106,7 @@ TEST(every_name_in_a_table_is_a_key) {
 TEST(with_readonly_no_key_acts_on_the_ring) {
     open_with_leader("");
     d.readonly = true;
-    const int recorded = d.branch->recorder->count; /* the first leader */
+    const int recorded = d.branch->command_log->count; /* the first leader */
     for (const struct way *way = ways; way < ways + WAYS; way++) {
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
@@ -116,7 +116,7 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
             type(way->type);
             if (codes[i] != 'S' && codes[i] != 'w') press(codes[i]);
             press(CODE_ENTER);
-            assert_int_equal(d.branch->recorder->count, recorded);
+            assert_int_equal(d.branch->command_log->count, recorded);
             assert_int_equal(d.branch->speed_permille, 1000);
             assert_false(d.branch->paused);
         }

@@ -74,8 +74,8 @@ static void panels_on(const char *line, struct text *out) {
         const int below = stage.panel[stage.panel[1].row > top.row ? 1 : 2].row;
         const struct short_text size =
             short_format("%dx%d+%d", top.cols, top.rows, below - top.row - top.rows);
-        if (!text_equal(size.at, last.at))
-            text_addf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.at);
+        if (!text_equal(size.data, last.data))
+            text_addf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.data);
         last = size;
     }
 }

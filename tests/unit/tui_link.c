@@ -39,7 +39,7 @@
 
 enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16 };
 
-static struct chooser chance;
+static struct rng chance;
 static wordexp_t words;
 static struct options options;
 static struct tui_options asked;
@@ -47,7 +47,7 @@ static struct next_run next;
 static struct scenario *scenario;
 
 static uint32_t below(uint32_t count) {
-    return choose(&chance, count);
+    return rng_below(&chance, count);
 }
 
 /* ---- a dashboard, as `ringleader tui` opens it ----------------------------------------------- */
@@ -84,7 +84,7 @@ static void open_line(const char *line) {
     clock_still();
     text_add(&all, "ringleader tui --engine sim ");
     text_add(&all, line);
-    assert_int_equal(wordexp(all.at, &words, WRDE_NOCMD), 0);
+    assert_int_equal(wordexp(all.data, &words, WRDE_NOCMD), 0);
     if (options_parse(&options, (int)words.we_wordc, words.we_wordv, &info) != ERR_NONE)
         fail_msg("%s: %s", line, info.text);
     asked = options_tui(&options);
@@ -231,7 +231,7 @@ static void follow_link(void) {
         struct text one = text_local(2000), other = text_local(2000);
         write_event_line(&was.events[i], &d.session->header, &one);
         write_event_line(&is.events[i], &d.session->header, &other);
-        EXPECT_TEXT(one.at, other.at);
+        EXPECT_TEXT(one.data, other.data);
     }
     free(was.events);
     free(is.events);
@@ -244,7 +244,7 @@ static int number_of(const char *variable, int otherwise) {
 static void try_from(const char *start, int rounds, int count) {
     const int first = number_of("LINK_SEED", 1);
     for (int seed = first; seed < first + rounds * number_of("LINK_ROUNDS", 1); seed++) {
-        chooser_init(&chance, (uint64_t)seed);
+        rng_init(&chance, (uint64_t)seed);
         open_line(text_temp("--seed %d %s", seed, start));
         for (int links = 0; links < 3; links++) {
             play(count);

@@ -73,14 +73,14 @@ static struct pace pace_at(int64_t now_us) {
 static bool is_election(int at) {
     for (uint8_t node = 0; node < ring.elect.nodes; node++) {
         const struct state_node *n = &ring.node[node];
-        if (n->role == ROLE_LEADER || (n->role == ROLE_FOLLOWER && n->stood_us == TIME_PAST))
+        if (n->role == ROLE_LEADER || (n->role == ROLE_FOLLOWER && n->pre_vote_us == TIME_PAST))
             continue;
         for (int i = at + 1; i < count; i++) {
             const struct event *event = &events[i];
             if (event->kind == EVENT_COMMAND) return false;
             if (event->node != node) continue;
             if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) return true;
-            if (event->kind == EVENT_STAND || event->kind == EVENT_STOP) break;
+            if (event->kind == EVENT_PRE_VOTE || event->kind == EVENT_STOP) break;
             if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER) break;
         }
     }
@@ -92,7 +92,7 @@ static bool more_votes_come(int64_t now_us) {
     for (int i = 0; i < ring.flight_count; i++) {
         const struct state_flight *flight = &ring.flight[i];
         const struct state_node *origin = &ring.node[flight->origin];
-        if (flight->message == MESSAGE_LEADER && flight->due_us > now_us && origin->led &&
+        if (flight->message == MESSAGE_HEARTBEAT && flight->due_us > now_us && origin->led &&
             origin->leased_us == now_us && origin->changed_us == now_us)
             return true;
     }
@@ -106,7 +106,7 @@ static void check_pace(const char *story, int64_t rest_us) {
     for (int i = 0; i + 1 < count; i++) {
         const int64_t now_us = events[i].t_us, next_us = events[i + 1].t_us;
         state_event(&ring, &events[i]);
-        campaigns |= events[i].kind == EVENT_STAND;
+        campaigns |= events[i].kind == EVENT_PRE_VOTE;
         disturbed |= events[i].kind == EVENT_COMMAND || events[i].kind == EVENT_START;
         if (next_us == now_us) continue;
 
@@ -123,7 +123,7 @@ static void check_pace(const char *story, int64_t rest_us) {
             wrong = "slow at rest";
         if (wrong != NULL) {
             fail_msg("%s: %d nodes, %s, at %s: %s", story, ring.elect.nodes,
-                     quorum_table[ring.elect.policy].name, short_time(now_us).at, wrong);
+                     quorum_table[ring.elect.policy].name, short_time(now_us).data, wrong);
         }
         campaigns = disturbed = false;
     }
@@ -156,17 +156,17 @@ TEST(every_election_is_slow_from_its_beginning_and_a_ring_at_rest_is_not) {
 
 TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
     static const char *const words[] = { "kill", "revive", "stall", "wake", "isolate" };
-    struct chooser dice;
-    chooser_init(&dice, 7);
+    struct rng dice;
+    rng_init(&dice, 7);
     for (int round = 0; round < unless_all(100, 300); round++) {
         const uint8_t nodes = (uint8_t)(NODES_MIN + round % (NODES_MAX - NODES_MIN + 1));
         int64_t now_us = 0;
         start(nodes, round / 10 % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
         for (int i = 0; i < 8; i++) {
-            const char x = (char)('A' + choose(&dice, nodes));
-            const char y = (char)('A' + (x - 'A' + 1 + choose(&dice, nodes - 1u)) % nodes);
-            const uint32_t word = choose(&dice, 8);
-            run_to(now_us += choose(&dice, (uint32_t)ring.elect.timers.promise_us * 2));
+            const char x = (char)('A' + rng_below(&dice, nodes));
+            const char y = (char)('A' + (x - 'A' + 1 + rng_below(&dice, nodes - 1u)) % nodes);
+            const uint32_t word = rng_below(&dice, 8);
+            run_to(now_us += rng_below(&dice, (uint32_t)ring.elect.timers.promise_us * 2));
             if (word < 5) give(text_temp("%s %c", words[word], x));
             else if (word == 5) give("heal");
             else give(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
@@ -201,7 +201,7 @@ TEST(votes_that_are_lost_are_not_waited_for) {
     start(5, QUORUM_ACTIVE);
     STORY(at, "5s kill A => fast, B is follower");
     int ms = 5000;
-    while (ring.node[1].role != ROLE_ELECTED) STORY(at, text_temp("%dms => [...]", ++ms));
+    while (ring.node[1].role != ROLE_CANDIDATE) STORY(at, text_temp("%dms => [...]", ++ms));
     STORY(at, text_temp("%dms partition A B | C D E => slow, B is elected", ms += 2 * 40));
     STORY(at, text_temp("%dms => slow, B is elected", ms += 40));
     STORY(at, text_temp("%dms => fast, B is elected", ms + (int)ring.elect.timers.ring_us / 1000));
@@ -232,7 +232,7 @@ TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
                           .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++) happens(0, node, EVENT_START, ROLE_FOLLOWER);
     assert_int_equal(pace_at(0).permille, 8 * slow());
-    happens(200, 0, EVENT_ROLE, ROLE_ELECTED);
+    happens(200, 0, EVENT_ROLE, ROLE_CANDIDATE);
     happens(200, 0, EVENT_SEND, ROLE_FOLLOWER);
     assert_int_equal(pace_at(201000).permille, slow());
     happens(205, 2, EVENT_DELIVER, ROLE_FOLLOWER);

@@ -43,13 +43,13 @@ static void add(struct event next) {
 /* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation S1".
  * A message has its id and the other node; `ack` makes it a hop acknowledgement. */
 static void happen(const char *line) {
-    struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_LEADER };
+    struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_HEARTBEAT };
     assert_true(take_duration(&line, &next.t_us));
     next.node = take_node(&line);
     if (take(&line, "leads")) {
         next.kind = EVENT_ROLE;
         next.role = ROLE_LEADER;
-        next.why = WHY_QUORUM_SIGNED;
+        next.why = WHY_QUORUM_VOTED;
         next.term = (uint32_t)history->count;
         add(next);
         next.kind = EVENT_LEASE;
@@ -60,7 +60,7 @@ static void happen(const char *line) {
         while (!take(&line, event_name(next.kind))) assert_true(++next.kind < EVENT_COUNT);
     }
     if (next.kind == EVENT_VIOLATION) next.property = (uint8_t)property_by_name(line);
-    if (next.kind == EVENT_SIGN) next.leader = 0;
+    if (next.kind == EVENT_VOTE) next.leader = 0;
     if (take(&line, "until")) {
         int64_t *end_us = next.kind == EVENT_LEASE ? &next.lease_until_us : &next.promise_until_us;
         assert_true(take_duration(&line, end_us));
@@ -130,7 +130,7 @@ static void move(const char *line, struct text *out) {
     if (take(&line, "click") && take_duration(&line, &from_us) && take_duration(&line, &to_us))
         playhead_to_mark(&playhead, from_us, to_us);
     assert_looks_as_it_did();
-    text_addf(out, "%s after ", short_duration(playhead.t_us).at);
+    text_addf(out, "%s after ", short_duration(playhead.t_us).data);
     add_event(playhead.folded - 1, out);
 }
 
@@ -138,7 +138,7 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
     static const int stops_ms[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
     record("");
     for (int i = 0; history->count < MANY; i++) {
-        const char *what = i % 7 == 0 ? event_name(EVENT_STAND) : "sign";
+        const char *what = i % 7 == 0 ? event_name(EVENT_PRE_VOTE) : "sign";
         happen(text_temp("%dms %c %s", i, 'A' + i % 3, i % 50 == 0 ? "leads" : what));
     }
     for (size_t i = 0; i < COUNT_OF(stops_ms); i++) {
@@ -175,7 +175,7 @@ TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
 TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
     record("1ms note the loop begins");
     header.engine = ENGINE_CHECK;
-    for (int ms = 2; ms < 32; ms++) happen(text_temp("%dms B %s", ms, event_name(EVENT_STAND)));
+    for (int ms = 2; ms < 32; ms++) happen(text_temp("%dms B %s", ms, event_name(EVENT_PRE_VOTE)));
     happen("40ms violation L1");
     STORY(move, "before the violation => 0s after C start");
 }
@@ -198,8 +198,8 @@ static struct diagram diagram;
 static void add_arrow(const struct arrow *arrow, struct text *out) {
     static const char *const fates[] = { "due", "arrives", "lost", "ignored" };
     text_addf(out, "%s%s %s %s", out->length > 0 ? "; " : "",
-              short_duration(arrow->sent.sent_us).at, fates[arrow->fate],
-              short_duration(arrow->end_us).at);
+              short_duration(arrow->sent.sent_us).data, fates[arrow->fate],
+              short_duration(arrow->end_us).data);
     if (arrow->fate >= FATE_LOST) text_addf(out, " %s", drop_table[arrow->reason].name);
 }
 

@@ -33,7 +33,8 @@ static const char *written(void) {
     size_t length = 0;
     free(text);
     FILE *out = open_memstream(&text, &length);
-    recorder_write(d.branch->recorder, dashboard_present(&d)->state, &session.header, "mine", out);
+    command_log_write(d.branch->command_log, dashboard_present(&d)->state, &session.header, "mine",
+                      out);
     fclose(out);
     return text;
 }
@@ -116,7 +117,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     settings_init(&over);
     over.quorum = policy;
     over.given = 1u << SETTING_QUORUM;
-    assert_true(setup_header(&over, scenario, NULL, &header, &(struct complaints){ 0 }));
+    assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
     while (session_next(&again, true, &event) == ENGINE_EVENT) continue;
@@ -125,25 +126,25 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
 }
 
 /* Commands at random moments, some in the middle of an election. */
-static void act_at_random(struct chooser *chance) {
+static void act_at_random(struct rng *chance) {
     static const char *const commands[] = {
         ":kill leader\n", ":stall leader\n", ":isolate leader\n",        ":kill C\n",
         ":heal\n",        ":revive all\n",   ":partition A B | C D E\n", ":partition A C D | B E\n",
         ":wake all\n",    ":stall B D\n"
     };
-    for (uint32_t left = 1 + choose(chance, 4); left > 0; left--) {
-        pass(choose(chance, 2) == 0 ? choose(chance, 2000) * US_PER_MS : 5 * US_PER_S);
-        type(commands[choose(chance, COUNT_OF(commands))]);
+    for (uint32_t left = 1 + rng_below(chance, 4); left > 0; left--) {
+        pass(rng_below(chance, 2) == 0 ? rng_below(chance, 2000) * US_PER_MS : 5 * US_PER_S);
+        type(commands[rng_below(chance, COUNT_OF(commands))]);
         press(CODE_ESC); /* it may have been refused */
     }
-    pass(choose(chance, 6000) * US_PER_MS);
+    pass(rng_below(chance, 6000) * US_PER_MS);
 }
 
 TEST(what_is_saved_passes_when_it_is_played) {
     static const char *const policies[] = { "quorum active\n", "quorum majority\n",
                                             "quorum none\n" };
-    struct chooser chance;
-    chooser_init(&chance, 7);
+    struct rng chance;
+    rng_init(&chance, 7);
     for (int i = 0; i < 45; i++) {
         open_with_leader(policies[i % 3]);
         const enum quorum_policy policy = session.header.elect.policy;
@@ -164,14 +165,14 @@ static void decide(const char *line, struct text *out) {
     struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
     text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
-    recorder_event(d.branch->recorder, &event, dashboard_present(&d));
+    command_log_event(d.branch->command_log, &event, dashboard_present(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
     while (at[-1] != '\n') at--;
     text_add_n(out, at, strcspn(at, "\n"));
 }
 
-/* `stable` is about what comes after it, which may have been changed since. */
+/* `hard_state` is about what comes after it, which may have been changed since. */
 TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
     STORY(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
                   "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"
@@ -183,7 +184,7 @@ TEST(a_full_record_says_that_more_was_done) {
     const struct event event = { .kind = EVENT_COMMAND,
                                  .command = command_for(COMMAND_HEAL, SET_EMPTY) };
     for (int i = 0; i < RECORDED_MAX + 1; i++)
-        recorder_event(d.branch->recorder, &event, dashboard_present(&d));
+        command_log_event(d.branch->command_log, &event, dashboard_present(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, RECORDED_MAX + 1);
 }

@@ -32,10 +32,10 @@
 
 static const int sizes[][2] = { { 24, 80 }, { 40, 120 }, { 60, 200 } };
 static struct cells before;
-static struct chooser chance;
+static struct rng chance;
 
 static int below(int bound) {
-    return (int)choose(&chance, (uint32_t)bound);
+    return (int)rng_below(&chance, (uint32_t)bound);
 }
 
 /* A code of the page on top, but none that quits or writes a file. */
@@ -83,7 +83,7 @@ static void any_statement(void) {
 
 TEST(any_keys_at_any_size_leave_the_screen_intact) {
     unsigned seen = 0;
-    chooser_init(&chance, 99);
+    rng_init(&chance, 99);
     FOR_EACH (ring, "nodes 2\nquorum none", "nodes 5", "nodes 10") {
         open_ring(ring);
         for (int i = 0; i < 3000; i++) {
@@ -163,12 +163,11 @@ static int count_tokens(void) {
                               cell->rune == U'✗';
             const enum style style = (enum style)cell->style;
             if ((cell->rune == U'●' || cell->rune == U'○') &&
-                (style == STYLE_TOKEN_LEADER || style == STYLE_BAD)) {
+                (style == STYLE_HEARTBEAT || style == STYLE_BAD)) {
                 assert_true(has_its_sign(cell));
             }
             count += sign && d.cells->under[row][col].on == CLICK_NOTHING &&
-                     (style == STYLE_TOKEN_ELECTION || style == STYLE_TOKEN_LEADER ||
-                      style == STYLE_BAD);
+                     (style == STYLE_PRE_VOTE || style == STYLE_HEARTBEAT || style == STYLE_BAD);
         }
     }
     return count;
@@ -358,7 +357,7 @@ TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
 TEST(after_a_day_the_times_in_the_log_are_not_cut) {
     open_ring("");
     history_add(&d.playhead->history,
-                &(struct event){ .kind = EVENT_STAND, .t_us = 86372 * US_PER_S });
+                &(struct event){ .kind = EVENT_PRE_VOTE, .t_us = 86372 * US_PER_S });
     press('e');
     EXPECT_ON_SCREEN("23:59:32 ");
 }

@@ -129,7 +129,7 @@ TEST(a_bound_node_does_not_vote_and_says_when_it_would_have) {
     STORY(step, "10 A wins term 1 by ABCDE, promised 300");
     const struct event came = event("296 D gets heartbeat from C, term 2");
     struct event on = event("296 D sends C's heartbeat to E, term 2");
-    on.why = WHY_BOUND;
+    on.why = WHY_PROMISED;
     why_event(&ring, &(struct why_case){ .event = &came, .sent = &came, .answer = &on }, &why);
     says(WHY_IS_FAILED, "free to vote: D has promised its vote to A for another 4.0 ms");
     says(WHY_IS_WHAT_IF, "4.0 ms later D would be free to vote, and would have voted for it");
@@ -167,20 +167,20 @@ static void five_without(enum rule rule) {
 }
 
 TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
-    five_without(RULE_ELECTION_QUORUM);
+    five_without(RULE_PRE_VOTE_QUORUM);
     const struct event sent = event("500 B sends candidacy to B, by B");
     const struct event home = event("500 B gets candidacy from B");
     struct event role = event("500 B is in term 1");
-    role.role = ROLE_ELECTED;
-    role.why = WHY_TOKEN_HOME;
+    role.role = ROLE_CANDIDATE;
+    role.why = WHY_PRE_VOTE_WON;
     ask(&role, &home, &sent);
     assert_null(strstr(why.line[0].text, "with a quorum"));
     says(WHY_IS_FAILED, "passed on by a quorum: 1 of 5 (B), 3 needed");
     says(WHY_IS_BROKEN, "rule election-quorum is broken: rule 2 counts no quorum");
 
-    five_without(RULE_HOME_QUORUM);
+    five_without(RULE_RETURNED_QUORUM);
     struct event lease = event("500 B leases term 1 by B");
-    lease.why = WHY_QUORUM_SIGNED;
+    lease.why = WHY_QUORUM_VOTED;
     ask(&lease, NULL, NULL);
     says(WHY_IS_FAILED, "the votes of a quorum: 1 of 5 (B), 3 needed");
     says(WHY_IS_BROKEN, "rule home-quorum is broken: rule 4 takes too few votes");
@@ -220,7 +220,7 @@ TEST(every_broken_rule_is_named_in_some_answer) {
         struct event about = event("A sends B's candidacy to C");
         about.leader = B;
         for (about.kind = 0; about.kind < EVENT_COUNT && !named; about.kind++) {
-            about.message = about.kind % 2 == 0 ? MESSAGE_ELECTION : MESSAGE_LEADER;
+            about.message = about.kind % 2 == 0 ? MESSAGE_PRE_VOTE : MESSAGE_HEARTBEAT;
             for (about.why = 0; about.why < WHY_COUNT; about.why++) {
                 ask(&about, NULL, NULL);
                 named = named || has(WHY_IS_NOTE) || has(WHY_IS_BROKEN);
@@ -255,11 +255,11 @@ static void check_answer(const struct event *about, const struct event *cause,
 
 static void check_with_each_cause(const struct event *about) {
     struct event cause = blank_event(EVENT_DELIVER, about->node), sent = blank_event(EVENT_SEND, B);
-    cause.message = sent.message = MESSAGE_LEADER;
+    cause.message = sent.message = MESSAGE_HEARTBEAT;
     cause.from = sent.from = B;
     cause.to = sent.to = about->node == NODE_NONE ? A : about->node;
     cause.origin = sent.origin = C;
-    sent.signatures = nodes_of("BC");
+    sent.votes = nodes_of("BC");
     check_answer(about, NULL, NULL);
     check_answer(about, &cause, NULL);
     check_answer(about, &cause, &sent);

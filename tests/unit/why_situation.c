@@ -40,7 +40,7 @@ static void unstarted(struct elect_config config) {
 /* A hop takes 40.  With quorum majority and five nodes L is 2000, with three 1100. */
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {
     unstarted(config_of(nodes, policy, (struct timers){ .hop_us = MS(40) }));
-    put_line(text_temp("%s start", letters(set_all(nodes)).at));
+    put_line(text_temp("%s start", letters(set_all(nodes)).data));
 }
 
 static void show_story(struct text *out) {
@@ -48,7 +48,7 @@ static void show_story(struct text *out) {
     story_time(&story, &ring, trace.now_us);
     for (int i = 0; i < story.count; i++) {
         if (i > 0) text_add(out, "; ");
-        story_step_say(&story.step[i], true, out);
+        story_step_describe(&story.step[i], true, out);
     }
 }
 
@@ -289,7 +289,7 @@ TEST(a_stalled_program_is_shown_as_the_leader_only_while_there_is_no_other) {
     STORY(step, "A stalls\n"
                 "summary => A is stalled, and led when it froze (wake)\n"
                 "B leads term 2\n");
-    EXPECT_TEXT(letters(beliefs_leaders(&ring, trace.now_us)).at, "B");
+    EXPECT_TEXT(letters(beliefs_leaders(&ring, trace.now_us)).data, "B");
 }
 
 TEST(the_end_of_a_program_is_one_step_of_the_story) {
@@ -318,7 +318,7 @@ TEST(a_repeated_message_to_all_is_one_line_of_the_log) {
     }
     assert_int_equal(view_log_count(&view), before + 1);
     assert_int_equal(view_log_at(&view, 0)->times, 3);
-    EXPECT_TEXT(letters(view_log_at(&view, 0)->to).at, "AB");
+    EXPECT_TEXT(letters(view_log_at(&view, 0)->to).data, "AB");
 }
 
 TEST(a_program_answers_why_in_its_own_words) {

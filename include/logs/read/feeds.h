@@ -53,7 +53,7 @@ enum err feeds_read(struct feeds *self, struct err_info *info);
 void feeds_close(struct feeds *self);
 
 /* Why a feed has ended: "b: ended with status 255: ssh: connect to host b port 22: …". */
-void feeds_say_end(const struct feed *self, struct text *out);
+void feeds_describe_end(const struct feed *self, struct text *out);
 
 /* Names each feed after its kubectl pod, ssh host, container or file. */
 void feeds_name(struct feeds *self);

@@ -29,4 +29,4 @@ int64_t growing_now_us(const struct growing *self); /* it runs on from the newes
 bool growing_has_lines(const struct growing *self);
 uint8_t growing_member(const struct growing *self, const char *name); /* or NODE_NONE */
 /* Says that it still waits for a line about an election.  False: it does not. */
-bool growing_say_waiting(const struct growing *self, struct text *out);
+bool growing_describe_waiting(const struct growing *self, struct text *out);

@@ -13,7 +13,7 @@
 
 struct analysis;
 
-struct log_recording {
+struct log_events {
     struct trace_header header;   /* `program` is left to the caller */
     struct trace_verdict verdict; /* of the events so far */
     struct log_player *player;    /* owned */
@@ -21,8 +21,8 @@ struct log_recording {
 
 /* The analysis is borrowed until the recording is closed.  With `live` the logs are still being
  * written, so the end of a log means nothing.  ERR_NO_MEMORY; then nothing is left open. */
-enum err to_events_open(struct log_recording *self, const struct analysis *analysis, bool live);
+enum err to_events_open(struct log_events *self, const struct analysis *analysis, bool live);
 /* False: there are no more events. */
-bool to_events_next(struct log_recording *self, struct event *out);
+bool to_events_next(struct log_events *self, struct event *out);
 /* The recording may be all zero, or closed already. */
-void to_events_close(struct log_recording *self);
+void to_events_close(struct log_events *self);

@@ -63,14 +63,14 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
         if (t != best && outweighs(t, also)) also = t;
     }
     if (best == NULL && also != NULL)
-        return err_say(info, ERR_TRACE,
-                       "no line is about an election of `%.40s`, but some are from %s", wanted,
-                       also->system->name);
+        return err_describe(info, ERR_TRACE,
+                            "no line is about an election of `%.40s`, but some are from %s", wanted,
+                            also->system->name);
     if (best == NULL)
-        return err_say(info, ERR_TRACE,
-                       "no line (of %lu) is about an election of a known system; for rules of "
-                       "your own see ringleader help logs",
-                       (unsigned long)self->facts->lines);
+        return err_describe(info, ERR_TRACE,
+                            "no line (of %lu) is about an election of a known system; for rules of "
+                            "your own see ringleader help logs",
+                            (unsigned long)self->facts->lines);
     self->system = best->system;
     self->also = also != NULL && also->logs > 0 ? also->system : NULL;
     return ERR_NONE;
@@ -87,12 +87,12 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             const struct log_rule *rule = fact->rule;
             if (rule->system != analysis->system) continue;
             if ((rule->means & MEANS(FOREIGN)) != 0)
-                return err_say(info, ERR_TRACE,
-                               "%.80s:%lu is from %s, which the rules for %s would misread; for "
-                               "rules of your own see ringleader help logs",
-                               log->path, (unsigned long)fact->line_no,
-                               rule->words[0] != '\0' ? rule->words : "another system",
-                               rule->system->title);
+                return err_describe(
+                    info, ERR_TRACE,
+                    "%.80s:%lu is from %s, which the rules for %s would misread; for "
+                    "rules of your own see ringleader help logs",
+                    log->path, (unsigned long)fact->line_no,
+                    rule->words[0] != '\0' ? rule->words : "another system", rule->system->title);
             const struct entry entry = { fact->at,
                                          fact->last_us,
                                          fact,
@@ -149,9 +149,10 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     free(groups.at);
     if (wanted == NULL || found) return ERR_NONE;
     if (self->other_groups == 0)
-        return err_say(info, ERR_TRACE, "--group: these logs contain only one election");
-    return err_say(info, ERR_TRACE, "--group: no election has `%.40s` in its name; one is %.100s",
-                   wanted, self->other_group);
+        return err_describe(info, ERR_TRACE, "--group: these logs contain only one election");
+    return err_describe(info, ERR_TRACE,
+                        "--group: no election has `%.40s` in its name; one is %.100s", wanted,
+                        self->other_group);
 }
 
 /* Compares pointers to entries; lines of one log keep their order. */
@@ -263,7 +264,7 @@ enum err analysis_open(struct analysis *self, const struct facts *facts,
     err = run_steps(&analyzer, options, info);
     free(analyzer.logs);
     free(analyzer.periods.at);
-    return err == ERR_NO_MEMORY ? err_say(info, err, "out of memory") : err;
+    return err == ERR_NO_MEMORY ? err_describe(info, err, "out of memory") : err;
 }
 
 void analysis_close(struct analysis *self) {

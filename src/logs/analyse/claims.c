@@ -206,11 +206,11 @@ static bool is_new_claim(const struct claims *self, const struct entry *entry) {
 /* Did its writer see the election?  A member that was away learns of the leader much later. */
 static bool saw_election(const struct claims *self, const struct entry *entry) {
     const struct member_state *writer = &self->state[entry->member];
-    const int64_t beat_us = self->analysis->system->beat_us;
+    const int64_t heartbeat_us = self->analysis->system->heartbeat_us;
     if (entry_means(entry, MEANS_LATE)) return false;
     if (entry->fact->who[0] == '\0') /* the name comes from the votes that it received */
         return entry->at.from_us - 2 * SAME_CHANGE_US <= writer->campaigned_us;
-    if (beat_us > 0) return entry->at.from_us - beat_us * 3 / 2 <= writer->followed_us;
+    if (heartbeat_us > 0) return entry->at.from_us - heartbeat_us * 3 / 2 <= writer->followed_us;
     return entry->at.from_us - 2 * SAME_CHANGE_US <= writer->voted_us;
 }
 
@@ -237,7 +237,8 @@ static void on_hearsay(struct claims *self, const struct entry *entry) {
     }
     if (witnessed) {
         struct span from = claim->tenure.began->at;
-        from.from_us -= time_max(time_max(system->news_us, system->beat_us / 10), HEARD_WITHIN_US);
+        from.from_us -=
+            time_max(time_max(system->news_us, system->heartbeat_us / 10), HEARD_WITHIN_US);
         claim->tenure.from = claim->tenure.ready = from;
         claim->tenure.led_before = false;
     }

@@ -50,7 +50,7 @@ void contact_update(struct contact *self, const struct analysis *analysis,
     }
 
     /* a line of the leader, or of its watcher about another member */
-    if (entry_means(entry, MEANS(LEADS)) && analysis->system->beat_us > 0)
+    if (entry_means(entry, MEANS(LEADS)) && analysis->system->heartbeat_us > 0)
         *self = (struct contact){ self->leader, self->clock, entry->last_us, .beat = entry };
     if (entry->who == NODE_NONE || entry->who == self->leader) return;
     const bool misses = entry_means(entry, MEANS(MISSED) | MEANS(GONE));

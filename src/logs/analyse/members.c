@@ -20,7 +20,7 @@ enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 
 struct alias {
     const char *name;
-    struct piece host;
+    struct slice host;
     uint8_t member;
     bool watcher; /* it is the name of the member's watcher */
     bool of_file; /* it is only a file name and appears in no line */
@@ -33,7 +33,7 @@ struct resolver {
     struct alias alias[ALIASES_MAX];
     int alias_count;
     struct node_set named;                 /* members with a name other than that of their file */
-    struct piece shared[SHARED_HOSTS_MAX]; /* hosts with several members on different ports */
+    struct slice shared[SHARED_HOSTS_MAX]; /* hosts with several members on different ports */
     int shared_count;
     bool by_watchers; /* match the hosts of watchers, too */
     bool full;        /* there are more members with a log than fit */
@@ -42,28 +42,28 @@ struct resolver {
 /* ---- names ----------------------------------------------------------------------------------- */
 
 /* "b" of rabbit@b, "10.0.0.2" of http://10.0.0.2:2380, "" of a port alone */
-static struct piece host_of(const char *name) {
+static struct slice host_of(const char *name) {
     const char *scheme = strstr(name, "://"), *user = strrchr(name, '@');
     const char *at = user != NULL ? user + 1 : scheme != NULL ? scheme + 3 : name;
     const char *colon = strrchr(at, ':');
     const bool port = colon != NULL && colon[1 + strspn(colon + 1, "0123456789")] == '\0';
-    return (struct piece){ at, port ? (size_t)(colon - at) : strlen(at) };
+    return (struct slice){ at, port ? (size_t)(colon - at) : strlen(at) };
 }
 
-static bool same_host(struct piece a, struct piece b) {
-    return a.length == b.length && a.length > 0 && strncasecmp(a.at, b.at, a.length) == 0;
+static bool same_host(struct slice a, struct slice b) {
+    return a.length == b.length && a.length > 0 && strncasecmp(a.data, b.data, a.length) == 0;
 }
 
 /* "b" is short for b.example.org and for b_7f3a, but "10" is not short for 10.0.0.2. */
-static bool is_short_for(struct piece a, struct piece b) {
+static bool is_short_for(struct slice a, struct slice b) {
     return a.length > 0 && a.length < b.length &&
-           (b.at[a.length] == '.' || b.at[a.length] == '_') &&
-           strspn(a.at, "0123456789.") < a.length && strncasecmp(a.at, b.at, a.length) == 0;
+           (b.data[a.length] == '.' || b.data[a.length] == '_') &&
+           strspn(a.data, "0123456789.") < a.length && strncasecmp(a.data, b.data, a.length) == 0;
 }
 
 /* 4: the same name, 3: the name of its file, 2: the same host, 1: a similar host, 0: no match. */
 static int match_score(const struct resolver *self, const struct alias *alias, const char *name,
-                       struct piece host) {
+                       struct slice host) {
     if (alias->name == name || strcasecmp(alias->name, name) == 0) return alias->of_file ? 3 : 4;
     if (alias->of_file && set_has(self->named, alias->member)) return 0;
     if (alias->watcher && !self->by_watchers) return 0;
@@ -76,7 +76,7 @@ static int match_score(const struct resolver *self, const struct alias *alias, c
 
 /* NODE_NONE: the name is unknown or ambiguous. */
 static uint8_t find_member(const struct resolver *self, const char *name) {
-    const struct piece host = host_of(name);
+    const struct slice host = host_of(name);
     uint8_t found = NODE_NONE;
     int best = 0;
     for (int i = 0; i < self->alias_count && name[0] != '\0'; i++) {
@@ -238,10 +238,10 @@ static void find_shared_hosts(struct resolver *self) {
     for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
         const char *own = e->watcher ? "" : e->fact->me;
         const char *name = entry_means(e, MEANS_WHO_LEADS) ? e->fact->who : own;
-        const struct piece host = host_of(name);
+        const struct slice host = host_of(name);
         int i = 0;
         while (i < count && seen[i] != name) i++;
-        if (i < count || host.at[host.length] == '\0' || count == 4 * NODES_MAX) continue;
+        if (i < count || host.data[host.length] == '\0' || count == 4 * NODES_MAX) continue;
         for (i = 0; i < count && self->shared_count < SHARED_HOSTS_MAX; i++) {
             if (same_host(host_of(seen[i]), host)) self->shared[self->shared_count++] = host;
         }
@@ -364,10 +364,11 @@ enum err members_find(struct analyzer *analyzer, struct err_info *info) {
         if (self.logs[i].count == 0) assign_quiet_log(&self, i);
     }
     if (self.full)
-        return err_say(info, ERR_TRACE,
-                       "these are the logs of more than %d members; name those of one cluster, "
-                       "without its clients and agents",
-                       NODES_MAX);
+        return err_describe(
+            info, ERR_TRACE,
+            "these are the logs of more than %d members; name those of one cluster, "
+            "without its clients and agents",
+            NODES_MAX);
     find_shared_hosts(&self);
     for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++) guess_names(&self, guess);
     resolve_entries(&self);

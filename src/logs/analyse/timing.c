@@ -16,7 +16,7 @@ struct span timing_delay(const struct analysis *analysis, const struct delay *de
 int64_t timing_beat_interval_us(const struct analysis *analysis, const struct entry *beat) {
     const uint32_t times = beat->fact->times;
     const int64_t seen_us = times > 2 ? (beat->last_us - beat->at.from_us) / (times - 1) : 0;
-    return seen_us >= analysis->system->beat_us / 3 ? seen_us : analysis->system->beat_us;
+    return seen_us >= analysis->system->heartbeat_us / 3 ? seen_us : analysis->system->heartbeat_us;
 }
 
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
@@ -25,7 +25,7 @@ int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
 
 int64_t timing_notices_within_us(const struct analysis *analysis) {
     const struct log_system *system = analysis->system;
-    int64_t within_us = system->beat_us * 5 / 2;
+    int64_t within_us = system->heartbeat_us * 5 / 2;
     for (int i = 0; i < system->rule_count; i++) {
         const struct log_rule *rule = &system->rules[i];
         if ((rule->means & MEANS(DOWN)) != 0 && rule->delay.given)

@@ -219,7 +219,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     if (folded) return true;
     self->late |= fold.fact > 0 && fact->at.to_us < self->facts.at[fold.fact - 1].at.from_us;
     if (!list_add(&self->facts, *fact)) return false;
-    const char *text = pool_copy(texts, piece_of(fact->text));
+    const char *text = pool_copy(texts, slice_of(fact->text));
     self->facts.at[fold.fact].text = text;
     return text != NULL;
 }
@@ -470,7 +470,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
 
 /* ---- the builder ----------------------------------------------------------------------------- */
 
-bool builder_add(struct builder *self, struct piece text, const struct span *at, size_t facts,
+bool builder_add(struct builder *self, struct slice text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts) {
     if (at == NULL && facts == 0) return true;
     struct queued_line line = { .first = (uint32_t)(self->queued.count - facts),
@@ -481,7 +481,7 @@ bool builder_add(struct builder *self, struct piece text, const struct span *at,
         line.at = self->newest = *at;
         line.stamped = self->stamped = true;
         if (!is_coarse(*at))
-            line.hash = XXH3_64bits_withSeed(text.at, text.length, (uint64_t)at->from_us);
+            line.hash = XXH3_64bits_withSeed(text.data, text.length, (uint64_t)at->from_us);
     }
     if (!list_add(&self->lines, line)) return false;
     return self->lines.count < QUEUE_MAX || release(self, QUEUE_MAX - AHEAD, direction, texts);

@@ -38,7 +38,7 @@ struct builder {
 
 /* Adds a line whose facts the caller has appended to `queued`.  `at` is NULL if it has no time.
  * The texts of facts that are kept go into `texts`. */
-bool builder_add(struct builder *self, struct piece text, const struct span *at, size_t facts,
+bool builder_add(struct builder *self, struct slice text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts);
 
 /* Empties the queue at the end of the file. */

@@ -54,7 +54,7 @@ static const char *after_last(const char *word, char sign) {
 static bool is_among(const char *word, const char *list) {
     struct text padded = text_local(40);
     text_addf(&padded, " %s ", word);
-    return !padded.cut && strstr(list, padded.at) != NULL;
+    return !padded.cut && strstr(list, padded.data) != NULL;
 }
 
 /* The index of the first word from `from` on that is in the list, or words->count. */
@@ -138,13 +138,13 @@ void feeds_name(struct feeds *self) {
 static enum err add_feed(struct feeds *self, const char *path, struct err_info *info) {
     struct stat about;
     if (self->count == FEEDS_MAX)
-        return err_say(info, ERR_USAGE, "--follow: at most %d logs", FEEDS_MAX);
+        return err_describe(info, ERR_USAGE, "--follow: at most %d logs", FEEDS_MAX);
     if (path[strspn(path, " ")] == '\0' || strlen(path) >= sizeof self->feed[0].path)
-        return err_say(info, ERR_USAGE,
-                       "--follow: `%.60s`: expected a command or a file, of at most %d bytes", path,
-                       PROGRAM_COMMAND_BYTES - 1);
+        return err_describe(info, ERR_USAGE,
+                            "--follow: `%.60s`: expected a command or a file, of at most %d bytes",
+                            path, PROGRAM_COMMAND_BYTES - 1);
     if (trace_or_logs_is_trace(path))
-        return err_say(info, ERR_USAGE, "--follow is for logs, and %.200s is a trace", path);
+        return err_describe(info, ERR_USAGE, "--follow is for logs, and %.200s is a trace", path);
     struct feed *feed = &self->feed[self->count++];
     feed->process.out = -1;
     feed->kind = text_equal(path, "-")     ? FEED_PIPE
@@ -154,7 +154,8 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
     text_copy(feed->path, sizeof feed->path, path);
     const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
     if (feed->kind == FEED_COMMAND && is_word && !self->shell->has_command(path))
-        return err_say(info, ERR_USAGE, "--follow: there is no file and no command %.200s", path);
+        return err_describe(info, ERR_USAGE, "--follow: there is no file and no command %.200s",
+                            path);
     return ERR_NONE;
 }
 
@@ -168,14 +169,16 @@ static enum err add_folder(struct feeds *self, const char *folder, struct err_in
     struct dirent **files = NULL;
     enum err err = ERR_NONE;
     const int count = scandir(folder, &files, is_growing, alphasort);
-    if (count < 0) err = err_say(info, ERR_READ, "cannot read %.200s: %s", folder, strerror(errno));
-    if (count == 0) err = err_say(info, ERR_USAGE, "--follow: %.200s has no file *.log", folder);
+    if (count < 0)
+        err = err_describe(info, ERR_READ, "cannot read %.200s: %s", folder, strerror(errno));
+    if (count == 0)
+        err = err_describe(info, ERR_USAGE, "--follow: %.200s has no file *.log", folder);
     for (int i = 0; i < count; i++) {
         struct text path = text_local(PROGRAM_COMMAND_BYTES + 1);
         text_add(&path, folder);
-        if (path.at[path.length - 1] != '/') text_add_char(&path, '/');
+        if (path.data[path.length - 1] != '/') text_add_char(&path, '/');
         text_add(&path, files[i]->d_name);
-        if (err == ERR_NONE) err = add_feed(self, path.at, info);
+        if (err == ERR_NONE) err = add_feed(self, path.data, info);
         free(files[i]);
     }
     free(files);
@@ -188,10 +191,10 @@ static enum err start_command(struct feed *self, const struct feed_shell *shell,
     text_add(&line, "exec </dev/null 2>&1 ");
     text_add(&line, self->kind == FEED_FILE ? "tail -n +1 -F -- " : "/bin/sh -c ");
     text_add_argument(&line, self->path);
-    if (line.cut) return err_say(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
+    if (line.cut) return err_describe(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
     self->process.no_terminal = true;
     const enum err err = shell->open(info);
-    return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.at, info) : err;
+    return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.data, info) : err;
 }
 
 /* Stdin may be shared with the shell, so it stays blocking.  It is only read after poll(). */
@@ -201,9 +204,9 @@ static enum err open_pipe(struct feed *self, struct err_info *info) {
                                  : open(self->path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
     if (is_stdin) text_copy(self->path, sizeof self->path, "stdin");
     if (self->process.out < 0)
-        return err_say(info, ERR_READ, "cannot read %.200s: %s", self->path, strerror(errno));
+        return err_describe(info, ERR_READ, "cannot read %.200s: %s", self->path, strerror(errno));
     if (!isatty(self->process.out)) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
+    return err_describe(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
 }
 
 enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct feed_shell *shell,
@@ -278,7 +281,7 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
     return err;
 }
 
-void feeds_say_end(const struct feed *self, struct text *out) {
+void feeds_describe_end(const struct feed *self, struct text *out) {
     /* What ssh and sudo print when they cannot prompt, and what to do about it. */
     static const char *const remedies[][2] = {
         { "Host key verification failed", "connect once by hand" },
@@ -291,7 +294,7 @@ void feeds_say_end(const struct feed *self, struct text *out) {
     stderr_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);
     size_t i = 0;
-    while (i < COUNT_OF(remedies) && strstr(words.at, remedies[i][0]) == NULL) i++;
+    while (i < COUNT_OF(remedies) && strstr(words.data, remedies[i][0]) == NULL) i++;
     if (failed && i < COUNT_OF(remedies)) {
         text_addf(out, "no prompts here, so %s", remedies[i][1]);
     } else if (failed) {
@@ -300,5 +303,5 @@ void feeds_say_end(const struct feed *self, struct text *out) {
     } else {
         text_add(out, self->kind == FEED_COMMAND ? "its command has ended" : "its pipe is closed");
     }
-    if (words.length > 0) text_addf(out, ": %s", words.at);
+    if (words.length > 0) text_addf(out, ": %s", words.data);
 }

@@ -30,8 +30,8 @@ enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MA
 struct source {
     struct log_input *input;
     int fd;
-    struct piece head;   /* already read from fd by the caller */
-    struct piece unused; /* of `in` */
+    struct slice head;   /* already read from fd by the caller */
+    struct slice unused; /* of `in` */
     bool ended, begun;   /* fd is at its end; the input has been fed */
     bool broken;         /* the archive is truncated or damaged */
     char in[CHUNK_BYTES], out[CHUNK_BYTES];
@@ -48,18 +48,18 @@ static ssize_t read_some(int fd, char *buffer, size_t bytes) {
 
 /* Reads until `least` bytes are available or the source ends. */
 static enum err fill(struct source *self, size_t least, struct err_info *info) {
-    struct piece *head = &self->head;
-    if (self->unused.length == 0) self->unused.at = self->in;
+    struct slice *head = &self->head;
+    if (self->unused.length == 0) self->unused.data = self->in;
     while (self->unused.length < least && !self->ended) {
         char *to = self->in + self->unused.length;
         const size_t room = sizeof self->in - self->unused.length;
         ssize_t got = (ssize_t)(head->length < room ? head->length : room);
         if (got > 0) {
-            memcpy(to, head->at, (size_t)got);
-            *head = (struct piece){ head->at + got, head->length - (size_t)got };
+            memcpy(to, head->data, (size_t)got);
+            *head = (struct slice){ head->data + got, head->length - (size_t)got };
         } else if ((got = read_some(self->fd, to, room)) < 0) {
-            return err_say(info, ERR_READ, "cannot read %s: %s", self->input->path,
-                           strerror(errno));
+            return err_describe(info, ERR_READ, "cannot read %s: %s", self->input->path,
+                                strerror(errno));
         }
         self->unused.length += (size_t)got;
         self->ended = got == 0;
@@ -68,11 +68,11 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
 }
 
 static void use(struct source *self, size_t bytes) {
-    self->unused = (struct piece){ self->unused.at + bytes, self->unused.length - bytes };
+    self->unused = (struct slice){ self->unused.data + bytes, self->unused.length - bytes };
 }
 
 /* Feeds decompressed bytes to the input, unless the first ones show that it is not a log. */
-static enum err deliver(struct source *self, struct piece bytes, struct err_info *info) {
+static enum err deliver(struct source *self, struct slice bytes, struct err_info *info) {
     enum { TAR_MAGIC_AT = 257 };
     struct log_input *input = self->input;
     if (bytes.length == 0) return ERR_NONE;
@@ -81,19 +81,19 @@ static enum err deliver(struct source *self, struct piece bytes, struct err_info
         const size_t length = bytes.length < SNIFF_BYTES ? bytes.length : SNIFF_BYTES;
         size_t odd = 0;
         for (size_t i = 0; i < length; i++) {
-            const unsigned char c = (unsigned char)bytes.at[i];
-            if (c == '\0') odd += i > 0 && bytes.at[i - 1] != '\0';
+            const unsigned char c = (unsigned char)bytes.data[i];
+            if (c == '\0') odd += i > 0 && bytes.data[i - 1] != '\0';
             else odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
         if (bytes.length > TAR_MAGIC_AT + 5 &&
-            memcmp(bytes.at + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
+            memcmp(bytes.data + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
             input->refusal = "is a tar archive: unpack it and name the folder";
         else if (odd > 2 + length / 128) input->refusal = "is not a log: it is not text";
     }
     if (input->refusal != NULL)
-        return err_say(info, ERR_TRACE, "%s %s", input->path, input->refusal);
+        return err_describe(info, ERR_TRACE, "%s %s", input->path, input->refusal);
     self->begun = true;
-    return log_input_feed(input, bytes.at, bytes.length, info);
+    return log_input_feed(input, bytes.data, bytes.length, info);
 }
 
 static enum err unpack_zstd(struct source *self, struct err_info *info) {
@@ -101,7 +101,7 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
     enum err err = context != NULL ? ERR_NONE : ERR_NO_MEMORY;
     size_t wanted = 1; /* 0 at the end of a frame */
     for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
-        ZSTD_inBuffer in = { self->unused.at, self->unused.length, 0 };
+        ZSTD_inBuffer in = { self->unused.data, self->unused.length, 0 };
         ZSTD_outBuffer out = { self->out, sizeof self->out, 0 };
         wanted = ZSTD_decompressStream(context, &out, &in);
         if (ZSTD_isError(wanted)) {
@@ -110,7 +110,7 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
         }
         use(self, in.pos);
         full = out.pos == out.size;
-        err = deliver(self, (struct piece){ self->out, out.pos }, info);
+        err = deliver(self, (struct slice){ self->out, out.pos }, info);
         if (err == ERR_NONE) err = fill(self, 1, info);
     }
     ZSTD_freeDCtx(context);
@@ -142,7 +142,7 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     const char *path = self->input->path;
     int ends[2], status = 0;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-        return err_say(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+        return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
     pid_t child;
     const int fd = ends[0], error = spawn(program, ends[1], &child);
     (void)close(ends[1]);
@@ -150,15 +150,15 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     for (bool sending = true; err == ERR_NONE;) {
         struct pollfd wait = { .fd = fd, .events = sending ? POLLIN | POLLOUT : POLLIN };
         if (poll(&wait, 1, -1) < 0 && errno != EINTR) {
-            err = err_say(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
+            err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
             const ssize_t got = read_some(fd, self->out, sizeof self->out);
             if (got <= 0) break;
-            err = deliver(self, (struct piece){ self->out, (size_t)got }, info);
+            err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
         }
         if (err != ERR_NONE || (wait.revents & POLLOUT) == 0) continue;
         const ssize_t sent =
-            send(fd, self->unused.at, self->unused.length, MSG_DONTWAIT | MSG_NOSIGNAL);
+            send(fd, self->unused.data, self->unused.length, MSG_DONTWAIT | MSG_NOSIGNAL);
         const bool refused = sent < 0 && errno != EAGAIN && errno != EINTR;
         if (sent > 0) use(self, (size_t)sent);
         err = fill(self, 1, info);
@@ -167,10 +167,11 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     }
     (void)close(fd);
     if (error == ENOENT)
-        return err_say(info, err, "%s is compressed with %s, which is not installed", path,
-                       program);
+        return err_describe(info, err, "%s is compressed with %s, which is not installed", path,
+                            program);
     if (error != 0)
-        return err_say(info, err, "cannot start %s for %s: %s", program, path, strerror(error));
+        return err_describe(info, err, "cannot start %s for %s: %s", program, path,
+                            strerror(error));
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
     self->broken = status != 0;
     return err;
@@ -200,7 +201,7 @@ static enum err unpack(struct source *self, struct err_info *info) {
 static bool has_other_extension(const char *path) {
     const char *dot = strrchr(path, '.');
     return dot != NULL &&
-           piece_among(piece_of(dot + 1), "md csv tsv html yml yaml toml ini conf cfg "
+           slice_among(slice_of(dot + 1), "md csv tsv html yml yaml toml ini conf cfg "
                                           "py sh ring logs ");
 }
 
@@ -226,7 +227,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     input->needs_facts = has_other_extension(path);
     source->input = input;
     source->fd = fd;
-    source->head = (struct piece){ head, head_bytes };
+    source->head = (struct slice){ head, head_bytes };
     const enum err err = unpack(source, info);
     const bool broken = source->broken, begun = source->begun;
     free(source);
@@ -242,7 +243,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
 static enum err cannot_open(const char *path, struct err_info *info) {
     if (errno == ENOMEM) return logs_no_memory(info);
-    return err_say(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
+    return err_describe(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
 }
 
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
@@ -287,14 +288,14 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         if (err != ERR_NONE) continue;
         /* Follow links to files, but not to folders. */
         struct stat file;
-        const bool exists = !inner.cut && lstat(inner.at, &file) == 0;
+        const bool exists = !inner.cut && lstat(inner.data, &file) == 0;
         err = ERR_USAGE;
         if (exists && S_ISDIR(file.st_mode) && depth < FOLDER_DEPTH_MAX)
-            err = read_folder(self, inner.at, depth + 1, info);
-        else if (exists && stat(inner.at, &file) == 0 && S_ISREG(file.st_mode) &&
-                 !has_other_extension(inner.at))
-            err = read_file(self, inner.at, info);
-        if (err == ERR_USAGE) err = skip(self, inner.at, "is not a log", info);
+            err = read_folder(self, inner.data, depth + 1, info);
+        else if (exists && stat(inner.data, &file) == 0 && S_ISREG(file.st_mode) &&
+                 !has_other_extension(inner.data))
+            err = read_file(self, inner.data, info);
+        if (err == ERR_USAGE) err = skip(self, inner.data, "is not a log", info);
         if (err == ERR_TRACE) err = ERR_NONE;
     }
     free(entries);

@@ -36,20 +36,20 @@ static bool prepare(struct log_reader *self) {
 
 /* ---- a line ---------------------------------------------------------------------------------- */
 
-static bool is_origin(const struct origin *origin, struct piece part, struct piece source) {
-    return piece_equal(source, (struct piece){ origin->source, origin->source_length }) &&
-           piece_equal(part, (struct piece){ origin->part, origin->part_length });
+static bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
+    return slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
+           slice_equal(part, (struct slice){ origin->part, origin->part_length });
 }
 
 /* Finds or adds the line's origin.  A line without stamp and host continues the previous one. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
-    struct piece part = line->part.length > 0 ? line->part : piece_of(self->tail_file);
-    struct piece source = line->source;
+    struct slice part = line->part.length > 0 ? line->part : slice_of(self->tail_file);
+    struct slice source = line->source;
     const size_t count = self->origins.count;
     if (count > 0) {
         struct origin *last = &self->origins.at[self->last];
         const bool continues = line->stamp_count == 0 && source.length == 0;
-        if (is_origin(last, part, continues ? piece_of(last->source) : source)) return last;
+        if (is_origin(last, part, continues ? slice_of(last->source) : source)) return last;
         /* In a log without prefixes, an apparent one is a table row or a file name. */
         if (line->stamp_count == 0 && count == 1 && last->builder.stamped &&
             last->part_length + last->source_length == 0 && *self->tail_file == '\0')
@@ -60,7 +60,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
             struct origin *origin = &self->origins.at[self->last];
             if (is_origin(origin, part, source)) return origin;
         }
-        if (tries > 0) part = source = (struct piece){ 0 };
+        if (tries > 0) part = source = (struct slice){ 0 };
     }
     const struct origin origin = {
         .part = pool_name(&self->reader->pool, part),
@@ -99,10 +99,10 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     }
 
     matcher_begin(reader->matcher, line->text);
-    const struct piece *match = matcher_next(reader->matcher);
+    const struct slice *match = matcher_next(reader->matcher);
     const char *splice = match != NULL ? line_splice(line) : NULL;
     if (splice != NULL) { /* the match may belong to the other line */
-        line->rest = piece_between(splice, line->plain.at + line->plain.length);
+        line->rest = slice_between(splice, line->plain.data + line->plain.length);
         line->damaged = true;
     }
     struct builder *builder = &origin->builder;
@@ -121,20 +121,20 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 }
 
 /* Parses one row.  After a power cut, NULs stand for lost data and separate lines. */
-static bool parse_row(struct log_input *self, struct piece row, bool cut) {
-    const char *at = row.at, *end = row.at + row.length;
+static bool parse_row(struct log_input *self, struct slice row, bool cut) {
+    const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
         const char *nul = memchr(at, '\0', (size_t)(end - at));
-        struct piece bytes = piece_between(at, nul != NULL ? nul : end);
+        struct slice bytes = slice_between(at, nul != NULL ? nul : end);
         const bool too_long = bytes.length > LOG_LINE_BYTES;
         at += bytes.length;
         if (too_long) bytes.length = LOG_LINE_BYTES;
         /* The last word of a truncated line may be incomplete. */
         const bool truncated = cut || too_long || nul != NULL;
-        const char *blank = truncated ? memrchr(bytes.at, ' ', bytes.length) : NULL;
+        const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
         line.rest = line_load(self->reader->buffers,
-                              blank != NULL ? piece_between(bytes.at, blank) : bytes);
+                              blank != NULL ? slice_between(bytes.data, blank) : bytes);
         for (int count = 1; line.rest.length > 0 && count <= LINES_IN_ONE_MAX; count++) {
             line_read(self->reader->buffers, line.rest, &line);
             line.damaged |= truncated || (count == LINES_IN_ONE_MAX && line.rest.length > 0);
@@ -148,37 +148,38 @@ static bool parse_row(struct log_input *self, struct piece row, bool cut) {
 /* ---- lines that a container runtime has split ------------------------------------------------ */
 
 struct fragment {
-    struct piece text; /* what the program itself wrote */
+    struct slice text; /* what the program itself wrote */
     bool of_stderr, is_last;
 };
 
 /* `STAMP stderr P text`; the last one has F. */
-static bool is_cri_fragment(struct piece row, struct fragment *out) {
+static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
-    if (row.length < SECONDS_END + TAG_BYTES || row.at[10] != 'T') return false;
-    const char *end = row.at + row.length, *tag = memchr(row.at, ' ', row.length - TAG_BYTES + 1);
-    if (tag == NULL || tag - row.at > STAMP_BYTES_MAX) return false;
+    if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T') return false;
+    const char *end = row.data + row.length,
+               *tag = memchr(row.data, ' ', row.length - TAG_BYTES + 1);
+    if (tag == NULL || tag - row.data > STAMP_BYTES_MAX) return false;
     out->of_stderr = memcmp(tag, " stderr ", 8) == 0;
     if (!out->of_stderr && memcmp(tag, " stdout ", 8) != 0) return false;
     out->is_last = tag[8] != 'P';
-    out->text = piece_between(tag + TAG_BYTES < end ? tag + TAG_BYTES + 1 : end, end);
+    out->text = slice_between(tag + TAG_BYTES < end ? tag + TAG_BYTES + 1 : end, end);
     return true;
 }
 
 /* `{"log":"text","stream":"stderr",…`; the last fragment ends with \n.  Docker splits at 16 KiB, so
  * a shorter text without \n is complete: a collector has stripped it. */
-static bool is_docker_fragment(const struct log_input *self, struct piece row,
+static bool is_docker_fragment(const struct log_input *self, struct slice row,
                                struct fragment *out) {
     enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
     static const char stream[] = "\",\"stream\":\"std";
     const bool awaited = self->split[0].bytes.count + self->split[1].bytes.count > 0;
     if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
-        memcmp(row.at, "{\"log\":\"", START_BYTES) != 0)
+        memcmp(row.data, "{\"log\":\"", START_BYTES) != 0)
         return false;
-    const char *text = row.at + START_BYTES;
-    const char *end = piece_find(piece_between(text, row.at + row.length - 1), piece_of(stream));
+    const char *text = row.data + START_BYTES;
+    const char *end = slice_find(slice_between(text, row.data + row.length - 1), slice_of(stream));
     if (end == NULL) return false;
-    out->text = piece_between(text, end);
+    out->text = slice_between(text, end);
     out->of_stderr = end[sizeof stream - 1] == 'e';
     out->is_last = out->text.length < SPLIT_BYTES || memcmp(end - 2, "\\n", 2) == 0;
     return true;
@@ -188,7 +189,7 @@ static bool take_joined(struct log_input *self, struct split_line *line, bool cu
     if (line->bytes.count == 0) return true;
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
-    const bool good = parse_row(self, (struct piece){ line->bytes.at, line->bytes.count }, cut);
+    const bool good = parse_row(self, (struct slice){ line->bytes.at, line->bytes.count }, cut);
     self->line_no = line_no;
     line->bytes.count = 0;
     return good;
@@ -196,7 +197,7 @@ static bool take_joined(struct log_input *self, struct split_line *line, bool cu
 
 /* A row is the text between two line breaks.  Fragments are joined into one row, which has the
  * prefix of the first and the suffix of the last. */
-static bool take_row(struct log_input *self, struct piece row, bool cut) {
+static bool take_row(struct log_input *self, struct slice row, bool cut) {
     struct fragment fragment;
     self->line_no++;
     if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment))
@@ -205,9 +206,9 @@ static bool take_row(struct log_input *self, struct piece row, bool cut) {
     const bool is_first = line->bytes.count == 0;
     if (is_first && fragment.is_last) return parse_row(self, row, cut);
     if (is_first) line->line_no = self->line_no;
-    const struct piece ending = fragment.is_last ? row : fragment.text;
-    for (const char *at = is_first ? row.at : fragment.text.at;
-         at < ending.at + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
+    const struct slice ending = fragment.is_last ? row : fragment.text;
+    for (const char *at = is_first ? row.data : fragment.text.data;
+         at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
         if (!list_add(&line->bytes, *at)) return false;
     }
     return !fragment.is_last || take_joined(self, line, cut);
@@ -227,7 +228,7 @@ static bool keep_partial(struct log_input *self, const char *at, const char *end
 }
 
 static bool take_partial(struct log_input *self) {
-    const struct piece row = { self->partial.count > 0 ? self->partial.at : "",
+    const struct slice row = { self->partial.count > 0 ? self->partial.at : "",
                                self->partial.count };
     const bool cut = self->overlong;
     self->partial.count = 0;
@@ -248,7 +249,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     bool good = prepare(self->reader);
     for (const char *next; good && (next = memchr(at, '\n', (size_t)(end - at))) != NULL;
          at = next + 1) {
-        if (self->partial.count == 0) good = take_row(self, piece_between(at, next), false);
+        if (self->partial.count == 0) good = take_row(self, slice_between(at, next), false);
         else good = keep_partial(self, at, next) && take_partial(self);
     }
     return good && keep_partial(self, at, end) ? ERR_NONE : logs_no_memory(info);
@@ -270,8 +271,8 @@ struct log_input *log_input_open(struct log_reader *self, const char *path, cons
     struct log_input *input = calloc(1, sizeof *input);
     if (input == NULL) return NULL;
     input->reader = self;
-    input->path = pool_name(&self->pool, piece_of(path));
-    input->stem = stem != NULL ? pool_name(&self->pool, piece_of(stem)) : NULL;
+    input->path = pool_name(&self->pool, slice_of(path));
+    input->stem = stem != NULL ? pool_name(&self->pool, slice_of(stem)) : NULL;
     input->tail_file = "";
     if (input->path != NULL && (stem == NULL || input->stem != NULL) &&
         list_add(&self->inputs, input))
@@ -287,8 +288,8 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     *out = (struct log_explanation){ .source = "", .text = "" };
     if (!prepare(self)) return logs_no_memory(info);
     const size_t length = strcspn(line, "\n");
-    const struct piece loaded = line_load(
-        self->buffers, (struct piece){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES });
+    const struct slice loaded = line_load(
+        self->buffers, (struct slice){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES });
     if (loaded.length == 0) return ERR_NONE;
     struct log_line read;
     line_read(self->buffers, loaded, &read);
@@ -301,10 +302,10 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     out->has_day = dates.has_days;
     out->zone_s = dates.zone_s;
     out->source = pool_name(&self->pool, read.source.length > 0 ? read.source : read.part);
-    out->text = read.text.at;
+    out->text = read.text.data;
     if (out->source == NULL) return logs_no_memory(info);
     matcher_begin(self->matcher, read.text);
-    for (const struct piece *match;
+    for (const struct slice *match;
          out->fact_count < LOG_FITS_MAX && (match = matcher_next(self->matcher)) != NULL;) {
         struct fact *fact = &out->facts[out->fact_count++];
         char text[FACT_TEXT_BYTES];
@@ -313,7 +314,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         fact->at = out->at;
         fact->last_us = fact->at.from_us;
         fact->line_no = 1;
-        fact->text = pool_name(&self->pool, piece_of(text));
+        fact->text = pool_name(&self->pool, slice_of(text));
         if (fact->text == NULL) return logs_no_memory(info);
     }
     return ERR_NONE;

@@ -18,10 +18,10 @@
 struct record {
     bool stamped;
     struct stamp stamp;
-    struct piece message;        /* unescaped */
-    struct piece pairs;          /* everything else but the time: " key=value key=value" */
+    struct slice message;        /* unescaped */
+    struct slice pairs;          /* everything else but the time: " key=value key=value" */
     bool wraps;                  /* the message is another program's line: docker's, journald's */
-    struct piece host, tag, pid; /* journald's */
+    struct slice host, tag, pid; /* journald's */
     const char *end;             /* NULL: truncated or malformed */
 };
 
@@ -100,24 +100,24 @@ static bool take(struct json_parser *self, char c) {
 }
 
 static bool read_members(struct json_parser *self, int depth);
-static bool read_value(struct json_parser *self, struct piece key, int depth);
+static bool read_value(struct json_parser *self, struct slice key, int depth);
 
 /* Repeats the key for each item, as long as that leaves room for a whole line. */
-static bool read_list(struct json_parser *self, struct piece key, int depth) {
+static bool read_list(struct json_parser *self, struct slice key, int depth) {
     char name[64];
     if (key.length > sizeof name) key.length = sizeof name;
-    memcpy(name, key.at, key.length);
+    memcpy(name, key.data, key.length);
     if (take(self, ']')) return true;
     do {
         if (self->to + sizeof name + 2 > self->buffers->pairs + LOG_LINE_BYTES) return false;
         memcpy(self->to + 1, name, key.length);
-        if (!read_value(self, (struct piece){ self->to + 1, key.length }, depth)) return false;
+        if (!read_value(self, (struct slice){ self->to + 1, key.length }, depth)) return false;
     } while (take(self, ','));
     return take(self, ']');
 }
 
 /* The key is already in the pairs, one byte past their end.  A truncated value is dropped. */
-static bool read_value(struct json_parser *self, struct piece key, int depth) {
+static bool read_value(struct json_parser *self, struct slice key, int depth) {
     char *to = self->to + 1 + key.length;
     self->at = skip_blanks(self->at);
     if (*self->at == '{' || *self->at == '[') {
@@ -157,18 +157,19 @@ static bool read_message(struct json_parser *self) {
         whole = end != NULL;
         if (!whole) end = strrchr(message, ' ');
     }
-    self->out->message = piece_between(message, end != NULL ? end : message);
+    self->out->message = slice_between(message, end != NULL ? end : message);
     return whole;
 }
 
 #define IS(key, word)                                                                              \
-    ((key).length == sizeof(word) - 1 && memcmp((key).at, word, (key).length) == 0)
+    ((key).length == sizeof(word) - 1 && memcmp((key).data, word, (key).length) == 0)
 
-static bool read_top_value(struct json_parser *self, struct piece key) {
+static bool read_top_value(struct json_parser *self, struct slice key) {
     struct record *out = self->out;
     const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
     self->at = skip_blanks(self->at);
-    if (out->message.at == NULL && (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) &&
+    if (out->message.data == NULL &&
+        (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) &&
         (wraps || IS(key, "msg") || IS(key, "message") || IS(key, "@message"))) {
         out->wraps = wraps;
         return read_message(self);
@@ -180,7 +181,7 @@ static bool read_top_value(struct json_parser *self, struct piece key) {
     char *pair = self->to;
     if (!read_value(self, key, 1)) return false;
     if (is_string) { /* journald's fields */
-        const struct piece value = piece_between(key.at + key.length + 1, self->to);
+        const struct slice value = slice_between(key.data + key.length + 1, self->to);
         if (IS(key, "_HOSTNAME")) out->host = value;
         else if (IS(key, "SYSLOG_IDENTIFIER")) out->tag = value;
         else if (IS(key, "_PID") || IS(key, "SYSLOG_PID")) out->pid = value;
@@ -202,7 +203,7 @@ static bool read_members(struct json_parser *self, int depth) {
         self->at = skip_blanks(self->at);
         const char *end = *self->at == '"' ? copy_string(self, self->to + 1) : NULL;
         if (end == NULL || !take(self, ':')) return false;
-        const struct piece key = piece_between(self->to + 1, end);
+        const struct slice key = slice_between(self->to + 1, end);
         if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth))) return false;
     } while (take(self, ','));
     return take(self, '}');
@@ -213,14 +214,14 @@ static void record_read(const char *at, struct record_buffers *buffers, struct r
     struct json_parser json_parser = { at + 1, buffers->pairs, buffers, out };
     *out = (struct record){ 0 };
     if (read_members(&json_parser, 1)) out->end = json_parser.at;
-    out->pairs = piece_between(buffers->pairs, json_parser.to);
+    out->pairs = slice_between(buffers->pairs, json_parser.to);
 }
 
 enum { NAME_BYTES_MAX = 253, LABEL_BYTES_MAX = 100, OUTER_LABELS = 3, INNER_LABELS = 1 };
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
-static struct piece clean(char *at, char *end) {
+static struct slice clean(char *at, char *end) {
     char *to = memchr(at, '\x1b', (size_t)(end - at));
     if (to != NULL) {
         for (const char *from = to; from < end;) {
@@ -235,11 +236,11 @@ static struct piece clean(char *at, char *end) {
     }
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n')) end--;
     memset(end, 0, LOG_SLACK_BYTES);
-    return piece_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
+    return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 
-struct piece line_load(struct line_buffers *buffers, struct piece bytes) {
-    memcpy(buffers->line, bytes.at, bytes.length);
+struct slice line_load(struct line_buffers *buffers, struct slice bytes) {
+    memcpy(buffers->line, bytes.data, bytes.length);
     return clean(buffers->line, buffers->line + bytes.length);
 }
 
@@ -257,36 +258,36 @@ static const char *skip_path(const char *at) {
     return at;
 }
 
-static bool has_digit(struct piece word) {
+static bool has_digit(struct slice word) {
     for (size_t i = 0; i < word.length; i++) {
-        if (is_digit(word.at[i])) return true;
+        if (is_digit(word.data[i])) return true;
     }
     return false;
 }
 
-static bool is_level(struct piece word) {
+static bool is_level(struct slice word) {
     char lower[8];
-    if (word.length == 1) return strchr("IWEF", *word.at) != NULL;
+    if (word.length == 1) return strchr("IWEF", *word.data) != NULL;
     if (word.length > sizeof lower) return false;
-    for (size_t i = 0; i < word.length; i++) lower[i] = (char)(word.at[i] | 0x20);
-    return piece_among((struct piece){ lower, word.length },
+    for (size_t i = 0; i < word.length; i++) lower[i] = (char)(word.data[i] | 0x20);
+    return slice_among((struct slice){ lower, word.length },
                        "info warn warning error debug trace notice fatal critical crit err inf wrn "
                        "dbg log panic severe stdout stderr ");
 }
 
 /* ---- prefixes added by tools ----------------------------------------------------------------- */
 
-static bool is_file(struct piece path) {
-    const char *slash = memrchr(path.at, '/', path.length), *end = path.at + path.length;
-    const char *at = slash != NULL ? slash + 1 : path.at;
-    if (slash != NULL && !is_blank(end[1]) && end[1] != '/' && !is_digit(*path.at) &&
+static bool is_file(struct slice path) {
+    const char *slash = memrchr(path.data, '/', path.length), *end = path.data + path.length;
+    const char *at = slash != NULL ? slash + 1 : path.data;
+    if (slash != NULL && !is_blank(end[1]) && end[1] != '/' && !is_digit(*path.data) &&
         memchr(at, '.', (size_t)(end - at)) == NULL)
         return true;
     for (bool first = true; at < end; first = false) {
         const char *word = at;
         while (at < end && *at != '.' && *at != '-') at++;
-        if (first ? piece_among(piece_between(word, at), "syslog messages ")
-                  : word[-1] == '.' && piece_among(piece_between(word, at), "log txt json out "))
+        if (first ? slice_among(slice_between(word, at), "syslog messages ")
+                  : word[-1] == '.' && slice_among(slice_between(word, at), "log txt json out "))
             return true;
         at++;
     }
@@ -298,8 +299,8 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     if (*at == '[' && text_starts(at, "[pod/")) {
         const char *name = at + strlen("[pod/"), *end = skip_path(name);
         if (*end != ']') return at;
-        out->source = piece_between(name, skip_name(name));
-        out->part = piece_between(name, end);
+        out->source = slice_between(name, skip_name(name));
+        out->part = slice_between(name, end);
         return end + 1 + (end[1] == ' ');
     }
     const bool is_date = skip_digits(at) == at + 4 && at[4] != '\0' &&
@@ -309,44 +310,47 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     const char *end = skip_path(at), *bar = skip_blanks(end);
     if (end == at) return at;
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') &&
-        !is_level(piece_between(at, end))) {
-        out->source = piece_between(at, end);
+        !is_level(slice_between(at, end))) {
+        out->source = slice_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
-    if (*end != ':' || skip_digits(at) == end || !is_file(piece_between(at, end))) return at;
-    out->part = piece_between(at, end);
+    if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end))) return at;
+    out->part = slice_between(at, end);
     return end + 1;
 }
 
 /* ---- finding a stamp ------------------------------------------------------------------------- */
 
 /* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, `raft`? */
-static bool leads_to_stamp(struct piece start) {
-    const char last = start.at[start.length - 1];
+static bool leads_to_stamp(struct slice start) {
+    const char last = start.data[start.length - 1];
     if (last == '"' || last == '\'') start.length--;
     if (start.length == 0 || last == '[' || last == '(' || last == '>') return true;
-    if (last == ':') return skip_digits(start.at) == start.at + start.length - 1;
-    if (start.at[start.length - 1] == '=') return piece_among(start, "time= ts= t= timestamp= ");
-    return last == 't' && piece_is(start, "raft");
+    if (last == ':') return skip_digits(start.data) == start.data + start.length - 1;
+    if (start.data[start.length - 1] == '=') return slice_among(start, "time= ts= t= timestamp= ");
+    return last == 't' && slice_is(start, "raft");
 }
 
 /* The host name in a line's first word, as in `web-1 2024/03/05 …`, if there is one. */
-static struct piece name_in(struct piece word) {
-    const bool bracketed = word.length > 2 && *word.at == '[' && word.at[word.length - 1] == ']';
-    if (bracketed) word = (struct piece){ word.at + 1, word.length - 2 };
-    else if (word.length > 1 && word.at[word.length - 1] == ':' && has_digit(word)) word.length--;
-    if (skip_name(word.at) != word.at + word.length || is_level(word)) return (struct piece){ 0 };
-    const bool is_address = is_digit(*word.at) && memchr(word.at, '.', word.length) != NULL &&
-                            memchr(word.at, '.', word.length) != memrchr(word.at, '.', word.length);
+static struct slice name_in(struct slice word) {
+    const bool bracketed =
+        word.length > 2 && *word.data == '[' && word.data[word.length - 1] == ']';
+    if (bracketed) word = (struct slice){ word.data + 1, word.length - 2 };
+    else if (word.length > 1 && word.data[word.length - 1] == ':' && has_digit(word)) word.length--;
+    if (skip_name(word.data) != word.data + word.length || is_level(word))
+        return (struct slice){ 0 };
+    const bool is_address =
+        is_digit(*word.data) && memchr(word.data, '.', word.length) != NULL &&
+        memchr(word.data, '.', word.length) != memrchr(word.data, '.', word.length);
     const bool is_name =
-        is_letter(*word.at) &&
-        (has_digit(word) || (!bracketed && (is_lower(*word.at) || word.length == 1)));
-    return is_address || is_name ? word : (struct piece){ 0 };
+        is_letter(*word.data) &&
+        (has_digit(word) || (!bracketed && (is_lower(*word.data) || word.length == 1)));
+    return is_address || is_name ? word : (struct slice){ 0 };
 }
 
 struct found_stamp {
     const char *start, *end;
-    struct piece name;
+    struct slice name;
 };
 
 /* Looks for a stamp in one word.  If there is none, out->end is the end of the word. */
@@ -356,7 +360,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
         if (!is_digit(*at) && !is_upper(*at)) continue;
         if (at > word &&
-            ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(piece_between(word, at))))
+            ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(slice_between(word, at))))
             continue;
         out->start = at;
         out->end = timestamp_read(at, stamp);
@@ -369,7 +373,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
 
 static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
                        struct found_stamp *out) {
-    out->name = (struct piece){ 0 };
+    out->name = (struct slice){ 0 };
     out->start = at;
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
         out->end = timestamp_read_epoch(at, stamp);
@@ -379,15 +383,15 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
         const char *start = skip_blanks(at);
         if (*start == '\0') return false;
         if (stamp_in_word(start, labels == 0, stamp, out)) return true;
-        const struct piece word = piece_between(start, out->end);
+        const struct slice word = slice_between(start, out->end);
         if (labels == (outermost ? OUTER_LABELS : INNER_LABELS)) return false;
         const bool may_be_name = outermost && labels == 0 && start == at;
         if (may_be_name) out->name = name_in(word);
         /* Only names and labels may precede a stamp, not the words of a sentence. */
-        const char last = word.at[word.length - 1];
-        const struct piece label = { word.at, word.length - (last == ':' && word.length > 1) };
-        if (!(may_be_name && out->name.length > 0) && *label.at != '[' && last != ']' &&
-            !has_digit(label) && memchr(label.at, '=', label.length) == NULL && !is_level(label))
+        const char last = word.data[word.length - 1];
+        const struct slice label = { word.data, word.length - (last == ':' && word.length > 1) };
+        if (!(may_be_name && out->name.length > 0) && *label.data != '[' && last != ']' &&
+            !has_digit(label) && memchr(label.data, '=', label.length) == NULL && !is_level(label))
             return false;
         at = out->end;
     }
@@ -399,14 +403,14 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
 struct parser {
     struct line_buffers *buffers;
     struct log_line *out;
-    struct piece before;     /* the text between the last two stamps */
+    struct slice before;     /* the text between the last two stamps */
     const char *after_stamp; /* the end of the last stamp, or the start of the line */
     const char *at;          /* where to look for the next stamp or record */
     const char *end;
     bool unwrapped; /* the text is now in the `wrapped` buffer */
 };
 
-static void name_source(struct log_line *out, struct piece name) {
+static void name_source(struct log_line *out, struct slice name) {
     if (out->source.length == 0) out->source = name;
 }
 
@@ -423,15 +427,15 @@ static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
     if (has_pid) end = skip_digits(end + 1) + 1;
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
-        (!has_pid && stamp->form != STAMP_SYSLOG) || is_level(piece_between(host, host_end)))
+        (!has_pid && stamp->form != STAMP_SYSLOG) || is_level(slice_between(host, host_end)))
         return;
-    name_source(self->out, piece_between(host, host_end));
+    name_source(self->out, slice_between(host, host_end));
     self->at = end + 1;
 }
 
-static char *put(char *to, struct piece text, size_t most) {
+static char *put(char *to, struct slice text, size_t most) {
     const size_t length = text.length < most ? text.length : most;
-    if (length > 0) memcpy(to, text.at, length);
+    if (length > 0) memcpy(to, text.data, length);
     return to + length;
 }
 
@@ -439,7 +443,7 @@ static char *put(char *to, struct piece text, size_t most) {
 static void unwrap(struct parser *self, const struct record *record) {
     char *start = self->buffers->wrapped, *to = start;
     to = put(to, record->host, NAME_BYTES_MAX);
-    name_source(self->out, piece_between(start, to));
+    name_source(self->out, slice_between(start, to));
     if (record->tag.length > 0) {
         *to++ = ' ';
         to = put(to, record->tag, NAME_BYTES_MAX);
@@ -449,27 +453,27 @@ static void unwrap(struct parser *self, const struct record *record) {
             *to++ = ']';
         }
     }
-    if (to > start) to = put(to, piece_of(": "), 2);
-    const struct piece line =
+    if (to > start) to = put(to, slice_of(": "), 2);
+    const struct slice line =
         clean(to, put(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)));
-    self->before = (struct piece){ 0 };
+    self->before = (struct slice){ 0 };
     self->after_stamp = start;
     self->at = to;
-    self->end = line.at + line.length;
+    self->end = line.data + line.length;
     self->unwrapped = true;
 }
 
-static struct piece take_word(const char **at) {
+static struct slice take_word(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
-    return piece_is(piece_between(word, *at), "-") ? (struct piece){ 0 } : piece_between(word, *at);
+    return slice_is(slice_between(word, *at), "-") ? (struct slice){ 0 } : slice_between(word, *at);
 }
 
 /* RFC 5424: `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` */
 static bool pass_rfc5424(struct parser *self) {
-    const struct piece before = self->before;
-    if (self->unwrapped || before.length < 5 || *before.at != '<' ||
-        !text_starts(skip_digits(before.at + 1), ">1 "))
+    const struct slice before = self->before;
+    if (self->unwrapped || before.length < 5 || *before.data != '<' ||
+        !text_starts(skip_digits(before.data + 1), ">1 "))
         return false;
     const char *at = self->at;
     struct record record = { 0 };
@@ -480,7 +484,7 @@ static bool pass_rfc5424(struct parser *self) {
     at = skip_blanks(at);
     if (*at == '-') at++;
     while (*at == '[' && strchr(at, ']') != NULL) at = strchr(at, ']') + 1;
-    record.message = piece_between(skip_blanks(at), self->end);
+    record.message = slice_between(skip_blanks(at), self->end);
     unwrap(self, &record);
     return true;
 }
@@ -501,7 +505,7 @@ static bool pass_stamp(struct parser *self) {
     if (!find_stamp(self->at, out->stamp_count == 0, stamp, &found)) return false;
     out->stamp_count++;
     name_source(out, found.name);
-    self->before = piece_between(self->after_stamp, found.start);
+    self->before = slice_between(self->after_stamp, found.start);
     self->at = self->after_stamp = found.end;
     const char *at = found.end;
     if (at[0] == ' ' && at[1] == 's' &&
@@ -532,10 +536,10 @@ static bool read_record(struct parser *self, const char *start) {
     const char *next = truncated ? NULL : record_at(record.end);
     const char *colon = truncated ? strchr(start, ':') : NULL;
     if (colon != NULL)
-        next = piece_find(piece_between(colon, self->end), piece_between(start, colon));
+        next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
     out->damaged |= truncated;
     if (next != NULL && !self->unwrapped) {
-        out->rest = piece_between(next, self->end);
+        out->rest = slice_between(next, self->end);
         if (truncated) {
             char *cut = self->buffers->line + (next - self->buffers->line);
             *cut = '\0';
@@ -545,43 +549,43 @@ static bool read_record(struct parser *self, const char *start) {
     }
     if (record.stamped && out->stamp_count < STAMPS_MAX)
         out->stamps[out->stamp_count++] = record.stamp;
-    out->plain = (struct piece){ 0 };
+    out->plain = (struct slice){ 0 };
     if (record.wraps && !self->unwrapped) {
         unwrap(self, &record);
         return false;
     }
     const char *sender = skip_blanks(self->after_stamp);
-    char *to = put(self->buffers->text, piece_between(sender < start ? sender : start, start),
+    char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
                    LOG_LINE_BYTES / 2);
     to = put(to, record.message, SIZE_MAX);
     while (to > self->buffers->text && is_blank(to[-1])) to--;
     if (to == self->buffers->text && record.pairs.length > 0)
-        record.pairs = (struct piece){ record.pairs.at + 1, record.pairs.length - 1 };
+        record.pairs = (struct slice){ record.pairs.data + 1, record.pairs.length - 1 };
     to = put(to, record.pairs, SIZE_MAX);
     memset(to, 0, LOG_SLACK_BYTES);
-    out->text = piece_between(self->buffers->text, to);
+    out->text = slice_between(self->buffers->text, to);
     return true;
 }
 
-void line_read(struct line_buffers *buffers, struct piece line, struct log_line *out) {
-    out->part = out->source = out->rest = (struct piece){ 0 };
+void line_read(struct line_buffers *buffers, struct slice line, struct log_line *out) {
+    out->part = out->source = out->rest = (struct slice){ 0 };
     out->stamp_count = 0;
     out->damaged = false;
     out->bar = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;
-    const char *end = line.at + line.length;
-    if (*line.at == '-' && text_starts(line.at, "--") &&
-        (line.length == 2 || (line.at[2] == ' ' && text_equal(end - 3, " --")))) {
+    const char *end = line.data + line.length;
+    if (*line.data == '-' && text_starts(line.data, "--") &&
+        (line.length == 2 || (line.data[2] == ' ' && text_equal(end - 3, " --")))) {
         out->kind = LINE_REMARK;
-    } else if (*line.at == '=' && line.length >= 9 && text_starts(line.at, "==> ") &&
+    } else if (*line.data == '=' && line.length >= 9 && text_starts(line.data, "==> ") &&
                text_equal(end - 4, " <==")) {
         out->kind = LINE_TAIL_HEADER;
-        out->part = piece_between(line.at + 4, end - 4);
+        out->part = slice_between(line.data + 4, end - 4);
     }
 
     /* Peel off the wrappers, from the outside in. */
-    const char *start = skip_prefix(line.at, out);
+    const char *start = skip_prefix(line.data, out);
     struct parser parser = { buffers, out, { 0 }, start, start, end, false };
     while (out->kind == LINE_MESSAGE) {
         const char *record = record_at(parser.at);
@@ -594,28 +598,28 @@ void line_read(struct line_buffers *buffers, struct piece line, struct log_line 
         *to++ = '|';
     }
     /* zap's console format ends the message with a tab and a record. */
-    const struct piece message = piece_between(parser.after_stamp, parser.end);
+    const struct slice message = slice_between(parser.after_stamp, parser.end);
     const char *tab = message.length > 0 && parser.end[-1] == '}'
-                          ? memrchr(message.at, '\t', message.length)
+                          ? memrchr(message.data, '\t', message.length)
                           : NULL;
     struct record record;
     record.end = NULL;
     if (tab != NULL && record_at(tab) == tab + 1) record_read(tab + 1, &buffers->record, &record);
     if (record.end != parser.end) to = put(to, message, SIZE_MAX);
-    else to = put(put(to, piece_between(message.at, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+    else to = put(put(to, slice_between(message.data, tab), SIZE_MAX), record.pairs, SIZE_MAX);
     memset(to, 0, LOG_SLACK_BYTES);
-    out->text = piece_between(buffers->text, to);
+    out->text = slice_between(buffers->text, to);
 }
 
 const char *line_splice(const struct log_line *self) {
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
     if (self->plain.length == 0) return NULL;
-    const char *start = skip_blanks(self->plain.at);
+    const char *start = skip_blanks(self->plain.data);
     struct stamp own, other;
-    const char *at = timestamp_read(start, &own), *end = self->plain.at + self->plain.length;
+    const char *at = timestamp_read(start, &own), *end = self->plain.data + self->plain.length;
     if (at == NULL || own.form == STAMP_CLOCK) return NULL;
-    const struct piece prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
-    for (; (at = piece_find(piece_between(at, end), prefix)) != NULL; at++) {
+    const struct slice prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
+    for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
         if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
             timestamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
             return at;
@@ -625,22 +629,23 @@ const char *line_splice(const struct log_line *self) {
 
 /* ---- excerpts -------------------------------------------------------------------------------- */
 
-void line_excerpt(const struct log_line *self, struct piece match, char *out) {
+void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
     enum { ROOM = FACT_TEXT_BYTES - 2 * sizeof dots };
     if (self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES) {
-        *put(out, piece_between(skip_blanks(self->plain.at), self->plain.at + self->plain.length),
+        *put(out,
+             slice_between(skip_blanks(self->plain.data), self->plain.data + self->plain.length),
              SIZE_MAX) = '\0';
         return;
     }
-    const char *text = self->text.at, *end = text + self->text.length;
+    const char *text = self->text.data, *end = text + self->text.length;
     const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
-    if (match.at + match.length - from > ROOM && match.at > from) {
-        from = match.at;
-        out = put(out, piece_of(dots), SIZE_MAX);
+    if (match.data + match.length - from > ROOM && match.data > from) {
+        from = match.data;
+        out = put(out, slice_of(dots), SIZE_MAX);
     }
     const char *to = end - from > ROOM ? from + ROOM : end;
     while (to > from && (*to & 0xC0) == 0x80) to--;
-    out = put(out, piece_between(from, to), SIZE_MAX);
-    *put(out, piece_of(to < end ? dots : ""), SIZE_MAX) = '\0';
+    out = put(out, slice_between(from, to), SIZE_MAX);
+    *put(out, slice_of(to < end ? dots : ""), SIZE_MAX) = '\0';
 }

@@ -34,26 +34,26 @@ enum line_kind {
 /* Points into the buffers; valid until the next line is read.  Absent pieces are empty. */
 struct log_line {
     enum line_kind kind;
-    struct piece part;               /* the file or container named by grep, tail or kubectl */
-    struct piece source;             /* as in `struct log` */
+    struct slice part;               /* the file or container named by grep, tail or kubectl */
+    struct slice source;             /* as in `struct log` */
     struct stamp stamps[STAMPS_MAX]; /* the outermost first */
     int stamp_count;
-    struct piece text;  /* what patterns are matched against */
+    struct slice text;  /* what patterns are matched against */
     size_t bar;         /* offset of the `|` that replaces the stamp; SIZE_MAX: none */
-    struct piece plain; /* the original text, unless it is JSON */
+    struct slice plain; /* the original text, unless it is JSON */
     bool damaged;
-    struct piece rest; /* another line that follows without a line break */
+    struct slice rest; /* another line that follows without a line break */
 };
 
 /* Copies a line (no NULs, at most LOG_LINE_BYTES) into the buffers, dropping colours, a byte order
  * mark and trailing blanks. */
-struct piece line_load(struct line_buffers *buffers, struct piece bytes);
+struct slice line_load(struct line_buffers *buffers, struct slice bytes);
 
 /* Parses a loaded line or a `rest` of it, which must not be empty. */
-void line_read(struct line_buffers *buffers, struct piece line, struct log_line *out);
+void line_read(struct line_buffers *buffers, struct slice line, struct log_line *out);
 
 /* Where in `plain` another line starts in mid-word, or NULL.  Too slow to call for every line. */
 const char *line_splice(const struct log_line *self);
 
 /* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL. */
-void line_excerpt(const struct log_line *self, struct piece match, char *out);
+void line_excerpt(const struct log_line *self, struct slice match, char *out);

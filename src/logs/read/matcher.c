@@ -28,7 +28,7 @@ struct matcher {
     LIST(struct compiled_rule) rules; /* of all files, in order */
     struct prefilter prefilter;
     /* ---- of the current line */
-    struct piece line;
+    struct slice line;
     const struct log_system *decided; /* one of its rules has matched */
     const struct compiled_rule *matched;
     struct match match;
@@ -53,7 +53,7 @@ enum err matcher_add_rules(struct matcher *matcher, const char *path, const char
     REQUIRE(matcher->prefilter.candidates == NULL);
     struct rule_file *file = list_grow(&matcher->files) ? calloc(1, sizeof *file) : NULL;
     if (file == NULL) return logs_no_memory(info);
-    const enum err err = rules_read(file, piece_of(path), (struct piece){ text, length }, info);
+    const enum err err = rules_read(file, slice_of(path), (struct slice){ text, length }, info);
     if (err != ERR_NONE) {
         rules_free(file);
         return err;
@@ -74,7 +74,7 @@ bool matcher_compile(struct matcher *self) {
         const struct rule_file *file = self->files.at[f];
         for (size_t i = 0; i < file->rules.count; i++) {
             const struct compiled_rule rule = { &file->rules.at[i], &file->patterns.at[i] };
-            struct piece literals[CHOICES_MAX];
+            struct slice literals[CHOICES_MAX];
             for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
                 if (!prefilter_add(&self->prefilter, literals[count], (uint32_t)self->rules.count))
                     return false;
@@ -85,18 +85,18 @@ bool matcher_compile(struct matcher *self) {
     return prefilter_finish(&self->prefilter, self->rules.count);
 }
 
-void matcher_begin(struct matcher *self, struct piece line) {
+void matcher_begin(struct matcher *self, struct slice line) {
     self->line = line;
     self->decided = NULL;
     self->repeats_left = 0;
     prefilter_scan(&self->prefilter, line);
 }
 
-const struct piece *matcher_next(struct matcher *self) {
-    struct piece *whole = &self->match.whole;
+const struct slice *matcher_next(struct matcher *self) {
+    struct slice *whole = &self->match.whole;
     if (self->repeats_left > 0) {
-        const struct piece rest =
-            piece_between(whole->at + whole->length, self->line.at + self->line.length);
+        const struct slice rest =
+            slice_between(whole->data + whole->length, self->line.data + self->line.length);
         self->repeats_left--;
         if (pattern_find(self->matched->pattern, rest, &self->match)) return whole;
     }
@@ -115,7 +115,7 @@ const struct piece *matcher_next(struct matcher *self) {
 
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     const struct match *match = &self->match;
-    const struct piece *field = match->field;
+    const struct slice *field = match->field;
     *out = (struct fact){
         .rule = self->matched->rule,
         .me = pool_name(pool, field[PATTERN_ME]),
@@ -131,15 +131,15 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
     };
 
     /* {ip} and {port} make one name, which stands in for {who} or else {as}. */
-    const struct piece ip = field[PATTERN_IP], port = field[PATTERN_PORT];
+    const struct slice ip = field[PATTERN_IP], port = field[PATTERN_PORT];
     const char **name = field[PATTERN_WHO].length == 0 ? &out->who : &out->as;
     if (ip.length > 0 && (field[PATTERN_WHO].length == 0 || field[PATTERN_AS].length == 0)) {
         char both[2 * PATTERN_FIELD_BYTES_MAX + 1];
-        memcpy(both, ip.at, ip.length);
+        memcpy(both, ip.data, ip.length);
         both[ip.length] = ':';
-        if (port.length > 0) memcpy(both + ip.length + 1, port.at, port.length);
+        if (port.length > 0) memcpy(both + ip.length + 1, port.data, port.length);
         *name =
-            pool_name(pool, (struct piece){ both, ip.length + (port.length > 0) + port.length });
+            pool_name(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
     return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
            out->key != NULL;

@@ -21,11 +21,11 @@ void matcher_close(struct matcher *self);
 bool matcher_compile(struct matcher *self);
 
 /* Starts on the `text` of a parsed line. */
-void matcher_begin(struct matcher *self, struct piece line);
+void matcher_begin(struct matcher *self, struct slice line);
 
 /* The part of the line that the next rule matches, or NULL.  Per system only the first matching
  * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
-const struct piece *matcher_next(struct matcher *self);
+const struct slice *matcher_next(struct matcher *self);
 
 /* The fact for that match, without time, line number and text.  False: no memory. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out);

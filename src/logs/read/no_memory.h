@@ -4,5 +4,5 @@
 #include "base/error.h"
 
 static inline enum err logs_no_memory(struct err_info *info) {
-    return err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 }

@@ -37,17 +37,17 @@ static const uint8_t field_shapes[] = {
 #undef X
 };
 
-static struct piece text_of(const struct pattern *self, const struct pattern_token *token) {
-    return (struct piece){ self->text + token->at, token->length };
+static struct slice text_of(const struct pattern *self, const struct pattern_token *token) {
+    return (struct slice){ self->text + token->at, token->length };
 }
 
 /* Removes the first alternative from a token's text; after the last, rest->at is NULL.  Plain text
  * is a choice of one. */
-static struct piece next_choice(const struct pattern_token *token, struct piece *rest) {
-    const struct piece all = *rest;
-    const char *bar = token->shape == CAPTURE_CHOICE ? memchr(all.at, '|', all.length) : NULL;
-    *rest = bar != NULL ? piece_between(bar + 1, all.at + all.length) : (struct piece){ 0 };
-    return bar != NULL ? piece_between(all.at, bar) : all;
+static struct slice next_choice(const struct pattern_token *token, struct slice *rest) {
+    const struct slice all = *rest;
+    const char *bar = token->shape == CAPTURE_CHOICE ? memchr(all.data, '|', all.length) : NULL;
+    *rest = bar != NULL ? slice_between(bar + 1, all.data + all.length) : (struct slice){ 0 };
+    return bar != NULL ? slice_between(all.data, bar) : all;
 }
 
 static bool is_captured(unsigned field) {
@@ -57,27 +57,27 @@ static bool is_captured(unsigned field) {
 /* ---- parsing a pattern ----------------------------------------------------------------------- */
 
 /* The text in the braces that open at `at`, if they are properly closed. */
-static struct piece in_braces(struct piece text, size_t at) {
-    if (text.at[at] != '{') return (struct piece){ 0 };
+static struct slice in_braces(struct slice text, size_t at) {
+    if (text.data[at] != '{') return (struct slice){ 0 };
     size_t end = at + 1;
-    while (end < text.length && text.at[end] != '{' && text.at[end] != '}') end++;
-    if (end == text.length || text.at[end] != '}') return (struct piece){ 0 };
-    return (struct piece){ text.at + at + 1, end - at - 1 };
+    while (end < text.length && text.data[end] != '{' && text.data[end] != '}') end++;
+    if (end == text.length || text.data[end] != '}') return (struct slice){ 0 };
+    return (struct slice){ text.data + at + 1, end - at - 1 };
 }
 
 /* Parses the token at `at` and returns its length; 0 if it is plain text. */
-static size_t special_at(struct piece text, size_t at, struct pattern_token *out) {
+static size_t special_at(struct slice text, size_t at, struct pattern_token *out) {
     *out = (struct pattern_token){ .shape = CAPTURE_END };
-    if (text.at[at] == '$') return at + 1 == text.length ? 1 : 0;
+    if (text.data[at] == '$') return at + 1 == text.length ? 1 : 0;
     out->shape = CAPTURE_GAP;
-    if (text.at[at] == '.')
-        return text.length - at >= 3 && text_starts(text.at + at, "...") ? 3 : 0;
-    const struct piece inner = in_braces(text, at);
+    if (text.data[at] == '.')
+        return text.length - at >= 3 && text_starts(text.data + at, "...") ? 3 : 0;
+    const struct slice inner = in_braces(text, at);
     if (inner.length == 0) return 0;
     *out = (struct pattern_token){ CAPTURE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
-    if (memchr(inner.at, '|', inner.length) != NULL) return inner.length + 2;
+    if (memchr(inner.data, '|', inner.length) != NULL) return inner.length + 2;
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
-        if (!piece_is(inner, field_names[field])) continue;
+        if (!slice_is(inner, field_names[field])) continue;
         out->shape = field_shapes[field];
         out->field = (uint8_t)field;
         return inner.length + 2;
@@ -103,20 +103,20 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
 
 /* Finds the token whose shortest alternative is longest: a matching line must contain one of its
  * literals.  Returns how many those are; 0 if the pattern has no plain text. */
-int pattern_required_literals(const struct pattern *self, struct piece out[CHOICES_MAX]) {
+int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
     size_t longest = 0;
     int best_count = 0;
     for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
          token++) {
         if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE) continue;
-        struct piece rest = text_of(self, token), literals[CHOICES_MAX];
+        struct slice rest = text_of(self, token), literals[CHOICES_MAX];
         size_t shortest = rest.length;
         int count = 0;
-        for (; rest.at != NULL && count < CHOICES_MAX; count++) {
+        for (; rest.data != NULL && count < CHOICES_MAX; count++) {
             literals[count] = next_choice(token, &rest);
             if (literals[count].length < shortest) shortest = literals[count].length;
         }
-        if (rest.at != NULL || shortest <= longest) continue;
+        if (rest.data != NULL || shortest <= longest) continue;
         longest = shortest;
         best_count = count;
         memcpy(out, literals, (size_t)count * sizeof *out);
@@ -125,8 +125,8 @@ int pattern_required_literals(const struct pattern *self, struct piece out[CHOIC
 }
 
 /* On failure, *wrong is the offset in `text` that `message` refers to. */
-bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct text *message) {
-    *self = (struct pattern){ .text = text.at };
+bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
+    *self = (struct pattern){ .text = text.data };
     *wrong = 0;
     if (text.length > PATTERN_BYTES_MAX) {
         text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
@@ -136,14 +136,14 @@ bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct
         struct pattern_token token;
         const size_t bytes = special_at(text, at, &token);
         *wrong = at;
-        const struct piece inner = in_braces(text, at);
+        const struct slice inner = in_braces(text, at);
         if (bytes == 0 && inner.length >= 3) {
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
-            text_add_n(&word, inner.at, inner.length);
-            const char *meant = text_nearest(word.at, field_names, PATTERN_FIELD_COUNT);
-            if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.at[0]) {
-                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.at, meant);
+            text_add_n(&word, inner.data, inner.length);
+            const char *meant = text_nearest(word.data, field_names, PATTERN_FIELD_COUNT);
+            if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.data[0]) {
+                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.data, meant);
                 return false;
             }
         }
@@ -154,7 +154,7 @@ bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct
         }
         at += bytes > 0 ? bytes : 1;
     }
-    struct piece literals[CHOICES_MAX];
+    struct slice literals[CHOICES_MAX];
     *wrong = 0;
     if (pattern_required_literals(self, literals) == 0) {
         text_add(message, "a pattern needs some plain text besides its fields");
@@ -253,19 +253,19 @@ struct backtracker {
 
 static bool matches(struct backtracker *self, int index, const char *at);
 
-static bool matches_text(struct backtracker *self, int index, const char *at, struct piece text) {
-    return (size_t)(self->end - at) >= text.length && memcmp(at, text.at, text.length) == 0 &&
+static bool matches_text(struct backtracker *self, int index, const char *at, struct slice text) {
+    return (size_t)(self->end - at) >= text.length && memcmp(at, text.data, text.length) == 0 &&
            matches(self, index + 1, at + text.length);
 }
 
 /* The earliest start of any alternative of a token, or NULL.  *end is the earliest end. */
-static const char *find_texts(const struct pattern *pattern, int index, struct piece line,
+static const char *find_texts(const struct pattern *pattern, int index, struct slice line,
                               const char **end) {
     const struct pattern_token *token = &pattern->tokens[index];
     const char *first = NULL;
-    for (struct piece rest = text_of(pattern, token); rest.at != NULL;) {
-        const struct piece text = next_choice(token, &rest);
-        const char *at = text.length > 0 ? piece_find(line, text) : line.at;
+    for (struct slice rest = text_of(pattern, token); rest.data != NULL;) {
+        const struct slice text = next_choice(token, &rest);
+        const char *at = text.length > 0 ? slice_find(line, text) : line.data;
         if (at == NULL) continue;
         if (first == NULL || at + text.length < *end) *end = at + text.length;
         if (first == NULL || at < first) first = at;
@@ -279,7 +279,7 @@ static const char *find_match(struct backtracker *self, int index, const char *f
     for (const char *at = from; at <= self->end && self->steps > 0; at++) {
         if (shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) {
             const char *end,
-                *next = find_texts(self->pattern, index, piece_between(at, self->end), &end);
+                *next = find_texts(self->pattern, index, slice_between(at, self->end), &end);
             self->steps -=
                 ((shape == CAPTURE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
             if (next == NULL) return NULL;
@@ -296,12 +296,12 @@ static const char *find_match(struct backtracker *self, int index, const char *f
 
 static bool matches_field(struct backtracker *self, int index, const char *at) {
     const struct pattern_token *token = &self->pattern->tokens[index];
-    struct piece *field = &self->match->field[token->field];
-    const struct piece before = *field;
+    struct slice *field = &self->match->field[token->field];
+    const struct slice before = *field;
     const size_t most = field_length(token->shape, at);
     self->steps -= (long)most / 4;
     for (size_t i = 0; i < most && self->steps > 0; i++) {
-        const struct piece taken = { at, token->shape == CAPTURE_PHRASE ? i + 1 : most - i };
+        const struct slice taken = { at, token->shape == CAPTURE_PHRASE ? i + 1 : most - i };
         /* A shorter word must end at a word character or a `]`.  Numbers are never shortened. */
         const char last = at[taken.length - 1];
         const bool is_all = taken.length == most;
@@ -310,7 +310,8 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
             continue;
         if ((token->shape == CAPTURE_NUMBER || token->shape == CAPTURE_DURATION) && !is_all)
             continue;
-        if (before.at != NULL && is_captured(token->field) && !piece_equal(before, taken)) continue;
+        if (before.data != NULL && is_captured(token->field) && !slice_equal(before, taken))
+            continue;
         *field = taken;
         if (matches(self, index + 1, at + taken.length)) return true;
     }
@@ -320,14 +321,14 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
 
 static bool matches(struct backtracker *self, int index, const char *at) {
     if (index == self->pattern->count) {
-        self->match->whole.at = at;
+        self->match->whole.data = at;
         return true;
     }
     if (--self->steps < 0) return false;
     const struct pattern_token *token = &self->pattern->tokens[index];
-    struct piece text = text_of(self->pattern, token);
+    struct slice text = text_of(self->pattern, token);
     switch (token->shape) {
-    case CAPTURE_TEXT: return *at == *text.at && matches_text(self, index, at, text);
+    case CAPTURE_TEXT: return *at == *text.data && matches_text(self, index, at, text);
     case CAPTURE_GAP:
         if (index + 1 == self->pattern->count) return matches(self, index + 1, at);
         if (self->fails_from[index] != NULL && at >= self->fails_from[index]) return false;
@@ -336,7 +337,7 @@ static bool matches(struct backtracker *self, int index, const char *at) {
         return false;
     case CAPTURE_END: return at == self->end && matches(self, index + 1, at);
     case CAPTURE_CHOICE:
-        while (text.at != NULL) {
+        while (text.data != NULL) {
             if (matches_text(self, index, at, next_choice(token, &text))) return true;
         }
         return false;
@@ -346,13 +347,13 @@ static bool matches(struct backtracker *self, int index, const char *at) {
 
 /* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
  * line's length; beyond that, the line does not match. */
-bool pattern_find(const struct pattern *self, struct piece line, struct match *out) {
+bool pattern_find(const struct pattern *self, struct slice line, struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
-    const char *from = line.at, *end = line.at + line.length;
+    const char *from = line.data, *end = line.data + line.length;
     for (int i = 0; i < self->count; i++) {
         const unsigned shape = self->tokens[i].shape;
         if ((shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) &&
-            find_texts(self, i, piece_between(from, end), &from) == NULL)
+            find_texts(self, i, slice_between(from, end), &from) == NULL)
             return false;
     }
     struct backtracker backtracker = { .pattern = self,
@@ -361,18 +362,18 @@ bool pattern_find(const struct pattern *self, struct piece line, struct match *o
                                        .steps =
                                            STEPS_AT_LEAST + STEPS_PER_BYTE * (long)line.length };
     *out = (struct match){ 0 };
-    const char *start = find_match(&backtracker, 0, line.at);
-    if (start != NULL) out->whole = piece_between(start, out->whole.at);
+    const char *start = find_match(&backtracker, 0, line.data);
+    if (start != NULL) out->whole = slice_between(start, out->whole.data);
     return start != NULL;
 }
 
 /* `none` if the field is absent or too large. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
-    const struct piece digits = match->field[field];
+    const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
     uint64_t value = 0;
     for (size_t i = 0; i < digits.length; i++) {
-        const char c = digits.at[i];
+        const char c = digits.data[i];
         if (c != 'x')
             value = value * base + (unsigned)(is_digit(c) ? c - '0' : (c | 0x20) - 'a' + 10);
         if (value > UINT32_MAX) return none;
@@ -381,16 +382,16 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
 }
 
 int64_t pattern_duration_us(const struct match *match) {
-    const struct piece *field = match->field;
+    const struct slice *field = match->field;
     static const struct {
         enum pattern_field field;
         double us;
     } units[] = { { PATTERN_NS, 1e-3 }, { PATTERN_MS, 1e3 }, { PATTERN_S, 1e6 } };
     double us = -1;
-    if (field[PATTERN_LONG].at != NULL) (void)read_duration(field[PATTERN_LONG].at, &us);
+    if (field[PATTERN_LONG].data != NULL) (void)read_duration(field[PATTERN_LONG].data, &us);
     for (size_t i = 0; i < COUNT_OF(units) && us < 0; i++) {
-        if (field[units[i].field].at == NULL) continue;
-        (void)read_number(field[units[i].field].at, &us);
+        if (field[units[i].field].data == NULL) continue;
+        (void)read_number(field[units[i].field].data, &us);
         us *= units[i].us;
     }
     return us >= 0 && us <= LONG_MAX_US ? (int64_t)(us + 0.5) : -1;

@@ -56,21 +56,21 @@ struct pattern {
 };
 
 struct match {
-    struct piece whole;
-    struct piece field[PATTERN_FIELD_COUNT];
+    struct slice whole;
+    struct slice field[PATTERN_FIELD_COUNT];
 };
 
 /* Parses `text`, which the pattern borrows.  On failure, *wrong is the offset in `text` that
  * `message` refers to. */
-bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct text *message);
+bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message);
 
 /* Literals of which a matching line must contain at least one.  Returns how many they are; 0 if the
  * pattern has no plain text. */
-int pattern_required_literals(const struct pattern *self, struct piece out[CHOICES_MAX]);
+int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]);
 
 /* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
  * line's length; beyond that, the line does not match. */
-bool pattern_find(const struct pattern *self, struct piece line, struct match *out);
+bool pattern_find(const struct pattern *self, struct slice line, struct match *out);
 
 /* The value of a numeric field; `none` if the field is absent or too large. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none);

@@ -6,32 +6,32 @@
 #include <string.h>
 
 /* Part of a borrowed text, without a NUL; all 0: none. */
-struct piece {
-    const char *at;
+struct slice {
+    const char *data;
     size_t length;
 };
 
-static inline struct piece piece_between(const char *from, const char *to) {
-    return (struct piece){ from, (size_t)(to - from) };
+static inline struct slice slice_between(const char *from, const char *to) {
+    return (struct slice){ from, (size_t)(to - from) };
 }
 
-static inline struct piece piece_of(const char *string) {
-    return (struct piece){ string, strlen(string) };
+static inline struct slice slice_of(const char *string) {
+    return (struct slice){ string, strlen(string) };
 }
 
-static inline bool piece_equal(struct piece a, struct piece b) {
-    return a.length == b.length && (a.length == 0 || memcmp(a.at, b.at, a.length) == 0);
+static inline bool slice_equal(struct slice a, struct slice b) {
+    return a.length == b.length && (a.length == 0 || memcmp(a.data, b.data, a.length) == 0);
 }
 
-static inline bool piece_is(struct piece piece, const char *string) {
-    return piece_equal(piece, piece_of(string));
+static inline bool slice_is(struct slice slice, const char *string) {
+    return slice_equal(slice, slice_of(string));
 }
 
 /* The first occurrence of a non-empty part, or NULL. */
-const char *piece_find(struct piece piece, struct piece part);
+const char *slice_find(struct slice slice, struct slice part);
 
 /* Is it one of these words?  Each is followed by a blank: "ts time ". */
-bool piece_among(struct piece piece, const char *words);
+bool slice_among(struct slice slice, const char *words);
 
 /* ASCII, whatever the locale. */
 static inline bool is_digit(char c) {

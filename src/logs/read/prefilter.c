@@ -15,7 +15,7 @@
 enum { GRAM = 5, STRIDE = 3, LITERALS_MAX = UINT16_MAX };
 
 struct literal {
-    struct piece text;
+    struct slice text;
     uint32_t rule;
     uint16_t offset; /* of the hashed gram in the text */
     uint16_t next;   /* with the same hash, counted from 1; 0: none */
@@ -31,20 +31,20 @@ static uint32_t hash_at(const char *at) {
 }
 
 /* The same for a text without slack after it. */
-static uint32_t hash_in(struct piece text, size_t offset) {
+static uint32_t hash_in(struct slice text, size_t offset) {
     char gram[sizeof(uint64_t)] = { 0 };
-    memcpy(gram, text.at + offset, GRAM);
+    memcpy(gram, text.data + offset, GRAM);
     return hash_at(gram);
 }
 
-bool prefilter_add(struct prefilter *self, struct piece text, uint32_t rule) {
+bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     if (text.length < GRAM + STRIDE - 1 || self->literals.count + STRIDE > LITERALS_MAX)
         return list_add(&self->short_literals, (struct literal){ .text = text, .rule = rule });
     /* Prefer rare grams: those that no other literal has and that span two words. */
     size_t best = 0;
     int least = INT32_MAX;
     for (size_t at = 0; at + GRAM + STRIDE - 1 <= text.length && least > 0; at++) {
-        int cost = is_lower(text.at[at + STRIDE]) ? 1 : 0;
+        int cost = is_lower(text.data[at + STRIDE]) ? 1 : 0;
         for (size_t i = 0; i < STRIDE; i++) cost += self->first[hash_in(text, at + i)] != 0 ? 2 : 0;
         if (cost >= least) continue;
         least = cost;
@@ -70,17 +70,17 @@ static void add_candidate(struct prefilter *self, uint32_t rule) {
     self->word = 0;
 }
 
-void prefilter_scan(struct prefilter *self, struct piece line) {
+void prefilter_scan(struct prefilter *self, struct slice line) {
     while (self->word < self->word_count) self->candidates[self->word++] = 0;
 
     for (size_t at = 0; at + GRAM <= line.length; at += STRIDE) {
-        for (unsigned next = self->first[hash_at(line.at + at)]; next != 0;) {
+        for (unsigned next = self->first[hash_at(line.data + at)]; next != 0;) {
             const struct literal *literal = &self->literals.at[next - 1];
             const size_t start = at - literal->offset;
             next = literal->next;
-            if (at < literal->offset || line.at[start] != *literal->text.at ||
+            if (at < literal->offset || line.data[start] != *literal->text.data ||
                 line.length - start < literal->text.length ||
-                memcmp(line.at + start, literal->text.at, literal->text.length) != 0)
+                memcmp(line.data + start, literal->text.data, literal->text.length) != 0)
                 continue;
             add_candidate(self, literal->rule);
         }
@@ -88,7 +88,7 @@ void prefilter_scan(struct prefilter *self, struct piece line) {
 
     for (size_t i = 0; i < self->short_literals.count; i++) {
         const struct literal *literal = &self->short_literals.at[i];
-        if (piece_find(line, literal->text) != NULL) add_candidate(self, literal->rule);
+        if (slice_find(line, literal->text) != NULL) add_candidate(self, literal->rule);
     }
 }
 

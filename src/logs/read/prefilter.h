@@ -20,13 +20,13 @@ struct prefilter {
 };
 
 /* A line that contains `text`, which is borrowed, may match this rule.  False: no memory. */
-bool prefilter_add(struct prefilter *self, struct piece text, uint32_t rule);
+bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule);
 
 /* Call once, after the last literal and before the first line.  False: no memory. */
 bool prefilter_finish(struct prefilter *self, size_t rule_count);
 
 /* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */
-void prefilter_scan(struct prefilter *self, struct piece line);
+void prefilter_scan(struct prefilter *self, struct slice line);
 
 /* Takes the next candidate, in ascending order.  False: none is left. */
 bool prefilter_next(struct prefilter *self, size_t *rule);

@@ -79,16 +79,17 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
     for (size_t i = 0; i < count; i++) {
         if (why_no_log(self->inputs.at[i]) == NULL) return ERR_NONE;
     }
-    if (count == 0) return err_say(info, ERR_TRACE, "there is no log");
-    return err_say(info, ERR_TRACE, "%s %s%s", self->inputs.at[0]->path,
-                   why_no_log(self->inputs.at[0]), count > 1 ? ", and no other file is a log" : "");
+    if (count == 0) return err_describe(info, ERR_TRACE, "there is no log");
+    return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.at[0]->path,
+                        why_no_log(self->inputs.at[0]),
+                        count > 1 ? ", and no other file is a log" : "");
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
 /* Turns paths into their stems.  False: no memory. */
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
-    struct piece *stems = malloc((count + 1) * sizeof *stems);
+    struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool good = stems != NULL;
     if (good) stems_find(paths, count, stems);
     for (size_t i = 0; good && i < count; i++) {

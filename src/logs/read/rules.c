@@ -25,28 +25,28 @@ static const char *const meaning_words[] = {
 
 /* ---- durations and delays -------------------------------------------------------------------- */
 
-static bool parse_duration(struct piece text, int64_t *out_us) {
-    return text_parse_duration(text.at, text.length, out_us) && *out_us >= 0 &&
+static bool parse_duration(struct slice text, int64_t *out_us) {
+    return text_parse_duration(text.data, text.length, out_us) && *out_us >= 0 &&
            *out_us <= STATEMENT_DURATION_MAX_US;
 }
 
 /* "1.5s", "T", "0.9T", "T-2s" */
-static bool parse_end(struct piece text, struct delay_end *out) {
-    const char *t = memchr(text.at, 'T', text.length), *end = text.at + text.length;
+static bool parse_end(struct slice text, struct delay_end *out) {
+    const char *t = memchr(text.data, 'T', text.length), *end = text.data + text.length;
     *out = (struct delay_end){ 0 };
     if (t == NULL) return parse_duration(text, &out->plus_us);
     int64_t permille = 1000;
-    if (t > text.at) {
+    if (t > text.data) {
         struct text factor = text_local(24); /* read as ms, the µs are thousandths */
-        text_add_n(&factor, text.at, (size_t)(t - text.at));
+        text_add_n(&factor, text.data, (size_t)(t - text.data));
         text_add(&factor, "ms");
-        if (!parse_duration(piece_of(factor.at), &permille) ||
+        if (!parse_duration(slice_of(factor.data), &permille) ||
             permille > INT64_C(1000) * TIMEOUTS_MAX)
             return false;
     }
     out->permille = (int32_t)permille;
     if (t + 1 == end) return true;
-    if ((t[1] != '+' && t[1] != '-') || !parse_duration(piece_between(t + 2, end), &out->plus_us))
+    if ((t[1] != '+' && t[1] != '-') || !parse_duration(slice_between(t + 2, end), &out->plus_us))
         return false;
     if (t[1] == '-') out->plus_us = -out->plus_us;
     return true;
@@ -56,8 +56,8 @@ static bool parse_end(struct piece text, struct delay_end *out) {
 static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
     const char *from = words->text + words->at, *to = words->text + words->end;
     const char *dots = memmem(from, (size_t)(to - from), "..", 2);
-    if (!parse_end(piece_between(from, dots != NULL ? dots : to), &out->least) ||
-        !parse_end(piece_between(dots != NULL ? dots + 2 : from, to), &out->most) ||
+    if (!parse_end(slice_between(from, dots != NULL ? dots : to), &out->least) ||
+        !parse_end(slice_between(dots != NULL ? dots + 2 : from, to), &out->most) ||
         (fixed && (out->least.permille != 0 || out->most.permille != 0 || out->least.plus_us == 0)))
         return reader_fail_with(words, fixed ? "expected a time-out such as 1s or 1s..5s"
                                              : "expected a delay such as 2s, 0.9T..2T or T-2s..T");
@@ -91,7 +91,7 @@ static bool read_setting(struct reader *words, struct log_system *out) {
                reader_text(words, out->timeout_name, sizeof out->timeout_name);
     }
     if (reader_word(words, "silence")) return read_delay(words, false, &out->silence);
-    if (reader_word(words, "beat")) return reader_duration(words, &out->beat_us);
+    if (reader_word(words, "beat")) return reader_duration(words, &out->heartbeat_us);
     if (reader_word(words, "news")) return reader_duration(words, &out->news_us);
     if (reader_word(words, "term")) return reader_text(words, out->term, sizeof out->term);
     if (reader_word(words, "minor")) return reader_text(words, out->minor, sizeof out->minor);
@@ -115,18 +115,18 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
     return reader_any(words, &word) > 0;
 }
 
-static bool fail_at(struct reader *words, struct piece line, const char *at, const char *message) {
+static bool fail_at(struct reader *words, struct slice line, const char *at, const char *message) {
     words->failed = true;
     words->error.column = 1;
-    for (const char *c = line.at; c < at; c++) words->error.column += (*c & 0xC0) != 0x80;
+    for (const char *c = line.data; c < at; c++) words->error.column += (*c & 0xC0) != 0x80;
     text_copy(words->error.message, sizeof words->error.message, message);
     return false;
 }
 
-static bool read_rule(struct reader *words, struct piece line, struct log_rule *rule,
+static bool read_rule(struct reader *words, struct slice line, struct log_rule *rule,
                       struct pattern *pattern) {
     /* The meanings end at two blanks or a tab outside quotes. */
-    const char *end = line.at + line.length, *gap = skip_blanks(line.at);
+    const char *end = line.data + line.length, *gap = skip_blanks(line.data);
     for (bool quoted = false; gap < end; gap++) {
         if (quoted && *gap == '\\' && gap + 1 < end) gap++;
         else if (*gap == '"') quoted = !quoted;
@@ -134,7 +134,7 @@ static bool read_rule(struct reader *words, struct piece line, struct log_rule *
     }
     if (gap == end)
         return fail_at(words, line, end, "expected two blanks between the meaning and its pattern");
-    reader_init(words, line.at, (size_t)(gap - line.at), NODES_MAX);
+    reader_init(words, line.data, (size_t)(gap - line.data), NODES_MAX);
     while (reader_more(words)) {
         const bool has_meaning =
             rule->means != 0 || rule->sends[0] != '\0' || rule->receives[0] != '\0';
@@ -152,12 +152,12 @@ static bool read_rule(struct reader *words, struct piece line, struct log_rule *
         }
         if (!good) return reader_fail(words);
     }
-    const struct piece text = piece_between(skip_blanks(gap), end);
+    const struct slice text = slice_between(skip_blanks(gap), end);
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
     size_t wrong;
     if (!pattern_read(pattern, text, &wrong, &message))
-        return fail_at(words, line, text.at + wrong, message.at);
-    rule->pattern = text.at;
+        return fail_at(words, line, text.data + wrong, message.data);
+    rule->pattern = text.data;
 
     const unsigned fields = pattern->fields;
     const unsigned longs = PATTERN_HAS(LONG) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S);
@@ -170,17 +170,17 @@ static bool read_rule(struct reader *words, struct piece line, struct log_rule *
         missing = "`times` needs {count} in its pattern";
     else if ((rule->means & MEANS(SAME)) != 0 && (names & (names - 1)) == 0)
         missing = "`same` needs two names in its pattern, such as {who} and {as}";
-    return missing == NULL || fail_at(words, line, text.at, missing);
+    return missing == NULL || fail_at(words, line, text.data, missing);
 }
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
 /* On ERR_USAGE, `words` holds the message. */
-static enum err read_line(struct rule_file *self, struct piece line, int number,
+static enum err read_line(struct rule_file *self, struct slice line, int number,
                           struct reader *words) {
     static const char title[] = "# logs:";
-    const char *first = skip_blanks(line.at);
-    reader_init(words, line.at, line.length, NODES_MAX);
+    const char *first = skip_blanks(line.data);
+    reader_init(words, line.data, line.length, NODES_MAX);
     if (words->failed) return ERR_USAGE;
     if (text_starts(first, title))
         text_copy(self->system.title, LOG_WORDS_BYTES, skip_blanks(first + sizeof title - 1));
@@ -198,7 +198,7 @@ static enum err read_line(struct rule_file *self, struct piece line, int number,
                                                                               : ERR_NO_MEMORY;
 }
 
-enum err rules_read(struct rule_file *self, struct piece path, struct piece text,
+enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
                     struct err_info *info) {
     const char *name = pool_copy(&self->pool, path);
     char *at = pool_copy(&self->pool, text);
@@ -224,16 +224,16 @@ enum err rules_read(struct rule_file *self, struct piece path, struct piece text
         while (last > at && (is_blank(last[-1]) || last[-1] == '\r')) last--;
         *last = '\0';
         struct reader words;
-        const enum err err = read_line(self, piece_between(at, last), number, &words);
+        const enum err err = read_line(self, slice_between(at, last), number, &words);
         if (err == ERR_NO_MEMORY) return logs_no_memory(info);
         if (err != ERR_NONE)
-            return err_say(info, err, "%s:%d:%u: %s", name, number, (unsigned)words.error.column,
-                           words.error.message);
+            return err_describe(info, err, "%s:%d:%u: %s", name, number,
+                                (unsigned)words.error.column, words.error.message);
         at = next != NULL ? next + 1 : end;
     }
     if (self->rules.count == 0)
-        return err_say(info, ERR_USAGE, "%s:1:1: there is no rule, such as `leader  I lead now`",
-                       name);
+        return err_describe(info, ERR_USAGE,
+                            "%s:1:1: there is no rule, such as `leader  I lead now`", name);
     system->rules = self->rules.at;
     system->rule_count = (int)self->rules.count;
     return ERR_NONE;

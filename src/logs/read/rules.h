@@ -100,7 +100,7 @@ struct log_system {
     int64_t timeout_least_us, timeout_most_us;
     char timeout_name[LOG_WORDS_BYTES];
     struct delay silence;       /* `= silence T..2T`: from a fault to the first candidacy */
-    int64_t beat_us;            /* `= beat 10s`: a leader says `leads` at least that often; or 0 */
+    int64_t heartbeat_us;       /* `= beat 10s`: a leader says `leads` at least that often; or 0 */
     int64_t news_us;            /* `= news 2s`: all who can hear learn a term within that; or 0 */
     char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
     char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
@@ -124,7 +124,7 @@ struct rule_file {
 
 /* Parses `text` into a zeroed `self`; `path` and `text` are copied.  ERR_USAGE with
  * "PATH:LINE:COLUMN: what is wrong".  ERR_NO_MEMORY.  Free `self` after an error, too. */
-enum err rules_read(struct rule_file *self, struct piece path, struct piece text,
+enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
                     struct err_info *info);
 
 /* Frees `self`, which came from calloc(), and all that it owns. */

@@ -8,7 +8,7 @@
 
 /* out[i] is the part of paths[i] that distinguishes it from the others; empty only if the path is.
  */
-void stems_find(const char *const *paths, size_t count, struct piece *out);
+void stems_find(const char *const *paths, size_t count, struct slice *out);
 
 /* Are these different parts of one rotated log, such as a.log and a.log.1.gz? */
 bool stems_same_rotation(const char *a, const char *b);

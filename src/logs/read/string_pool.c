@@ -15,7 +15,7 @@ struct pool_block {
     char bytes[];
 };
 
-char *pool_copy(struct pool *self, struct piece text) {
+char *pool_copy(struct pool *self, struct slice text) {
     struct pool_block *block = self->block;
     if (block == NULL || block->capacity - block->used <= text.length) {
         const size_t capacity = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
@@ -25,22 +25,23 @@ char *pool_copy(struct pool *self, struct piece text) {
         self->block = block;
     }
     char *copy = block->bytes + block->used;
-    if (text.length > 0) memcpy(copy, text.at, text.length);
+    if (text.length > 0) memcpy(copy, text.data, text.length);
     copy[text.length] = '\0';
     block->used += text.length + 1;
     return copy;
 }
 
 /* The slot that holds the name, or the free one for it.  The hash is FNV-1a. */
-static const char **slot_of(const char **names, size_t capacity, struct piece text) {
+static const char **slot_of(const char **names, size_t capacity, struct slice text) {
     uint32_t hash = 2166136261u;
-    for (size_t i = 0; i < text.length; i++) hash = (hash ^ (unsigned char)text.at[i]) * 16777619u;
+    for (size_t i = 0; i < text.length; i++)
+        hash = (hash ^ (unsigned char)text.data[i]) * 16777619u;
     size_t i = hash & (capacity - 1);
-    while (names[i] != NULL && !piece_is(text, names[i])) i = (i + 1) & (capacity - 1);
+    while (names[i] != NULL && !slice_is(text, names[i])) i = (i + 1) & (capacity - 1);
     return &names[i];
 }
 
-const char *pool_name(struct pool *self, struct piece text) {
+const char *pool_name(struct pool *self, struct slice text) {
     static const char none[] = "";
     if (text.length == 0) return none;
     if (2 * self->name_count >= self->name_capacity) {
@@ -49,7 +50,7 @@ const char *pool_name(struct pool *self, struct piece text) {
         if (names == NULL) return NULL;
         for (size_t i = 0; i < self->name_capacity; i++) {
             const char *name = self->names[i];
-            if (name != NULL) *slot_of(names, capacity, piece_of(name)) = name;
+            if (name != NULL) *slot_of(names, capacity, slice_of(name)) = name;
         }
         free(self->names);
         self->names = names;

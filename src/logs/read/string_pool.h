@@ -13,9 +13,9 @@ struct pool {
 };
 
 /* A NUL-terminated copy, valid until pool_free().  NULL: no memory. */
-char *pool_copy(struct pool *self, struct piece text);
+char *pool_copy(struct pool *self, struct slice text);
 
 /* The same, but interned: equal texts give the same pointer. */
-const char *pool_name(struct pool *self, struct piece text);
+const char *pool_name(struct pool *self, struct slice text);
 
 void pool_free(struct pool *self);

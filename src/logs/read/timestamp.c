@@ -104,7 +104,7 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
     while (is_upper(*end) && end - at < 4) end++;
     if (end - at < 3 || is_word_char(*end) || (end[-1] != 'T' && end - at > 3)) return NULL;
     for (size_t i = 0; i < COUNT_OF(zones); i++) {
-        if (*at != *zones[i].name || !piece_is(piece_between(at, end), zones[i].name)) continue;
+        if (*at != *zones[i].name || !slice_is(slice_between(at, end), zones[i].name)) continue;
         if (out->zoned || zones[i].hours == SEVERAL) return end;
         out->zoned = true;
         out->zone_s = zones[i].hours * 3600;

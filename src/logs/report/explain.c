@@ -35,7 +35,7 @@ static void print_time(const struct log_explanation *line) {
     text_add(&words, line->zoned ? " " : ", no zone");
     if (line->zoned) calendar_add_zone(&words, line->zone_s);
     if (!line->dated) text_add(&words, line->has_day ? ", no year" : ", no date");
-    print_row("time", words.at);
+    print_row("time", words.data);
 }
 
 static void print_fact(const struct fact *fact) {
@@ -64,8 +64,8 @@ static void print_fact(const struct fact *fact) {
     print_row("{key}", fact->key);
     if (fact->term != FACT_NO_TERM) print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
     if (fact->count != 0) print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
-    if (fact->long_us >= 0) text_add(&length, short_duration(fact->long_us).at);
-    print_row("{long}", length.at);
+    if (fact->long_us >= 0) text_add(&length, short_duration(fact->long_us).data);
+    print_row("{long}", length.data);
 }
 
 enum err explain_log_line(struct log_reader *reader, const char *line, struct err_info *info) {

@@ -36,7 +36,7 @@ struct growing {
     /* ---- the current recording */
     struct analysis analysis;
     struct analysis shown; /* a shallow copy, with silent members added */
-    struct log_recording recording;
+    struct log_events recording;
     struct {
         int64_t ends_us; /* when its last source ended; TIME_NEVER */
         enum member_status status;
@@ -242,7 +242,7 @@ uint8_t growing_member(const struct growing *self, const char *name) {
     return find_member(&self->shown, name);
 }
 
-bool growing_say_waiting(const struct growing *self, struct text *out) {
+bool growing_describe_waiting(const struct growing *self, struct text *out) {
     const uint64_t lines = self->shown.facts->lines;
     const bool chosen = self->options.system != NULL || self->options.group != NULL;
     if (!self->waits) return false;
@@ -251,7 +251,7 @@ bool growing_say_waiting(const struct growing *self, struct text *out) {
         return true;
     }
     text_addf(out, "waiting for a line about an election; %s so far",
-              lines > 0 ? short_count(lines).at : "none");
+              lines > 0 ? short_count(lines).data : "none");
     if (lines > 0) text_addf(out, " other%s", plural(lines));
     return true;
 }

@@ -19,7 +19,7 @@ static void put_time(struct writer *out, const char *key, int64_t t_us) {
     text_add(&text, "T");
     calendar_add_time(&text, t_us, 3);
     text_add(&text, "Z");
-    writer_put(out, key, text.at);
+    writer_put(out, key, text.data);
 }
 
 /* KEY is the best guess, KEY_earliest and KEY_latest what is sure. */
@@ -28,8 +28,8 @@ static void put_span(struct writer *out, const char *key, struct span span, int6
     text_addf(&earliest, "%s_earliest", key);
     text_addf(&latest, "%s_latest", key);
     put_time(out, key, t_us);
-    put_time(out, earliest.at, span.from_us);
-    put_time(out, latest.at, span.to_us + US_PER_MS - 1);
+    put_time(out, earliest.data, span.from_us);
+    put_time(out, latest.data, span.to_us + US_PER_MS - 1);
 }
 
 static int64_t best_guess_us(struct span span) {
@@ -48,8 +48,8 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const int64_t ms = us / US_PER_MS;
     struct text digits = text_local(32);
     if (ms < 0) text_add_char(&digits, '-');
-    text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).at);
-    writer_literal(out, key, digits.at, NULL);
+    text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).data);
+    writer_literal(out, key, digits.data, NULL);
 }
 
 static void put_length(struct writer *out, struct duration_range length) {

@@ -36,15 +36,15 @@ struct report {
 /* ---- names, times and durations -------------------------------------------------------------- */
 
 static void end_line(struct report *self) {
-    self->to->put(self->to, self->line.at);
-    self->line = text_in(self->line.at, self->line.bytes);
+    self->to->put(self->to, self->line.data);
+    self->line = text_in(self->line.data, self->line.bytes);
 }
 
 static const char *name_of(const struct report *self, uint8_t member) {
     return self->analysis->member[member].name;
 }
 
-static void say_names(struct report *self, struct node_set set) {
+static void describe_names(struct report *self, struct node_set set) {
     for (int i = 0, count = set_count(set); i < count; i++) {
         text_add_separator(&self->line, i, count, " and ");
         SAY(self, "%s", name_of(self, set_first(set)));
@@ -57,7 +57,7 @@ static int64_t local_us(const struct analysis *analysis, int64_t t_us) {
 }
 
 /* Each of the next four prints `prefix` first. */
-static void say_instant(struct report *self, const char *prefix, int64_t utc_us, int digits) {
+static void describe_instant(struct report *self, const char *prefix, int64_t utc_us, int digits) {
     const int64_t t_us = local_us(self->analysis, utc_us);
     const int64_t last_us = local_us(self->analysis, self->last_us);
     SAY(self, "%s", prefix);
@@ -71,27 +71,28 @@ static void say_instant(struct report *self, const char *prefix, int64_t utc_us,
 }
 
 /* With no more digits than are known: "22:03:11.4", "22:03:11", "about 22:03:11", or a range. */
-static void say_time(struct report *self, const char *prefix, struct span at) {
+static void describe_time(struct report *self, const char *prefix, struct span at) {
     const int64_t width_us = at.to_us - at.from_us;
     SAY(self, "%s", prefix);
     if (width_us > 20 * US_PER_S) {
-        say_instant(self, "some time between ", at.from_us, 0);
-        say_instant(self, " and ", at.to_us, 0);
+        describe_instant(self, "some time between ", at.from_us, 0);
+        describe_instant(self, " and ", at.to_us, 0);
     } else {
-        say_instant(self, width_us > US_PER_S ? "about " : "",
-                    width_us <= US_PER_MS ? at.from_us : span_middle(at), width_us <= 2 * TENTH_US);
+        describe_instant(self, width_us > US_PER_S ? "about " : "",
+                         width_us <= US_PER_MS ? at.from_us : span_middle(at),
+                         width_us <= 2 * TENTH_US);
     }
 }
 
 /* A "*" marks a length that assumes that clocks agree. */
-static void say_length(struct report *self, const char *prefix, struct duration_range length) {
+static void describe_length(struct report *self, const char *prefix, struct duration_range length) {
     SAY(self, "%s", prefix);
-    duration_range_say(length, &self->line);
+    duration_range_describe(length, &self->line);
     if (length.assumed) SAY(self, "*");
 }
 
-static void say_duration(struct report *self, const char *prefix, int64_t us) {
-    say_length(self, prefix, (struct duration_range){ us, us, false });
+static void describe_duration(struct report *self, const char *prefix, int64_t us) {
+    describe_length(self, prefix, (struct duration_range){ us, us, false });
 }
 
 /* ---- tenures --------------------------------------------------------------------------------- */
@@ -118,7 +119,7 @@ static bool logged_down(const struct tenure *tenure) {
            entry_means(tenure->quit, MEANS(DOWN));
 }
 
-static void say_ending(struct report *self, const struct tenure *tenure) {
+static void describe_ending(struct report *self, const struct tenure *tenure) {
     const struct log_system *system = self->analysis->system;
     const enum ending ending = tenure->ending;
     const struct entry *reason = logged_down(tenure) ? tenure->quit : tenure->reason;
@@ -145,7 +146,7 @@ static void say_ending(struct report *self, const struct tenure *tenure) {
     }
     if (ending == ENDING_STOPPED && other != NULL) SAY(self, ", handing over");
     if (ending == ENDING_PAUSED && reason != NULL)
-        say_duration(self, " for ", reason->fact->long_us);
+        describe_duration(self, " for ", reason->fact->long_us);
 }
 
 /* The gap that begins when the tenure ends, or a one-sided gap `during` it; or NULL. */
@@ -161,48 +162,48 @@ static const struct gap *gap_of(const struct analysis *analysis, const struct te
     return NULL;
 }
 
-static void say_gap(struct report *self, const char *prefix, const struct gap *gap) {
+static void describe_gap(struct report *self, const char *prefix, const struct gap *gap) {
     SAY(self, "%s", prefix);
     if (gap->after == NULL && gap->unsure) {
         SAY(self, "the logs name no other");
         return;
     }
     const char *nobody = gap->unsure ? "no known leader for " : "no leader for ";
-    say_length(self, gap->one_side ? "the others had no leader for " : nobody, gap->length);
+    describe_length(self, gap->one_side ? "the others had no leader for " : nobody, gap->length);
     if (gap->after == NULL) SAY(self, ", until the logs end");
 }
 
-static void say_tenure(struct report *self, const struct tenure *tenure) {
+static void describe_tenure(struct report *self, const struct tenure *tenure) {
     SAY(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
         tenure->resumed ? "led on" : "led");
     const bool start_unknown =
         tenure->led_before && (tenure->began->at.to_us >= tenure->until.from_us ||
                                tenure->from.from_us <= self->analysis->logs.from_us);
     if (tenure->ending == ENDING_NONE || !start_unknown) {
-        if (tenure->led_before) say_time(self, " from before ", tenure->began->at);
-        else say_time(self, " from ", tenure->from);
+        if (tenure->led_before) describe_time(self, " from before ", tenure->began->at);
+        else describe_time(self, " from ", tenure->from);
         if (tenure->ready.from_us - tenure->from.to_us >= US_PER_S) {
-            say_time(self, " (writes from ", tenure->ready);
+            describe_time(self, " (writes from ", tenure->ready);
             SAY(self, ")");
         }
     }
     if (tenure->ending == ENDING_NONE) {
         SAY(self, " until the logs end");
     } else if (tenure->ending == ENDING_UNKNOWN) {
-        say_instant(self, "; after ", tenure->until.to_us - 1, 0);
+        describe_instant(self, "; after ", tenure->until.to_us - 1, 0);
         SAY(self, " no log says who led");
     } else {
-        say_time(self, " until ", tenure->until);
+        describe_time(self, " until ", tenure->until);
         SAY(self, ": it ");
-        say_ending(self, tenure);
+        describe_ending(self, tenure);
     }
     const struct gap *gap = gap_of(self->analysis, tenure, false);
     if (gap != NULL &&
         (gap->length.least_us > 0 || gap->length.most_us > US_PER_S || gap->after == NULL)) {
-        say_gap(self, "; then ", gap);
+        describe_gap(self, "; then ", gap);
     } else if ((gap = gap_of(self->analysis, tenure, true)) != NULL) {
-        say_time(self, "; probably cut off since ", gap->from);
-        say_gap(self, ", when ", gap);
+        describe_time(self, "; probably cut off since ", gap->from);
+        describe_gap(self, ", when ", gap);
     }
 }
 
@@ -224,7 +225,7 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
 }
 
 /* The most important tenures in at most so many lines.  The last line is left open. */
-static void say_main_tenures(struct report *self, size_t lines) {
+static void describe_main_tenures(struct report *self, size_t lines) {
     struct {
         size_t index;
         int64_t weight;
@@ -244,7 +245,7 @@ static void say_main_tenures(struct report *self, size_t lines) {
         }
     }
     for (size_t i = 0; i < count; i++) {
-        say_tenure(self, &self->analysis->tenures.at[kept[i].index]);
+        describe_tenure(self, &self->analysis->tenures.at[kept[i].index]);
         if (i + 1 < total) end_line(self);
     }
     if (total > count) SAY(self, "%zu more led in between (--all lists them)", total - count);
@@ -254,9 +255,9 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
     const struct analysis *analysis = self->analysis;
     for (size_t i = 0; all && i < analysis->tenures.count; i++) {
         if (i > 0) end_line(self);
-        say_tenure(self, &analysis->tenures.at[i]);
+        describe_tenure(self, &analysis->tenures.at[i]);
     }
-    if (!all) say_main_tenures(self, lines);
+    if (!all) describe_main_tenures(self, lines);
 
     struct duration_range sum = { 0 };
     for (size_t i = 0; i < analysis->gaps.count; i++) {
@@ -266,7 +267,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
     }
     /* an outage that is not over has no total */
     if (analysis->gaps.count > 1 && analysis->gaps.at[analysis->gaps.count - 1].after != NULL)
-        say_length(self, "; in total nobody could act for ", sum);
+        describe_length(self, "; in total nobody could act for ", sum);
     end_line(self);
 }
 
@@ -280,7 +281,7 @@ static void report_heading(struct report *self) {
     if (!text_starts(analysis->group, title))
         SAY(self, "%s%s", title, analysis->group[0] != '\0' ? ", " : "");
     SAY(self, "%.80s: the log%s of ", analysis->group, plural(logs));
-    say_names(self, set_all(logs));
+    describe_names(self, set_all(logs));
     SAY(self, ", ");
     calendar_add_date(&self->line, local_us(analysis, analysis->logs.from_us), analysis->dated);
     SAY(self, analysis->zoned ? ", times in " : ", times as logged (no zone)");
@@ -289,7 +290,7 @@ static void report_heading(struct report *self) {
 }
 
 /* A possible cause: a warning shortly before the incident, or another member's recent failure. */
-static void say_precursor(struct report *self, uint8_t leader, int64_t incident_us) {
+static void describe_precursor(struct report *self, uint8_t leader, int64_t incident_us) {
     const struct analysis *analysis = self->analysis;
     const struct entry *e = entries_from(analysis, incident_us - MINUTE_US);
     for (; e < entries_end(analysis) && e->at.from_us <= incident_us; e++) {
@@ -297,7 +298,7 @@ static void say_precursor(struct report *self, uint8_t leader, int64_t incident_
         if (!entry_means(e, MEANS(TROUBLE))) continue;
         SAY(self, "%s warned of %s", name_of(self, e->member),
             words[0] != '\0' ? words : "trouble");
-        say_time(self, " at ", e->at);
+        describe_time(self, " at ", e->at);
         SAY(self, "; ");
         return;
     }
@@ -307,7 +308,7 @@ static void say_precursor(struct report *self, uint8_t leader, int64_t incident_
             a->until_us < incident_us - MINUTE_US / 2)
             continue;
         SAY(self, "%s %s", name_of(self, a->member), ending_table[a->kind].words);
-        say_time(self, " at ", a->from);
+        describe_time(self, " at ", a->from);
         SAY(self, "; ");
         return;
     }
@@ -332,11 +333,11 @@ static void report_incident(struct report *self) {
     }
 
     SAY(self, "First: ");
-    say_precursor(self, t->member, incident_us);
-    say_time(self, "at ", isolated ? t->isolated : t->until);
+    describe_precursor(self, t->member, incident_us);
+    describe_time(self, "at ", isolated ? t->isolated : t->until);
     SAY(self, " the leader, %s, ", name_of(self, t->member));
     if (isolated) SAY(self, "%s", ending_table[ENDING_CUT_OFF].words);
-    else say_ending(self, t);
+    else describe_ending(self, t);
     if (line != NULL) {
         const char *slash = strrchr(line->log->path, '/');
         const bool unique = slash != NULL && text_starts(slash + 1, line->log->stem);
@@ -369,13 +370,13 @@ static void report_attempt(struct report *self, const struct entry *attempt) {
         entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
                                              : "started an election");
     if (term != FACT_NO_TERM) SAY(self, " in %s %u", self->analysis->system->term, term);
-    say_instant(self, " at ", attempt->last_us, 0);
+    describe_instant(self, " at ", attempt->last_us, 0);
     SAY(self, "; the outcome is not in these logs");
     end_line(self);
 }
 
 /* Requires at least one overlap. */
-static void say_worst_overlap(struct report *self) {
+static void describe_worst_overlap(struct report *self) {
     const struct overlap *first = self->analysis->overlaps.at, *worst = first;
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
@@ -401,8 +402,8 @@ static void say_worst_overlap(struct report *self) {
     else
         SAY(self, "%s %s claimed to lead alongside %s", older, sure ? "still" : "possibly still",
             newer);
-    say_time(self, " from ", worst->from);
-    say_length(self, " for ", worst->length);
+    describe_time(self, " from ", worst->from);
+    describe_length(self, " for ", worst->length);
     if (!worst->can_have_acted) SAY(self, ", but could not act");
     if (similar > 1) SAY(self, "; the longest of %zu such times", similar);
 }
@@ -415,21 +416,21 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
         if (set_has(jumped, i)) {
             SAY(self, "%s%s's moved %s", separator, member->name,
                 member->jump_us > 0 ? "ahead" : "back");
-            say_duration(self, " by some ", llabs(member->jump_us));
-            say_instant(self, " near ", member->jumped_us, 0);
+            describe_duration(self, " by some ", llabs(member->jump_us));
+            describe_instant(self, " near ", member->jumped_us, 0);
             separator = "; ";
         }
         if (!set_has(off, i)) continue;
         const int64_t off_us = llabs(member->ahead_us), within_us = clocks_error_us(member);
         SAY(self, "%s%s is ", separator, member->name);
         separator = "; ";
-        say_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
+        describe_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
         SAY(self, member->ahead_us > 0 ? " fast" : " slow");
         if (off_us > HOUR_US / 4 && (off_us + MINUTE_US) % (HOUR_US / 2) < 2 * MINUTE_US)
             SAY(self, ", as in another zone");
         if (within_us == TIME_NEVER) continue;
-        say_duration(self, " (to within ",
-                     time_max(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
+        describe_duration(self, " (to within ",
+                          time_max(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
         SAY(self, ")");
     }
     end_line(self);
@@ -448,8 +449,8 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     report_heading(&self);
     const struct gap *gap = analysis->gaps.at;
     if (analysis->gaps.count > 0 && gap->before == NULL) {
-        say_time(&self, "An election has been running since ", gap->from);
-        say_gap(&self, " at the latest: ", gap);
+        describe_time(&self, "An election has been running since ", gap->from);
+        describe_gap(&self, " at the latest: ", gap);
         if (gap->after != NULL) SAY(&self, " or more");
         end_line(&self);
     } else {
@@ -460,7 +461,7 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     if (attempt != NULL) report_attempt(&self, attempt);
     if (analysis->tenures.count == 0) SAY(&self, "No line says who leads");
     else if (analysis->overlaps.count == 0) SAY(&self, "These logs show no two leaders at once");
-    else say_worst_overlap(&self);
+    else describe_worst_overlap(&self);
     end_line(&self);
     if (clocks) report_clocks(&self, jumped, off);
 }
@@ -472,7 +473,7 @@ static void report_limit(struct report *self, const char *before, struct node_se
                          const char *after) {
     if (set_is_empty(who)) return;
     SAY(self, "- %s", before);
-    say_names(self, who);
+    describe_names(self, who);
     SAY(self, "%s", after);
     end_line(self);
 }
@@ -503,7 +504,7 @@ static void report_open_questions(struct report *self) {
             : " died, froze or lost the network: see the machine's journal");
     report_limit(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
                  " stopped running: see the machine's journal or kernel log");
-    if (analysis->system->beat_us > 0)
+    if (analysis->system->heartbeat_us > 0)
         report_limit(self, "whether the last writes of ", ended[ENDING_CUT_OFF],
                      ", which was cut off, are lost: see the clients' logs");
     if (analysis->system->leading == LEADS_UNATTENDED)
@@ -550,7 +551,7 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
         const struct duration_range range = { analysis->timeout.from_us, analysis->timeout.to_us,
                                               false };
         SAY(&self, "- %s", timeout);
-        say_length(&self, ", taken as ", range);
+        describe_length(&self, ", taken as ", range);
         SAY(&self, ": see the configuration, and give it as --timeout");
         end_line(&self);
     }

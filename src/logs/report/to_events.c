@@ -646,7 +646,7 @@ static void queue_event(struct event_sink *sink, const struct event *event) {
     self->ready[self->ready_count++] = *event;
 }
 
-bool to_events_next(struct log_recording *self, struct event *out) {
+bool to_events_next(struct log_events *self, struct event *out) {
     struct log_player *player = self->player;
     while (player->taken == player->ready_count) {
         if (player->next == player->count) return false;
@@ -695,7 +695,7 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     logs->incident_us = t_us == TIME_NEVER ? TIME_NEVER : time_max(t_us - self->began_us, 0);
 }
 
-enum err to_events_open(struct log_recording *self, const struct analysis *analysis, bool live) {
+enum err to_events_open(struct log_events *self, const struct analysis *analysis, bool live) {
     size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
                   2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
     for (uint8_t i = 0; i < analysis->members; i++) most += analysis->member[i].activity.count;
@@ -725,7 +725,7 @@ enum err to_events_open(struct log_recording *self, const struct analysis *analy
     return ERR_NONE;
 }
 
-void to_events_close(struct log_recording *self) {
+void to_events_close(struct log_events *self) {
     if (self->player != NULL) free(self->player->items);
     free(self->player);
     self->player = NULL;

@@ -50,7 +50,7 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
                 add_sgr(&text, &line[col], theme);
             cell_add_text(&line[col], &text);
         }
-        fprintf(out, "%s\033[0m\n", text.at);
+        fprintf(out, "%s\033[0m\n", text.data);
     }
 }
 

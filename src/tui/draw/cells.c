@@ -81,13 +81,13 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         }
         struct text visible = text_local(VISIBLE_BYTES);
         text += text_add_visible(&visible, text);
-        if (visible.at[0] == '\\') { /* an escape stands for it */
-            for (const char *at = visible.at; *at != '\0'; at++)
+        if (visible.data[0] == '\\') { /* an escape stands for it */
+            for (const char *at = visible.data; *at != '\0'; at++)
                 base = put(self, clip, row, col++, (uint32_t)*at, style);
             continue;
         }
-        const uint32_t rune = text_code(visible.at, visible.length);
-        const int width = text_columns(visible.at);
+        const uint32_t rune = text_code(visible.data, visible.length);
+        const int width = text_columns(visible.data);
         if (width == 0) {
             add_mark(base, rune);
         } else if (width == 1) {

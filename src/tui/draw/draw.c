@@ -110,7 +110,7 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         char buffer[CELLS_ROW_BYTES];
         struct text line = text_in(buffer, sizeof buffer);
         text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
-        draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.at : text);
+        draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.data : text);
     }
     return row;
 }

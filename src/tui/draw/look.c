@@ -14,14 +14,14 @@ const struct look look_of_status[STATUS_COUNT] = {
     [STATUS_STALLED] = { STYLE_STALLED, "‖", U'‖' },
     [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
     [STATUS_LAPSED] = { STYLE_WARN, "☆", U'░' },
-    [STATUS_ELECTED] = { STYLE_ELECTED, "◆", U'┃' },
-    [STATUS_STANDING] = { STYLE_STANDING, "◇", U'│' },
+    [STATUS_CANDIDATE] = { STYLE_CANDIDATE, "◆", U'┃' },
+    [STATUS_PRE_CANDIDATE] = { STYLE_PRE_CANDIDATE, "◇", U'│' },
     [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
 };
 
 const struct look look_of_token[MESSAGE_COUNT] = {
-    [MESSAGE_ELECTION] = { STYLE_TOKEN_ELECTION, "◇", U'╌' },
-    [MESSAGE_LEADER] = { STYLE_TOKEN_LEADER, "◉", U'─' },
+    [MESSAGE_PRE_VOTE] = { STYLE_PRE_VOTE, "◇", U'╌' },
+    [MESSAGE_HEARTBEAT] = { STYLE_HEARTBEAT, "◉", U'─' },
     [MESSAGE_RELEASE] = { STYLE_FOLLOWER, "○", U'─' },
     [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
 };
@@ -37,18 +37,18 @@ struct sign look_of_event(const struct event *event) {
         [EVENT_WAKE] = { STYLE_GOOD, "●", 8, "wakes" },
         [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
         [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },
-        [EVENT_STAND] = { STYLE_STANDING, "▲", 4, NULL },
-        [EVENT_SIGN] = { STYLE_GOOD, "✓", 3, NULL },
+        [EVENT_PRE_VOTE] = { STYLE_PRE_CANDIDATE, "▲", 4, NULL },
+        [EVENT_VOTE] = { STYLE_GOOD, "✓", 3, NULL },
         [EVENT_RELEASE] = { STYLE_FOLLOWER, "○", 3, "free" },
         [EVENT_SKIP] = { STYLE_WARN, "→", 2, NULL },
         [EVENT_FOLLOW] = { STYLE_FOLLOWER, "●", 0, NULL },
-        [EVENT_SEND] = { STYLE_TOKEN_ELECTION, "•", 0, NULL },
+        [EVENT_SEND] = { STYLE_PRE_VOTE, "•", 0, NULL },
         [EVENT_COMMAND] = { STYLE_TITLE, "»", 0, NULL },
     };
     const enum event_kind kind = event->kind;
     if (kind == EVENT_ROLE && event->role == ROLE_LEADER) return signs[EVENT_LEASE];
-    if (kind == EVENT_ROLE && event->role == ROLE_ELECTED)
-        return (struct sign){ STYLE_ELECTED, "◆", 6, NULL };
+    if (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE)
+        return (struct sign){ STYLE_CANDIDATE, "◆", 6, NULL };
     if (kind == EVENT_VIOLATION || (kind == EVENT_EXPECT && !event->met))
         return (struct sign){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
     if (kind == EVENT_WRITE && !event->accepted) return (struct sign){ STYLE_WARN, "!", 0, NULL };

@@ -105,7 +105,7 @@ static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE
     if (piece->ink != default_ink) fprintf(out, " fill=\"#%06x\"", piece->ink);
     if (piece->attributes & THEME_BOLD) fputs(" font-weight=\"bold\"", out);
     if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
-    fprintf(out, ">%s</text>\n", text.at);
+    fprintf(out, ">%s</text>\n", text.data);
 }
 
 /* How many of `most` cells form a piece.  It ends after two blanks and where foreign text begins

@@ -84,16 +84,16 @@ void key_heal(struct dashboard *d) {
 }
 
 void key_undo(struct dashboard *d) {
-    static struct command repairs[RECORDER_REPAIRS_MAX];
+    static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
     if (!dashboard_may_act(d)) return;
     const int count =
-        recorder_repair(d->branch->recorder, d->view->state, d->now_us, &fault, repairs);
+        command_log_repair(d->branch->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         answer_refuse(d, "nothing to undo: no fault is in force");
         return;
     }
-    const struct command undone = d->branch->recorder->row[fault].command;
+    const struct command undone = d->branch->command_log->row[fault].command;
     const bool branches = d->playhead->past; /* then the answer is about the new branch */
     if (!act_on_ring(d, repairs, count) || branches) return;
 
@@ -104,7 +104,7 @@ void key_undo(struct dashboard *d) {
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
     if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
-        text_addf(&answer, "; %s %s", words_names(repairs->who).at,
+        text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
 }

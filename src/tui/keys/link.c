@@ -22,7 +22,7 @@ enum { LINK_BYTES = 4 * ACTIONS_BYTES };
 enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */
 
 struct short_text link_mark(const struct dashboard *d) {
-    const uint32_t digest = recorder_digest_add(d->branch->recorder->digest, d->now_us);
+    const uint32_t digest = command_log_digest_add(d->branch->command_log->digest, d->now_us);
     return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
 }
 
@@ -64,7 +64,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
     if (source != NULL) text_add_shell_word(out, source);
     /* The mark comes early, so that it survives when a link is cut off. */
-    add_option(out, "mark", link_mark(d).at);
+    add_option(out, "mark", link_mark(d).data);
     settings_print_options(&settings, out);
     if (source == NULL && written != NULL) add_option(out, "scenario", written);
     if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
@@ -72,12 +72,12 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (!dashboard_is_home(d) || d->actions.looked) add_option(out, "view", d->page_name);
     if (d->selected != 0) add_option(out, "node", node_name(d->selected));
     if (d->branch->speed_permille != 0)
-        text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).at);
+        text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).data);
     if (d->projector) text_add(out, " --projector");
     if (d->readonly) text_add(out, " --readonly");
 
     add_do(d, out);
-    if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).at);
+    if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).data);
     settings_print_program(&settings, out);
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");

@@ -33,7 +33,7 @@ static bool lesson_takes(struct dashboard *d, int *code) {
         actions_note_look(d);
         d->actions.looked = true;
     }
-    actions_note(d, line.at);
+    actions_note(d, line.data);
     return true;
 }
 

@@ -18,8 +18,8 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
         struct text line = text_local(ACTION_BYTES);
         command_print(&commands[i], &line);
-        if (i == 0) actions_note(d, line.at);
-        else actions_add(&d->actions.text, line.at);
+        if (i == 0) actions_note(d, line.data);
+        else actions_add(&d->actions.text, line.data);
     }
     if (reading ? !lesson_before_act(d, commands, count) : forks && !branches_fork(d, commands)) {
         actions_truncate(d, noted);
@@ -30,10 +30,10 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     struct text command = text_local(ANSWER_BYTES);
     command_print(commands, &command);
     if (forks) {
-        answer_with(d, "branch %d: %s; %sB lists all", d->branches.count, command.at,
+        answer_with(d, "branch %d: %s; %sB lists all", d->branches.count, command.data,
                     d->branch->paused ? "Space lets it run, " : "");
     } else if (d->answer[0] == '\0') {
-        answer_with(d, "%s", command.at);
+        answer_with(d, "%s", command.data);
         d->answer_echo = true;
     }
     intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */

@@ -12,19 +12,19 @@
 /* ---- lines ------------------------------------------------------------------------------ */
 
 struct short_text actions_time(int64_t t_us) {
-    return short_format("%ss", short_decimal(t_us, US_PER_S).at);
+    return short_format("%ss", short_decimal(t_us, US_PER_S).data);
 }
 
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
 static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t count) {
     const size_t all = history_until(&d->playhead->history, t_us);
     if (count >= all) return actions_time(t_us);
-    return short_format("%s -%zu", actions_time(t_us).at, all - count);
+    return short_format("%s -%zu", actions_time(t_us).data, all - count);
 }
 
 /* A blank at the end of *out means that it ends with a time, to which the line belongs. */
 void actions_add(struct text *out, const char *line) {
-    const int last = out->length > 0 ? out->at[out->length - 1] : ' ';
+    const int last = out->length > 0 ? out->data[out->length - 1] : ' ';
     if (last != ' ') text_add(out, last == '\\' ? " ; " : "; ");
     for (; *line != '\0'; line++) {
         if (*line == ';') text_add_char(out, '\\');
@@ -33,9 +33,9 @@ void actions_add(struct text *out, const char *line) {
 }
 
 void actions_add_now(const struct dashboard *d, struct text *out) {
-    actions_add(out, text_temp("%s ", actions_time(d->present_us).at));
+    actions_add(out, text_temp("%s ", actions_time(d->present_us).data));
     if (d->playhead->past)
-        text_addf(out, "back %s", moment(d, d->now_us, dashboard_shown_events(d)).at);
+        text_addf(out, "back %s", moment(d, d->now_us, dashboard_shown_events(d)).data);
 }
 
 /* As --beside takes them. */
@@ -54,8 +54,8 @@ void actions_add_world(const struct dashboard *d, struct text *out) {
     struct text world = text_local(BESIDE_BYTES);
     if (d->second != NULL) add_settings(&world, &d->second->over);
     const bool closed = scenario != NULL && scenario->beside_line > 0 && world.length == 0;
-    if (closed || d->actions.looked || !text_equal(world.at, d->actions.world))
-        actions_add(out, text_temp("beside %s", world.length > 0 ? world.at : "off"));
+    if (closed || d->actions.looked || !text_equal(world.data, d->actions.world))
+        actions_add(out, text_temp("beside %s", world.length > 0 ? world.data : "off"));
 }
 
 /* ---- noting ----------------------------------------------------------------------------- */
@@ -80,7 +80,7 @@ void actions_note_look(struct dashboard *d) {
     if (!dashboard_is_home(d) || d->actions.looked)
         actions_add(text, text_temp("view %s", d->page_name));
     if (d->second == NULL) add_settings(&chosen, &d->next->second); /* which `W` would open */
-    if (chosen.length > 0) actions_add(text, text_temp("beside %s", chosen.at));
+    if (chosen.length > 0) actions_add(text, text_temp("beside %s", chosen.data));
     d->actions.looked |= text->length > timed;
     actions_add_world(d, text);
     if (text->length > timed) d->actions.looked = true;
@@ -96,7 +96,7 @@ void actions_truncate(struct dashboard *d, size_t length) {
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
     if (history_has(&d->playhead->history, number))
-        text_addf(out, " %s", moment(d, dashboard_event(d, number).t_us, number + 1).at);
+        text_addf(out, " %s", moment(d, dashboard_event(d, number).t_us, number + 1).data);
 }
 
 bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us,

@@ -45,7 +45,7 @@ void branches_drop(struct dashboard *d, int count) {
         session_play(branch->session, NULL, NULL);
         branch->session->to = NULL;
         playhead_close(&branch->playhead);
-        free(branch->recorder);
+        free(branch->command_log);
         free(branch->played.scenario);
         if (d->branches.count == 0) break; /* that session is the caller's */
         session_close(branch->session);
@@ -68,11 +68,11 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
                                .parent = d->branches.at,
                                .fork_us = d->now_us,
                                .did = *did,
-                               .recorder = calloc(1, sizeof *branch->recorder),
+                               .command_log = calloc(1, sizeof *branch->command_log),
                                .paused = from->past ? !from->playing : d->branch->paused,
                                .speed_permille = d->branch->speed_permille };
     const bool forked = session_fork(session, d->session, &from->history, count, d->now_us);
-    if (!forked || branch->recorder == NULL ||
+    if (!forked || branch->command_log == NULL ||
         !playhead_open(&branch->playhead, &session->header, false)) {
         answer_refuse(d, "%s", forked ? "no branch: out of memory" : session->info.text);
         branches_drop(d, to);
@@ -83,7 +83,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     for (size_t i = 0; i < count; i++) {
         struct event event;
         playhead_add(&branch->playhead, history_get(&from->history, i, &event));
-        recorder_event(branch->recorder, &event, history_newest(&branch->playhead.history));
+        command_log_event(branch->command_log, &event, history_newest(&branch->playhead.history));
     }
     playhead_follow(&branch->playhead, session);
     branches_show(d, to);

@@ -19,9 +19,9 @@ struct branch {
     struct session *session; /* owned, except that of branch 0 */
     int parent;
     int64_t fork_us;
-    struct command did;        /* the first command there */
-    struct playhead playhead;  /* all events so far, and where among them the screen is */
-    struct recorder *recorder; /* what was done so far; owned */
+    struct command did;              /* the first command there */
+    struct playhead playhead;        /* all events so far, and where among them the screen is */
+    struct command_log *command_log; /* what was done so far; owned */
     bool paused;
     uint32_t speed_permille;       /* of the cluster's clock; 0: automatic */
     struct played {                /* what `:play` has started on the running ring */

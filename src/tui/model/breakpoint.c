@@ -60,7 +60,7 @@ struct text breakpoint_answer_hit(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "until ");
     condition_print(&d->breakpoint.condition, &answer);
-    text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).at);
+    text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).data);
     return answer;
 }
 
@@ -72,6 +72,6 @@ bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     speed_set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
     if (late_us >= US_PER_MS)
-        text_addf(&answer, "; the clock is %s further", short_time(late_us).at);
+        text_addf(&answer, "; the clock is %s further", short_time(late_us).data);
     return true;
 }

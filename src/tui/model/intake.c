@@ -29,7 +29,7 @@ static bool take_event(struct dashboard *d) {
     if (d->playhead->t_us != shown_us) answer_if_forgotten(d, shown_us);
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
-        recorder_event(d->branch->recorder, &event, dashboard_present(d));
+        command_log_event(d->branch->command_log, &event, dashboard_present(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
             if (!event.met) answer_refuse(d, "not met: %s", event.statement);

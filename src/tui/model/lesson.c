@@ -70,7 +70,7 @@ static bool has_other_worlds(const struct dashboard *d) {
     if (subject_info[d->session->header.subject].runs_in_real_time) return false;
     if (d->second != NULL) second_label(d->second, true, &label);
     return (d->second != NULL) != d->lesson.look.two_worlds ||
-           !text_equal(label.at, d->lesson.look.label);
+           !text_equal(label.data, d->lesson.look.label);
 }
 
 void lesson_lose_world(struct dashboard *d) {
@@ -99,7 +99,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     } else if (is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
-    return out->at[0] != '\0';
+    return out->data[0] != '\0';
 }
 
 /* Shows the screen that the lesson expects. */

@@ -25,7 +25,7 @@ bool library_check_name(struct dashboard *d, const char *name) {
 }
 
 bool library_play(struct dashboard *d, const char *name) {
-    struct complaints wrong;
+    struct diagnostics wrong;
     if (!dashboard_may_act(d)) return false;
     playhead_now(d->playhead);
     if (!library_check_name(d, name)) return false;

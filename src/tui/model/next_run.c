@@ -95,7 +95,7 @@ const char *next_source(const struct next_run *self) {
 
 /* Loads the scenario and makes the header.  False: see self->wrong. */
 static bool prepare(struct next_run *self) {
-    struct complaints *wrong = &self->wrong;
+    struct diagnostics *wrong = &self->wrong;
     const char *source = next_source(self), *written = self->given->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
@@ -116,12 +116,13 @@ static bool prepare(struct next_run *self) {
         self->header.engine = ENGINE_SIM;
         if (!subject_info[self->header.subject].can_be_simulated ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
-            setup_complain(wrong, EXIT_USAGE, 0, 0,
-                           "--do and --at need the simulator: not --engine threads, and no real "
-                           "system");
+            diagnostics_add(wrong, EXIT_USAGE, 0, 0,
+                            "--do and --at need the simulator: not --engine threads, and no real "
+                            "system");
     }
     if (IN_BROWSER && self->header.engine != ENGINE_SIM)
-        setup_complain(wrong, EXIT_USAGE, 0, 0, "the browser version has no threads; " PAGE_ADVICE);
+        diagnostics_add(wrong, EXIT_USAGE, 0, 0,
+                        "the browser version has no threads; " PAGE_ADVICE);
 
     if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
         struct statement_error error;
@@ -130,8 +131,8 @@ static bool prepare(struct next_run *self) {
         self->two_worlds = second_parse(&self->second, scenario->beside, &error);
         struct settings over = self->second;
         if (wrong->exit == EXIT_HOLDS && !second_header(&self->header, &over, &header, &why))
-            setup_complain(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
-                           why.text);
+            diagnostics_add(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
+                            why.text);
     }
     return wrong->exit == EXIT_HOLDS;
 }
@@ -182,7 +183,7 @@ static int check_acts(struct next_run *self) {
         if (text_equal(next_source(&act), "-"))
             return setup_refuse("an act cannot come from stdin: it could not be read again");
         if (!prepare(&act)) {
-            code = exit_code_worse(code, setup_say(&act.wrong));
+            code = exit_code_worse(code, diagnostics_print(&act.wrong));
             if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
                 setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
         }
@@ -209,7 +210,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
         const int lesson = progress_next_lesson();
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
-    if (!prepare(self)) return setup_say(&self->wrong);
+    if (!prepare(self)) return diagnostics_print(&self->wrong);
     return setup_fail(open_log_folder(self, &info), &info);
 }
 
@@ -224,7 +225,7 @@ static const char *number_output(const struct next_run *self, const char *name, 
     while (length > 1 && name[length - 1] == '/') length--;
     text_add_n(&path, name, length);
     text_addf(&path, "-%d", self->number);
-    return path.at;
+    return path.data;
 }
 
 /* Tries everything that can fail, then ends the run that is shown; or restores *before. */

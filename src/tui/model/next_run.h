@@ -29,7 +29,7 @@ struct next_run {
     struct settings second; /* of the second world, or the one chosen last; or none is given */
 
     /* Loaded and checked before the previous run ends. */
-    struct complaints wrong;
+    struct diagnostics wrong;
     struct trace_header header; /* not of a recording */
     struct scenario *scenario;  /* from malloc; NULL: none */
 };

@@ -43,7 +43,7 @@ static struct pages find_pages(const struct dashboard *d) {
     return at;
 }
 
-void notes_say(const struct dashboard *d, struct text *out) {
+void notes_describe(const struct dashboard *d, struct text *out) {
     const struct pages at = find_pages(d);
     for (int i = 0; at.scenario != NULL && i < at.scenario->note_count; i++) {
         const struct speaker_note *note = &at.scenario->note[i];
@@ -92,12 +92,12 @@ void notes_write(struct dashboard *d, const char *place, const struct player_pag
     if (shown != NULL && at.current < at.scenario->count)
         text_addf(&text, ", page %d of %d", shown->step, shown->steps);
     text_add(&text, "\n");
-    notes_say(d, &text);
+    notes_describe(d, &text);
     if (at.next < at.scenario->count)
         text_addf(&text, "   next: %s\n", line[at.next].statement.text);
     text_add(&text, "\n");
 
-    if (write(notes_fd, text.at, text.length) >= 0 || errno == EAGAIN) return;
+    if (write(notes_fd, text.data, text.length) >= 0 || errno == EAGAIN) return;
     answer_refuse(d, "the notes cannot be written any more: %s", strerror(errno));
     close(notes_fd);
     notes_fd = -1;

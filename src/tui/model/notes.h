@@ -12,7 +12,7 @@ enum { NOTES_BYTES = 4096 };
 /* Opens the file of --notes, if given, for the rest of the program.  Returns an exit code. */
 int notes_open(const struct tui_options *options);
 /* The `speaker` lines of the current page. */
-void notes_say(const struct dashboard *d, struct text *out);
+void notes_describe(const struct dashboard *d, struct text *out);
 /* Writes the notes to the file of --notes, once for each page, under a heading that begins with
  * `place` ("act 2 of 3", or "").  shown NULL: no page is shown.
  *  It never blocks: what the file does

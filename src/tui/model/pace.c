@@ -34,7 +34,7 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
 static bool is_election(const struct state *state, int64_t now_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const enum node_status status = state_status(state, i, now_us);
-        if ((status == STATUS_STANDING || status == STATUS_ELECTED) &&
+        if ((status == STATUS_PRE_CANDIDATE || status == STATUS_CANDIDATE) &&
             is_worth_showing(state, i, state->node[i].tried_us, now_us))
             return true;
     }
@@ -43,10 +43,10 @@ static bool is_election(const struct state *state, int64_t now_us) {
         if (flight->due_us <= now_us || flight->origin >= state->elect.nodes) continue;
         const struct state_node *origin = &state->node[flight->origin];
         if (flight->message == MESSAGE_RELEASE) return true;
-        if (flight->message == MESSAGE_ELECTION &&
+        if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
             return true;
-        if (flight->message == MESSAGE_LEADER && origin->role == ROLE_LEADER &&
+        if (flight->message == MESSAGE_HEARTBEAT && origin->role == ROLE_LEADER &&
             flight->left_us < origin->changed_us)
             return true;
     }
@@ -60,7 +60,7 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
         if (!node->live || node->stalled || node->role != ROLE_FOLLOWER) continue;
-        const int64_t due_us = time_max(state_stands_us(state, i), node->changed_us);
+        const int64_t due_us = time_max(state_next_pre_vote_us(state, i), node->changed_us);
         if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us) continue;
         if (is_worth_showing(state, i, due_us, due_us)) next_us = due_us;
     }
@@ -86,7 +86,7 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
         const struct state_node *from = &state->node[flight->from], *to = &state->node[flight->to];
         if (from->role == ROLE_LEADER
                 ? flight->sent_us <= from->changed_us
-                : waiting && (from->role == ROLE_ELECTED || to->role == ROLE_ELECTED))
+                : waiting && (from->role == ROLE_CANDIDATE || to->role == ROLE_CANDIDATE))
             return slow;
     }
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;

@@ -20,7 +20,7 @@ static void folds_skip(struct dashboard *d) {
     const struct fold *fold = folds_before(&head->folds, head->t_us, false);
     if (fold == NULL || head->t_us >= fold->to_us) return;
     answer_with(d, "%s skipped, in which no leader changed",
-                words_duration(fold->to_us - head->t_us).at);
+                words_duration(fold->to_us - head->t_us).data);
     playhead_to(head, fold->to_us);
 }
 

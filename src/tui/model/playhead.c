@@ -51,7 +51,7 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_ROLE:
         if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
-        if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_SIGNED) return MARK_LEADER;
+        if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED) return MARK_LEADER;
         return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;
     default: return MARK_COUNT;
     }

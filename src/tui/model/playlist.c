@@ -33,7 +33,7 @@ struct playlist_place playlist_place(const struct dashboard *d) {
     return place;
 }
 
-void playlist_say_place(const struct dashboard *d, struct text *out) {
+void playlist_describe_place(const struct dashboard *d, struct text *out) {
     const struct playlist_place place = playlist_place(d);
     if (place.count == 0) return;
     text_addf(out, "%s%s %d of %d", place.aside ? "aside from " : "", place.word, place.at + 1,
@@ -63,18 +63,18 @@ bool playlist_waits(const struct dashboard *d) {
            !dashboard_scenario_step(d, NULL);
 }
 
-static void say_end(bool lecture, struct text *out) {
+static void describe_end(bool lecture, struct text *out) {
     const int missing = progress_next_lesson();
     if (lecture) text_add(out, "the end of the lecture");
     else if (missing < 0) text_add(out, "you have finished the course");
     else text_addf(out, "the last lesson; %s is not done yet", builtins[missing].name);
 }
 
-bool playlist_say_last_page(const struct dashboard *d, struct text *out) {
+bool playlist_describe_last_page(const struct dashboard *d, struct text *out) {
     const struct playlist_place place = playlist_place(d);
     if (!is_on_last_page(d)) return false;
     if (place.at + 1 == place.count) {
-        say_end(place.lecture, out);
+        describe_end(place.lecture, out);
         text_add(out, "  (Enter closes this text)");
         return true;
     }
@@ -100,7 +100,7 @@ bool playlist_enter(struct dashboard *d) {
     playlist_follow(d);
     if (place.at + 1 < place.count) return playlist_begin_at(d, place.at + 1);
     struct text answer = answer_begin(d, false);
-    say_end(place.lecture, &answer);
+    describe_end(place.lecture, &answer);
     text_add(&answer, place.lecture ? "; Home: its beginning" : "; L has more to try");
     return false; /* the page is still to be turned */
 }
@@ -112,8 +112,8 @@ void playlist_follow(struct dashboard *d) {
     const bool plays = player_page(player, d->present_us, &page);
     if (!d->seek.active) {
         struct text place = text_local(ANSWER_BYTES);
-        playlist_say_place(d, &place);
-        notes_write(d, place.at, plays ? &page : NULL);
+        playlist_describe_place(d, &place);
+        notes_write(d, place.data, plays ? &page : NULL);
     }
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps)) return;
 

@@ -20,9 +20,9 @@ struct playlist_place {
 /* Where in the playlist the run that is shown stands. */
 struct playlist_place playlist_place(const struct dashboard *d);
 /* "act 2 of 3", "lesson 2 of 9", or nothing. */
-void playlist_say_place(const struct dashboard *d, struct text *out);
+void playlist_describe_place(const struct dashboard *d, struct text *out);
 /* What Enter does on the last page.  False: this is another page. */
-bool playlist_say_last_page(const struct dashboard *d, struct text *out);
+bool playlist_describe_last_page(const struct dashboard *d, struct text *out);
 /* Does nothing play, so that Enter would begin the next one? */
 bool playlist_waits(const struct dashboard *d);
 /* Replaces the run by the act or lesson of this index.  False: the answer says why not. */

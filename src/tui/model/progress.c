@@ -33,7 +33,7 @@ static const char *read_progress(struct text *others) {
         size_t length;
         const char *line = text_next_line(&at, progress.end, &length);
         text_add_n(&name, line, length);
-        const struct builtin *scenario = builtin_find(name.at);
+        const struct builtin *scenario = builtin_find(name.data);
         if (scenario != NULL) done[scenario - builtins] = true;
         if (scenario != NULL || others == NULL) continue;
         text_add_n(others, line, length);
@@ -73,7 +73,7 @@ static const char *write_progress(char *path, int how, const struct text *text) 
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | how, 0666);
     if (fd < 0) return strerror(errno);
     errno = ENOSPC; /* what a short write means */
-    const bool whole = write(fd, text->at, text->length) == (ssize_t)text->length;
+    const bool whole = write(fd, text->data, text->length) == (ssize_t)text->length;
     return close(fd) == 0 && whole ? NULL : strerror(errno);
 }
 

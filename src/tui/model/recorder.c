@@ -31,7 +31,7 @@
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-static void add_row(struct recorder *self, int64_t t_us, enum recorded_kind kind,
+static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind kind,
                     const char *text) {
     self->cut |= self->count == RECORDED_MAX;
     if (self->cut) return;
@@ -52,14 +52,16 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
 
-static void add_outcome(struct recorder *self, const struct state *state, const char *condition) {
+static void add_outcome(struct command_log *self, const struct state *state,
+                        const char *condition) {
     const struct short_text span = deadline(state, state->now_us - self->commanded_us);
     add_row(self, state->now_us, RECORDED_OUTCOME,
-            text_temp("expect %s within %s", condition, span.at));
+            text_temp("expect %s within %s", condition, span.data));
 }
 
 /* Each new step of the story becomes an expectation. */
-static void add_story(struct recorder *self, const struct story *story, const struct state *state) {
+static void add_story(struct command_log *self, const struct story *story,
+                      const struct state *state) {
     int first = story->count;
     while (first > 0 && story->step[first - 1].first >= self->events) first--;
     for (int i = first; i < story->count; i++) {
@@ -71,24 +73,25 @@ static void add_story(struct recorder *self, const struct story *story, const st
             add_outcome(self, state, "no leader");
         /* Without a quorum it may only have outlasted another leader. */
         if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
-            add_row(
-                self, state->now_us, RECORDED_OUTCOME,
-                text_temp("expect stable for %s", short_duration(state->elect.timers.lease_us).at));
+            add_row(self, state->now_us, RECORDED_OUTCOME,
+                    text_temp("expect stable for %s",
+                              short_duration(state->elect.timers.lease_us).data));
     }
 }
 
-uint32_t recorder_digest_add(uint32_t digest, int64_t value) {
+uint32_t command_log_digest_add(uint32_t digest, int64_t value) {
     return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
 }
 
-void recorder_event(struct recorder *self, const struct event *event, const struct view *after) {
+void command_log_event(struct command_log *self, const struct event *event,
+                       const struct view *after) {
     const struct state *state = after->state;
     if (!subject_info[state->subject].runs_in_real_time)
         add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
     if (event->kind != EVENT_CLOCK) /* that depends on real time */
-        self->digest = recorder_digest_add(recorder_digest_add(self->digest, event->t_us),
-                                           (int64_t)event->kind * 256 + event->node);
+        self->digest = command_log_digest_add(command_log_digest_add(self->digest, event->t_us),
+                                              (int64_t)event->kind * 256 + event->node);
 
     if (event->kind == EVENT_COMMAND) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
@@ -114,7 +117,7 @@ static int64_t strength(const struct recorded *row) {
 }
 
 /* Has a row before `end` repaired such a fault? */
-static bool is_repaired(const struct recorder *self, int fault, int end) {
+static bool is_repaired(const struct command_log *self, int fault, int end) {
     const struct command *was = &self->row[fault].command;
     for (const struct recorded *row = &self->row[fault + 1]; row < &self->row[end]; row++) {
         const struct command *is = &row->command;
@@ -128,7 +131,7 @@ static bool is_repaired(const struct recorder *self, int fault, int end) {
 }
 
 /* The links that are cut before row `end`. */
-static struct cuts cuts_before(const struct recorder *self, int end, uint8_t nodes) {
+static struct cuts cuts_before(const struct command_log *self, int end, uint8_t nodes) {
     struct cuts cuts;
     cuts_init(&cuts, nodes);
     for (int i = 0; i < end; i++) {
@@ -138,7 +141,7 @@ static struct cuts cuts_before(const struct recorder *self, int end, uint8_t nod
 }
 
 /* Restores the links that were whole before this fault. */
-static int heal(const struct recorder *self, int fault, const struct state *state,
+static int heal(const struct command_log *self, int fault, const struct state *state,
                 struct command *out) {
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
     int count = 0;
@@ -155,7 +158,7 @@ static int heal(const struct recorder *self, int fault, const struct state *stat
 }
 
 /* The commands that undo this row; returns their number. */
-static int repair(const struct recorder *self, int fault, int end, const struct state *state,
+static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
     if (command_info[was->kind].cuts) return heal(self, fault, state, out);
@@ -180,8 +183,8 @@ static int repair(const struct recorder *self, int fault, int end, const struct 
     return 1;
 }
 
-int recorder_repair(const struct recorder *self, const struct state *state, int64_t now_us,
-                    int *fault, struct command out[RECORDER_REPAIRS_MAX]) {
+int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
+                       int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
     int end = self->count;
     while (end > 0 && self->row[end - 1].t_us > now_us) end--;
     for (*fault = end - 1; *fault >= 0; --*fault) {
@@ -196,7 +199,7 @@ int recorder_repair(const struct recorder *self, const struct state *state, int6
 
 /* "", or the comment that disables an expectation at row `end` because nothing guarantees it: rules
  * are broken, `check` chose the events, or messages, clocks or disks are faulty. */
-static const char *doubt(const struct recorder *self, const struct trace_header *header, int end,
+static const char *doubt(const struct command_log *self, const struct trace_header *header, int end,
                          const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
@@ -211,7 +214,7 @@ static const char *doubt(const struct recorder *self, const struct trace_header 
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
 }
 
-static void write_outcome(const struct recorder *self, int i, const struct trace_header *header,
+static void write_outcome(const struct command_log *self, int i, const struct trace_header *header,
                           FILE *out) {
     const struct recorded *row = &self->row[i];
     int next = i + 1;
@@ -240,7 +243,7 @@ static const char *comment(const struct recorded *row) {
 }
 
 /* The last line: the largest connected group agrees if it is a quorum; else no node leads. */
-static void write_end(const struct recorder *self, const struct state *state,
+static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
     const enum quorum_policy policy = header->elect.policy;
     const struct node_set awake = state_awake(state);
@@ -252,18 +255,18 @@ static void write_end(const struct recorder *self, const struct state *state,
     const bool quorum =
         !set_is_empty(group) && quorum_holds(policy, state->elect.nodes, state_live(state), group);
     const char *among =
-        quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).at) : "";
+        quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
 
     /* Without a quorum the next election may make two leaders of one term. */
     const bool open =
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
           open ? NOT_PROMISED : doubt(self, header, self->count, &state->cuts),
-          quorum ? "agreement" : "no leader", among, deadline(state, 0).at);
+          quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
-void recorder_write(const struct recorder *self, const struct state *state,
-                    const struct trace_header *header, const char *name, FILE *out) {
+void command_log_write(const struct command_log *self, const struct state *state,
+                       const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;
     struct text lines = text_local(1200);
     settings_of_run(header, &settings);
@@ -275,7 +278,7 @@ void recorder_write(const struct recorder *self, const struct state *state,
     if (header->scenario[0] != '\0') print(out, ", which played %s", header->scenario);
     print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
           subject_info[header->subject].runs_command ? " -- " : "", header->programs.command);
-    print_lines(out, lines.at);
+    print_lines(out, lines.data);
     fputs("\n", out);
 
     for (int i = 0; i < self->count; i++) {
@@ -291,7 +294,7 @@ void recorder_write(const struct recorder *self, const struct state *state,
         if (row->kind == RECORDED_COMMAND) command_print(&row->command, &text);
         else text_add(&text, row->text);
         ENSURE(!text.cut);
-        print(out, "%s%s %s\n", comment(row), short_duration(t_us).at, text.at);
+        print(out, "%s%s %s\n", comment(row), short_duration(t_us).data, text.data);
     }
     if (self->cut) print(out, "# more was done; only %d lines are kept\n", self->count);
     write_end(self, state, header, out);

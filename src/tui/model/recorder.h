@@ -13,9 +13,9 @@
 
 #pragma once
 
-enum { RECORDED_MAX = 2000, RECORDER_REPAIRS_MAX = NODES_MAX * NODES_MAX };
+enum { RECORDED_MAX = 2000, COMMAND_LOG_REPAIRS_MAX = NODES_MAX * NODES_MAX };
 
-struct recorder {
+struct command_log {
     int count;
     bool cut;             /* more happened than it holds */
     uint64_t events;      /* seen so far */
@@ -36,14 +36,15 @@ struct recorder {
 };
 
 /* Returns the digest with one more value mixed in. */
-uint32_t recorder_digest_add(uint32_t digest, int64_t value);
+uint32_t command_log_digest_add(uint32_t digest, int64_t value);
 /* Takes the next event.  after: the view with this event in it. */
-void recorder_event(struct recorder *self, const struct event *event, const struct view *after);
+void command_log_event(struct command_log *self, const struct event *event,
+                       const struct view *after);
 /* The commands that undo the last fault still in force at now_us; returns their number.
  *   fault  receives its row, or -1 */
-int recorder_repair(const struct recorder *self, const struct state *state, int64_t now_us,
-                    int *fault, struct command out[RECORDER_REPAIRS_MAX]);
+int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
+                       int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]);
 /* Writes a scenario that repeats the run and expects its outcomes.  What is not guaranteed to
  * repeat becomes a comment.  state: after all events. */
-void recorder_write(const struct recorder *self, const struct state *state,
-                    const struct trace_header *header, const char *name, FILE *out);
+void command_log_write(const struct command_log *self, const struct state *state,
+                       const struct trace_header *header, const char *name, FILE *out);

@@ -101,11 +101,11 @@ uint32_t speed_now(const struct dashboard *d) {
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
 }
 
-void speed_say(const struct dashboard *d, struct text *out) {
+void speed_describe(const struct dashboard *d, struct text *out) {
     uint32_t permille = speed_now(d);
     if (permille != 1000) text_add(out, permille < 1000 ? "slow " : "fast ");
     if (permille >= SPEED_MIN_PERMILLE) permille -= permille % 10;
-    text_addf(out, "%s×", short_decimal(permille, 1000).at);
+    text_addf(out, "%s×", short_decimal(permille, 1000).data);
 }
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
@@ -136,6 +136,7 @@ int64_t speed_step_us(const struct dashboard *d) {
         if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us) continue;
         if (flight->to != leader || flight->due_us > d->now_us + hop_us) return hop_us;
     }
-    const int64_t heartbeat_us = state->node[leader].beat_us + state->elect.timers.heartbeat_us;
+    const int64_t heartbeat_us =
+        state->node[leader].heartbeat_us + state->elect.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);
 }

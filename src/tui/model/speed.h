@@ -15,7 +15,7 @@ void speed_set(struct dashboard *d, uint32_t permille);
 /* The speed at which the time on the screen passes while it is not stopped. */
 uint32_t speed_now(const struct dashboard *d);
 /* "slow 0.1×", "1×", "fast 2×" */
-void speed_say(const struct dashboard *d, struct text *out);
+void speed_describe(const struct dashboard *d, struct text *out);
 /* Gives the engine the speed that is wanted now. */
 void speed_apply(struct dashboard *d);
 /* Gives the engine the speed that is wanted now, but only if that has changed. */

@@ -27,7 +27,7 @@ void worlds_close(struct dashboard *d) {
 /* A real system cannot repeat what has happened already. */
 static bool is_too_late(const struct dashboard *d) {
     return subject_info[d->session->header.subject].runs_in_real_time &&
-           (!d->live || d->branch->paused || d->branch->recorder->count > 0);
+           (!d->live || d->branch->paused || d->branch->command_log->count > 0);
 }
 
 bool worlds_open(struct dashboard *d, const struct settings *over) {
@@ -43,7 +43,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
 
     struct text label = text_local(ANSWER_BYTES);
     second_label(second, true, &label);
-    answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.at);
+    answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.data);
     return true;
 }
 

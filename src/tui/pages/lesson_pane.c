@@ -23,7 +23,7 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
         struct text word = text_local(EVENT_TEXT_BYTES);
         text_add_n(&word, at, strcspn(at, " "));
         at += strcspn(at, " ");
-        pen_write(pen, style, word.at, 1);
+        pen_write(pen, style, word.data, 1);
     }
 }
 
@@ -66,10 +66,10 @@ int lesson_pane_rows(const struct dashboard *d) {
     return 2 + (needed > usual ? needed : usual);
 }
 
-bool lesson_pane_say_request(const struct dashboard *d, const struct player_page *page,
-                             struct text *out) {
+bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
+                                  struct text *out) {
     if (lesson_off_track(d, out)) return true;
-    if (playlist_say_last_page(d, out)) return false;
+    if (playlist_describe_last_page(d, out)) return false;
     switch (page->wants) {
     case PAGE_NOTHING: text_add(out, "..."); break;
     case PAGE_KEY:
@@ -97,13 +97,13 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
                          struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
     struct text text = text_local(TEXT_BYTES);
-    const bool off_track = lesson_pane_say_request(d, page, &text);
+    const bool off_track = lesson_pane_describe_request(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
-    const int rows = spare > 0 && text_columns(text.at) > rect.cols - 4 ? 2 : 1;
-    const int row = rect.rows - rows, col = 6 + text_columns(text.at);
+    const int rows = spare > 0 && text_columns(text.data) > rect.cols - 4 ? 2 : 1;
+    const int row = rect.rows - rows, col = 6 + text_columns(text.data);
     cells_text(cells, rect, row, 1, style, "▸");
     draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
-               text.at);
+               text.data);
 
     const bool remarks = player->this_page.remark[0] != '\0';
     const char *remark =
@@ -125,9 +125,10 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     if (rect.rows == 0 || !dashboard_scenario_step(d, &page)) return;
     if (rect.rows == lesson_pane_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
-        if (d->branch->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
+        if (d->branch->played.scenario == NULL && rect.cols >= 60)
+            playlist_describe_place(d, &title);
         text_addf(&title, "%s%s", title.length > 0 ? ": " : "", dashboard_scenario(d)->header.name);
-        rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at,
+        rect = draw_frame(cells, rect, false, STYLE_FRAME, title.data,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
@@ -148,12 +149,12 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
 void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct text notes = text_local(NOTES_BYTES);
     if (!d->rehearsal) return;
-    notes_say(d, &notes);
+    notes_describe(d, &notes);
     if (notes.length == 0) text_add(&notes, "none here: `speaker TEXT` below a page is one");
     struct rect rect = layout->body;
-    for (char *end = notes.at; (end = strchr(end, '\n')) != NULL;) *end = ' ';
-    const int rows = 2 + draw_wrapped_rows(notes.at, rect.cols - 4);
+    for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;) *end = ' ';
+    const int rows = 2 + draw_wrapped_rows(notes.data, rect.cols - 4);
     if (rows < rect.rows) rect.rows = rows;
     rect = draw_sheet(cells, rect, "speaker's notes", "N hides them");
-    draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);
+    draw_lines(cells, rect, 0, STYLE_PLAIN, notes.data);
 }

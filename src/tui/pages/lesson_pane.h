@@ -12,8 +12,8 @@
 /* Rows for the lesson's page, the same for all of up to three lines; 0: there is none. */
 int lesson_pane_rows(const struct dashboard *d);
 /* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
-bool lesson_pane_say_request(const struct dashboard *d, const struct player_page *page,
-                             struct text *out);
+bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
+                                  struct text *out);
 /* Draws the lesson's page and its request, if a lesson plays. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
 /* Draws the speaker's notes over the top of the page, if they are switched on. */

@@ -22,30 +22,30 @@ struct names logs_names(const struct dashboard *d) {
 }
 
 const struct member_look logs_member_looks[MEMBER_COUNT] = {
-    [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },       [MEMBER_WATCHER] = { STYLE_DIM, "│" },
-    [MEMBER_STARTED] = { STYLE_DIM, "│" },       [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
-    [MEMBER_CANDIDATE] = { STYLE_ELECTED, "┃" }, [MEMBER_ELECTED] = { STYLE_ELECTED, "┃" },
-    [MEMBER_LEADER] = { STYLE_LEADER, "█" },     [MEMBER_HEARSAY] = { STYLE_LEADER, "█" },
-    [MEMBER_POWERLESS] = { STYLE_WARN, "░" },    [MEMBER_STOPPED] = { STYLE_DOWN, "·" },
-    [MEMBER_PAUSED] = { STYLE_STALLED, "‖" },    [MEMBER_DEAD] = { STYLE_DOWN, "·" },
-    [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },    [MEMBER_SILENT] = { STYLE_WARN, "┊" },
+    [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },         [MEMBER_WATCHER] = { STYLE_DIM, "│" },
+    [MEMBER_STARTED] = { STYLE_DIM, "│" },         [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
+    [MEMBER_CANDIDATE] = { STYLE_CANDIDATE, "┃" }, [MEMBER_ELECTED] = { STYLE_CANDIDATE, "┃" },
+    [MEMBER_LEADER] = { STYLE_LEADER, "█" },       [MEMBER_HEARSAY] = { STYLE_LEADER, "█" },
+    [MEMBER_POWERLESS] = { STYLE_WARN, "░" },      [MEMBER_STOPPED] = { STYLE_DOWN, "·" },
+    [MEMBER_PAUSED] = { STYLE_STALLED, "‖" },      [MEMBER_DEAD] = { STYLE_DOWN, "·" },
+    [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },      [MEMBER_SILENT] = { STYLE_WARN, "┊" },
 };
 
 void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
                     struct cells *cells) {
     struct text time = text_local(LOGGED_TIME_COLS + 1);
     logged_add_time(&d->view->header.logs, event, &time);
-    (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.at);
+    (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.data);
 }
 
 void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
                      struct rect rect, struct cells *cells) {
     const struct names names = logs_names(d);
     struct text words = text_local(WORDS_BYTES);
-    logged_say(&d->view->header, &names, event, false, &words);
-    if (text_columns(words.at) > rect.cols - 2) {
-        words = text_in(words.at, words.bytes);
-        logged_say(&d->view->header, &names, event, true, &words);
+    logged_describe(&d->view->header, &names, event, false, &words);
+    if (text_columns(words.data) > rect.cols - 2) {
+        words = text_in(words.data, words.bytes);
+        logged_describe(&d->view->header, &names, event, true, &words);
     }
     const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
     const char *sign = logged_sign(event);
@@ -54,9 +54,9 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
     else if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT) style = STYLE_BAD;
     else if (text_equal(sign, "★")) style = STYLE_LEADER;
     else if (text_equal(sign, "●")) style = STYLE_FOLLOWER;
-    else if (text_equal(sign, "◆")) style = STYLE_ELECTED;
+    else if (text_equal(sign, "◆")) style = STYLE_CANDIDATE;
     (void)cells_text(cells, rect, 0, 0, style, sign);
-    draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.at);
+    draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.data);
 }
 
 size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {

@@ -18,7 +18,7 @@
 void logs_add_line(const struct view *view, const struct event *event, struct text *out) {
     struct names names;
     names_fit(&names, &view->header, NAME_BYTES);
-    logged_say(&view->header, &names, event, false, out);
+    logged_describe(&view->header, &names, event, false, out);
 }
 
 /* With the time of day, and a cursor that stays in the middle if it can. */
@@ -41,10 +41,10 @@ void logs_draw_list(const struct dashboard *d, const struct event_list *list, in
         }
         const struct rect time = { rect.row + row, rect.col, 1, time_cols };
         const struct rect words = { time.row, rect.col + time_cols + 1, 1,
-                                    rect.cols - time_cols - 2 - text_columns(right.at) };
+                                    rect.cols - time_cols - 2 - text_columns(right.data) };
         logs_draw_time(d, &line->event, time, cells);
         logs_draw_event(d, &line->event, false, words, cells);
-        draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.at);
+        draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.data);
         if (at == cursor) cells_mark(cells, rect, row, 0, rect.cols, true);
     }
 }

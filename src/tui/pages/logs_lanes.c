@@ -127,15 +127,14 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
     struct text word = text_local(EVENT_WORD_BYTES);
     for (int col = from + step; col != to; col += step) {
         if (cells_at(lanes->cells, lanes->rect, row, col) == ' ')
-            cells_put(lanes->cells, lanes->rect, row, col, U'─', STYLE_TOKEN_ELECTION);
+            cells_put(lanes->cells, lanes->rect, row, col, U'─', STYLE_PRE_VOTE);
     }
-    cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂',
-              STYLE_TOKEN_ELECTION);
+    cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂', STYLE_PRE_VOTE);
     text_addf(&word, "%s", event->topic);
-    const int cols = text_columns(word.at);
+    const int cols = text_columns(word.data);
     if (cols + 4 > lanes->spacing) return;
     (void)cells_text(lanes->cells, lanes->rect, row, step > 0 ? from + 2 : from - 1 - cols,
-                     STYLE_TOKEN_ELECTION, word.at);
+                     STYLE_PRE_VOTE, word.data);
 }
 
 /* A coarser "10:43.6" below "10:43.687" would look earlier.  above: the last time drawn. */
@@ -145,11 +144,11 @@ static void draw_time(const struct lanes *lanes, const struct event *event, int 
     const struct rect rect = { lanes->rect.row + row, lanes->rect.col, 1, lanes->time_cols };
     logged_add_time(&lanes->d->view->header.logs, event, &time);
     const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
-                         text_starts(above->at + 1, time.at + 1);
-    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.at);
+                         text_starts(above->data + 1, time.data + 1);
+    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.data);
     if (coarser) return;
-    *above = text_in(above->at, above->bytes);
-    text_add(above, time.at);
+    *above = text_in(above->data, above->bytes);
+    text_add(above, time.data);
 }
 
 static void draw_event(const struct lanes *lanes, const struct state *after,
@@ -205,11 +204,11 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
         for (int col = 1; col < lanes->time_cols; col++) {
             cells_put(lanes->cells, lanes->rect, row, col, U'╌', STYLE_FRAME);
         }
-        text_add(&words, words_duration(event.t_us - t_us).at);
+        text_add(&words, words_duration(event.t_us - t_us).data);
         text_add(&words, same_day ? " later" : " later, ");
         if (!same_day) logs_add_date(logs, event.t_us, &words);
         draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
-                      lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.at);
+                      lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.data);
     }
 }
 
@@ -239,7 +238,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
-        draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
+        draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
     const int words_rows = rect.rows >= ROOMY_ROWS ? SOURCE_ROWS + 1 : 0;
     struct lanes lanes = { .d = d,
                            .cells = cells,
@@ -271,7 +270,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     text_addf(&source, "%s%s:%u  %s", event.logged.inferred ? "inferred from " : "",
               event.logged.file, event.log_line, event.logged.text);
     (void)draw_lines(cells, (struct rect){ words.row + 1, rect.col, SOURCE_ROWS, rect.cols }, 0,
-                     STYLE_TITLE, source.at);
+                     STYLE_TITLE, source.data);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */

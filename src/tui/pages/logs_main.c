@@ -75,7 +75,8 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     if (selected) cells_mark(show->cells, rect, 0, 1, cols, true);
     text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
               fits ? member_status_info[member->status].word : "", fits ? " " : "");
-    const int end = sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.at);
+    const int end =
+        sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.data);
     return fits ? end : 0;
 }
 
@@ -83,13 +84,13 @@ static void add_term(const struct show *show, uint8_t node, struct text *out) {
     const uint32_t term = logs_term(show->view->state, node);
     if (term == TERM_NONE) return;
     text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
-    text_add(out, words_term(term).at);
+    text_add(out, words_term(term).data);
 }
 
 static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {
     struct text words = text_local(WORDS_BYTES);
     logs_remark(show->view, &show->names, node, &words);
-    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.at);
+    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.data);
 }
 
 /* When the member last logged.  If the text is too long for one member, it is shortened for all. */
@@ -100,12 +101,12 @@ static void draw_last_seen(const struct show *show, uint8_t node, struct rect re
     for (uint8_t other = 0; other < show->view->nodes; other++) {
         logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
         shorter |= (int)words.length > rect.cols;
-        words = text_in(words.at, words.bytes);
+        words = text_in(words.data, words.bytes);
     }
     logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
-    shorter &= text_starts(words.at, last);
+    shorter &= text_starts(words.data, last);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
-                  words.at + (shorter ? sizeof last - 1 : 0));
+                  words.data + (shorter ? sizeof last - 1 : 0));
 }
 
 /* A member whose status is inferred gets a dashed frame. */
@@ -133,7 +134,7 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
         text_add(&first, member_status_info[member->status].word);
     add_term(show, node, &first);
     const int row = first.length > 0;
-    draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.at);
+    draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.data);
     if (row < inside.rows - 1) draw_remark(show, node, inside, row);
     if (row < inside.rows) draw_last_seen(show, node, inside, inside.rows - 1);
     cells_end(show->cells);
@@ -152,7 +153,7 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
     rect.cols -= head_cols;
     if (rect.cols >= TERM_COLS + remark_cols) {
         add_term(show, node, &term);
-        draw_text_cut(show->cells, rect, 0, 0, TERM_COLS - 1, STYLE_PLAIN, term.at);
+        draw_text_cut(show->cells, rect, 0, 0, TERM_COLS - 1, STYLE_PLAIN, term.data);
         rect.col += TERM_COLS;
         rect.cols -= TERM_COLS;
     }
@@ -201,7 +202,7 @@ static void draw_story(const struct show *show, struct rect rect) {
         !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
         struct text date = text_local(32);
         logs_add_date(&d->view->header.logs, story.began_us, &date);
-        (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.at);
+        (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.data);
         rect = below(rect, 1);
     }
     int reached = 0;
@@ -295,11 +296,11 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
     row += rect.rows > row + 3;
     why_member(d->view, d->selected, d->now_us, &why);
     text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
-    if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.at);
-    words = text_in(words.at, words.bytes);
+    if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.data);
+    words = text_in(words.data, words.bytes);
     text_add(&words, "? marks what is inferred. ");
     logs_add_clocks(&d->view->header, &show.names, &words);
-    if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.at);
+    if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.data);
 }
 
 const struct page logs_main_page = {
@@ -339,12 +340,12 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     }
     if (speed_now(d) != 1000) {
         words = strip_begin(strip, 6, style);
-        speed_say(d, &words);
+        speed_describe(d, &words);
     }
     words = strip_begin(strip, 19, style);
     logs_add_moment(logs, d->now_us, &words);
-    if (text_columns(words.at) > d->cols - 2 || style == STYLE_DIM) {
-        words = text_in(words.at, words.bytes);
+    if (text_columns(words.data) > d->cols - 2 || style == STYLE_DIM) {
+        words = text_in(words.data, words.bytes);
         logs_add_time(logs, d->now_us, 1, &words);
     }
 }
@@ -371,7 +372,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     if (!in_headline && longest.most_us > 0) {
         words = strip_begin(&strip, 1, STYLE_PLAIN);
         text_add(&words, "longest outage ");
-        duration_range_say(longest, &words);
+        duration_range_describe(longest, &words);
         if (longest.assumed) text_add(&words, " if clocks agree");
     }
     strip.right = true;
@@ -400,8 +401,8 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         return;
     }
     if (!IN_BROWSER && d->live && !d->playhead->past &&
-        follow_say(engine->follow, d->selected, &words)) {
-        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
+        follow_describe(engine->follow, d->selected, &words)) {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.data);
         return;
     }
     if (logs_last_event(d, dashboard_shown_events(d), &event) == d->playhead->history.count) return;
@@ -410,13 +411,13 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         text_add_char(&words, ' ');
     }
     logged_add_time(&d->view->header.logs, &event, &span);
-    text_addf(&words, "%s  ", span.at + (span.at[0] == ' '));
-    logged_say(&d->view->header, &names, &event, false, &words);
-    span = text_in(span.at, span.bytes);
+    text_addf(&words, "%s  ", span.data + (span.data[0] == ' '));
+    logged_describe(&d->view->header, &names, &event, false, &words);
+    span = text_in(span.data, span.bytes);
     logged_add_span(&d->view->header.logs, &event, &span);
     if (event.logged.inferred)
-        text_addf(&words, " (inferred%s%s)", span.length > 0 ? ": " : "", span.at);
-    draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.at);
+        text_addf(&words, " (inferred%s%s)", span.length > 0 ? ": " : "", span.data);
+    draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.data);
 }
 
 void logs_status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {

@@ -81,14 +81,14 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
                       int64_t left_us, int64_t whole_us) {
     struct short_text figure = figure_time(left_us);
     const int col = text_columns(label) + 1;
-    int cols = panel->line.cols - col - text_columns(figure.at) - 1;
+    int cols = panel->line.cols - col - text_columns(figure.data) - 1;
     if (whole_us > 0 && cols < BAR_COLS_MIN && IN_BROWSER) {
-        figure.at[0] = '\0';
+        figure.data[0] = '\0';
         cols = panel->line.cols - col;
     } else if (whole_us <= 0 || cols < BAR_COLS_MIN) {
         cols = 0;
     }
-    put_pair(panel, label, STYLE_PLAIN, figure.at);
+    put_pair(panel, label, STYLE_PLAIN, figure.data);
     draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
 }
 
@@ -99,18 +99,18 @@ static void put_term(const struct panel *panel) {
     const struct state_node *node = panel->state;
     const bool listens = scene->programs
                              ? panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE
-                             : panel->runs && panel->status != STATUS_ELECTED;
+                             : panel->runs && panel->status != STATUS_CANDIDATE;
     struct text label = text_local(24);
     if (!node->started) text_add(&label, "not started");
     else if (!scene->programs || node->term != TERM_NONE)
-        text_addf(&label, "term %s", words_term(node->term).at);
+        text_addf(&label, "term %s", words_term(node->term).data);
     else if (listens)
         text_addf(&label,
                   subject_info[scene->view->header.subject].sends_packets ? "follows %s"
                                                                           : "hears %s",
                   node_name(node->follows));
     else if (panel->status == STATUS_LEADER) text_add(&label, "leads");
-    else if (panel->status == STATUS_ELECTED) text_add(&label, "asks");
+    else if (panel->status == STATUS_CANDIDATE) text_add(&label, "asks");
 
     const char *word = "for";
     int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
@@ -119,22 +119,22 @@ static void put_term(const struct panel *panel) {
         since_us = panel->report->follows_us;
     } else if (listens) {
         word = panel->line.cols >= HEARTBEAT_COLS ? "heartbeat" : "♥";
-        since_us = node->beat_us;
+        since_us = node->heartbeat_us;
         overdue_us = scene->programs ? OVERDUE_HOPS * elect->timers.hop_us
                                      : elect->timers.heartbeat_us + elect->timers.ring_us;
     } else if (node->started && panel->status != STATUS_FOLLOWER) {
         since_us = node->changed_us;
     }
     const int64_t age_us = time_minus(scene->now_us, since_us);
-    put_pair(panel, label.at, age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
-             since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).at));
+    put_pair(panel, label.data, age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
+             since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).data));
 }
 
 /* Its lease, its promise, or the votes that it has. */
 static void put_vote(const struct panel *panel) {
     static const char *const otherwise[STATUS_COUNT] = {
-        [STATUS_FOLLOWER] = "free to vote", [STATUS_ELECTED] = "tells the others",
-        [STATUS_LAPSED] = "lease over",     [STATUS_STANDING] = "no votes yet",
+        [STATUS_FOLLOWER] = "free to vote", [STATUS_CANDIDATE] = "tells the others",
+        [STATUS_LAPSED] = "lease over",     [STATUS_PRE_CANDIDATE] = "no votes yet",
         [STATUS_STALLED] = "does nothing",  [STATUS_DOWN] = "keeps its vote"
     };
     const struct scene *scene = panel->scene;
@@ -148,10 +148,10 @@ static void put_vote(const struct panel *panel) {
     } else if (panel->status == STATUS_FOLLOWER && promise_us > 0) {
         put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
                   STYLE_BAR, promise_us, timers->promise_us);
-    } else if (panel->status == STATUS_ELECTED && scene->need > 0) {
-        const struct node_set signers = state_signers(scene->state, panel->node);
-        put_pair(panel, figure_votes(scene->state, signers).at, STYLE_PLAIN,
-                 figure_dots(state_votes(scene->state, signers), scene->need).at);
+    } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
+        const struct node_set voters = state_votes_for(scene->state, panel->node);
+        put_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
+                 figure_dots(state_votes(scene->state, voters), scene->need).data);
     } else if (panel->status != STATUS_DOWN || voted != NODE_NONE) {
         put_text(panel, STYLE_PLAIN, otherwise[panel->status]);
     }
@@ -162,15 +162,15 @@ static void put_quote(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
     const bool votes =
-        scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_ELECTED;
+        scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_CANDIDATE;
     const char *quote =
         text_temp(votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
     if (!panel->runs) return;
     if (leader == panel->node) quote = "I am the leader!";
-    else if (leader == NODE_NONE && panel->status == STATUS_ELECTED)
+    else if (leader == NODE_NONE && panel->status == STATUS_CANDIDATE)
         quote = scene->need > 0 ? "I ask for your votes." : "Follow me.";
     else if (leader == NODE_NONE)
-        quote = panel->status == STATUS_STANDING ? "May I lead?" : "I know no leader.";
+        quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
     const struct rect line = panel->line; /* it has margins already */
     draw_lines(scene->cells, (struct rect){ line.row, line.col - 1, line.rows, line.cols + 2 }, 0,
                leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, text_temp("\"%s\"", quote));
@@ -182,7 +182,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     const bool is_polled = subject_info[panel->scene->view->header.subject].is_polled;
     const uint8_t leader = panel->state->follows;
     if (panel->status == STATUS_LEADER) return brief ? "\"I lead!\"" : "\"I am the leader!\"";
-    if (panel->status == STATUS_ELECTED) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
+    if (panel->status == STATUS_CANDIDATE) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
     if (is_polled && text_equal(panel->report->role, "unknown")) return "does not answer";
     if (is_polled && panel->state->silent) return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
@@ -237,7 +237,7 @@ static void put_reach(const struct panel *panel) {
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->cuts, panel->node));
     if (!scene->programs && panel->line.cols < QUOTE_COLS) return; /* the quote needs this row */
     if (panel->runs && !set_is_empty(away))
-        put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).at));
+        put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).data));
 }
 
 /* Draws one of the PANEL_LINES, which are in the order of their importance. */
@@ -264,13 +264,13 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     if (panel->status == STATUS_LAPSED) role = "no lease";
     else if (scene->programs && panel->runs)
         role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
-    else if (panel->status == STATUS_ELECTED || panel->status == STATUS_STANDING)
+    else if (panel->status == STATUS_CANDIDATE || panel->status == STATUS_PRE_CANDIDATE)
         role = "candidate";
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
         name = header_name(&scene->view->header, panel->node);
 
-    const char *const words[] = { node_name(panel->node), name.at,
+    const char *const words[] = { node_name(panel->node), name.data,
                                   look_of_status[panel->status].glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
@@ -295,7 +295,7 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
                           ? ""
                           : text_temp(" %u:", links_group[self->in_first[set_first(members)]] + 1u);
     return short_format(brief ? "%s %s %u/%u " : "%s %s · %u of %u ", key,
-                        short_letters(members).at, set_count(set_and(members, voters)),
+                        short_letters(members).data, set_count(set_and(members, voters)),
                         set_count(voters));
 }
 
@@ -328,9 +328,9 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     if (self->sides > 1 && set_has(members_of(self, side), node)) {
         bool brief = false; /* on all panels, if the longest label does not fit */
         for (int i = 0; i < self->sides; i++)
-            brief |= text_columns(side_label(self, i, false).at) > outer.cols - 4;
+            brief |= text_columns(side_label(self, i, false).data) > outer.cols - 4;
         draw_text_right(self->cells, outer, outer.rows - 1, outer.cols - 2, frame,
-                        side_label(self, side, brief).at);
+                        side_label(self, side, brief).data);
     }
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     /* A single row does without the term: the headline has the leader's. */

@@ -205,10 +205,10 @@ static bool draw_label(const struct scene *self, const struct moving *message, c
 
 /* A heartbeat was sent by a leader, even if that has died since; a request for votes stays one. */
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
-    if (self->programs || flight->message != MESSAGE_LEADER) return false;
+    if (self->programs || flight->message != MESSAGE_HEARTBEAT) return false;
     const struct state_node *origin = &self->state->node[flight->origin];
     return state_leads(self->state, flight->origin, self->now_us) ||
-           (origin->role != ROLE_ELECTED && origin->leased_us != TIME_PAST &&
+           (origin->role != ROLE_CANDIDATE && origin->leased_us != TIME_PAST &&
             flight->left_us >= origin->leased_us);
 }
 
@@ -223,7 +223,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     if (message.routine != routine || !place_message(self, flight, reason, &message)) return;
 
     const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
-    const uint8_t votes = set_count(flight->signatures);
+    const uint8_t votes = set_count(flight->votes);
     const char *sign = self->programs ? "•" : look_of_token[flight->message].glyph;
     if (heartbeat) sign = "♥";
     if (message.dead) sign = "✗";
@@ -233,8 +233,8 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     const char *label = self->programs
                             ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
                             : text_temp("%s %s", sign, node_name(flight->origin));
-    if (!self->programs && flight->message == MESSAGE_LEADER && self->need > 0) {
-        const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).at);
+    if (!self->programs && flight->message == MESSAGE_HEARTBEAT && self->need > 0) {
+        const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).data);
         const char *digits =
             text_temp("%s %u/%u", label, votes, set_count(state_voters(self->state)));
         if (draw_label(self, &message, dots, large) || draw_label(self, &message, digits, large))

@@ -30,18 +30,18 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     if (i == 0) {
         text_add(&name, branch->session->recorded ? "the recording" : "the first");
     } else {
-        text_addf(&name, "from %d at %s", branch->parent + 1, words_clock(branch->fork_us).at);
+        text_addf(&name, "from %d at %s", branch->parent + 1, words_clock(branch->fork_us).data);
         command_print(&branch->did, &help);
         text_add(&help, "; ");
     }
 
-    text_addf(&help, "up to %s: ", words_clock(playhead->last_us).at);
+    text_addf(&help, "up to %s: ", words_clock(playhead->last_us).data);
     text_addf(&help, leader == NODE_NONE ? "no leader" : "%s leads", node_name(leader));
     if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)
-        text_addf(&help, " term %s", short_term(end->node[leader].lease_term).at);
+        text_addf(&help, " term %s", short_term(end->node[leader].lease_term).data);
     for (int p = 0; p < PROPERTY_COUNT; p++) broken += end->broken[p];
     text_addf(&help, broken == 0 ? ", nothing broken" : ", %llu BROKEN", broken);
-    menu_add(menu, name.at, help.at);
+    menu_add(menu, name.data, help.data);
 }
 
 static void on_choice(struct dashboard *d, const struct menu *menu) {

@@ -86,7 +86,7 @@ static enum style add_leader(const struct dashboard *d, uint8_t node, struct tex
     if (reports_roles || lapsed) term = n->term;
     if (leader == node || lapsed) text_add(out, lapsed ? "(me)" : "me");
     else text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
-    if (term != TERM_NONE) text_addf(out, " t%s", short_term(term).at);
+    if (term != TERM_NONE) text_addf(out, " t%s", short_term(term).data);
     if (leader == node || lapsed) return lapsed ? STYLE_WARN : STYLE_LEADER;
     return leader == NODE_NONE ? STYLE_DIM : STYLE_PLAIN;
 }
@@ -98,18 +98,19 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
     const struct state_node *n = &state->node[node];
     if (field == LEADER) return add_leader(d, node, out);
     if (field == HEARD) {
-        if (n->live && n->follows != NODE_NONE && n->follows != node && n->beat_us != TIME_PAST)
-            text_add(out, words_duration(time_minus(d->now_us, n->beat_us)).at);
+        if (n->live && n->follows != NODE_NONE && n->follows != node &&
+            n->heartbeat_us != TIME_PAST)
+            text_add(out, words_duration(time_minus(d->now_us, n->heartbeat_us)).data);
         return STYLE_PLAIN;
     }
     if (field == PROMISE && n->live) {
         if (d->now_us < n->promise_us)
-            text_add(out, words_duration(time_minus(n->promise_us, d->now_us)).at);
+            text_add(out, words_duration(time_minus(n->promise_us, d->now_us)).data);
         else text_add(out, "free");
         return d->now_us < n->promise_us ? STYLE_PLAIN : STYLE_GOOD;
     }
     if (field == LEASE && state_leads(state, node, d->now_us)) {
-        text_add(out, words_duration(time_minus(n->lease_us, d->now_us)).at);
+        text_add(out, words_duration(time_minus(n->lease_us, d->now_us)).data);
         return STYLE_LEADER;
     }
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {
@@ -118,7 +119,7 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
     }
     if (field == VOTE && n->voted != NODE_NONE)
         text_addf(out, "%s t%s", n->voted == node ? "me" : node_name(n->voted),
-                  short_term(n->term).at);
+                  short_term(n->term).data);
     return STYLE_DIM;
 }
 
@@ -158,7 +159,7 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
         struct text text = text_local(32);
         if (t->col[field] == 0) continue;
         const enum style style = add_field(d, node, (enum field)field, &text);
-        cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.at : "–");
+        cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.data : "–");
     }
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
@@ -192,7 +193,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
                       node_name(from), node_name(beliefs_cursor));
     }
-    row = draw_lines(cells, rect, row, STYLE_TITLE, link.at);
+    row = draw_lines(cells, rect, row, STYLE_TITLE, link.data);
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
                             reports_roles ? "★ follows  ☆ follows, though that leads no more"

@@ -37,14 +37,14 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     if (subject_info[view->header.subject].has_log_events) {
         logs_add_line(view, event, out);
     } else if (event->kind != EVENT_SEND) {
-        event_say_broken(event, view->header.elect.broken, out);
+        event_describe_broken(event, view->header.elect.broken, out);
     } else if (subject_info[view->header.subject].names_messages) {
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
         if (set_count(line->to) == view->nodes - 1) text_add(out, "all others");
-        else text_add(out, short_set(line->to).at);
+        else text_add(out, short_set(line->to).data);
     } else {
         text_addf(out, "%s asks the others directly: %s", node_name(event->from),
-                  event->message == MESSAGE_ELECTION ? "round the ring nobody was elected"
+                  event->message == MESSAGE_PRE_VOTE ? "round the ring nobody was elected"
                                                      : "the ring has failed its last token");
     }
 }
@@ -54,8 +54,8 @@ static bool matches(const struct view *view, const struct view_line *line, const
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
     if (filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0')
-        return strchr(text.at, filter[0]) != NULL;
-    return text_find(text.at, text.length, filter) >= 0;
+        return strchr(text.data, filter[0]) != NULL;
+    return text_find(text.data, text.length, filter) >= 0;
 }
 
 const struct event_list *events_matching(const struct view *view, const char *filter) {
@@ -93,13 +93,14 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                        sign.style == STYLE_DIM; /* these also colour the words */
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
-    if (line->times > 1) text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).at);
+    if (line->times > 1)
+        text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).data);
     if (cells != NULL) {
-        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).at);
+        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).data);
         cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
-        draw_lines(cells, words, row, whole ? sign.style : STYLE_PLAIN, text.at);
+        draw_lines(cells, words, row, whole ? sign.style : STYLE_PLAIN, text.data);
     }
-    return draw_wrapped_rows(text.at, words.cols - 2);
+    return draw_wrapped_rows(text.data, words.cols - 2);
 }
 
 /* All but the `back` newest lines, from the bottom up; if there are few, they start at the top. */
@@ -149,7 +150,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (filtered)
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
     if (top > 0) text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
-    const struct rect rect = draw_sheet(cells, outer, "events", note.at);
+    const struct rect rect = draw_sheet(cells, outer, "events", note.data);
     if (logs) logs_draw_list(d, list, top, rect, cells);
     else draw_list(d, list, top, rect, cells);
     if (list->count == 0)
@@ -165,7 +166,7 @@ static void speak(const struct dashboard *d, struct text *out) {
     const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     if (at->top >= list->count) return;
-    text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).at);
+    text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).data);
     add_line(d->view, list->line[at->top], out);
 }
 

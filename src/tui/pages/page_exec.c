@@ -29,7 +29,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (state.status < 0) state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
     sheet->title = state.title;
-    output_add_tail(sheet, path.at, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
+    output_add_tail(sheet, path.data, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
                     state.status < 0 ? "running; Esc stops it"
                                      : text_temp("exit status %d", state.status));
 }

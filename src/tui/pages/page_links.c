@@ -106,9 +106,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         else text_addf(&meaning, "%s hears %s from %s", y, cuts ? "nothing" : "again", x);
     }
     draw_erase(cells, rect);
-    const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.at);
-    if (rect.rows > 1) draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.at);
-    else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.at);
+    const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
+    if (rect.rows > 1) draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.data);
+    else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
 }
 
 /* ---- a partition ----------------------------------------------------------------------------- */

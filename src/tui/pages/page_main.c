@@ -44,7 +44,7 @@ static enum style step_style(const struct story_step *step) {
 #define X(symbol, sign, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
 #undef X
-    return step->kind == STORY_ASK && step->need == 0 ? STYLE_ELECTED : styles[step->kind];
+    return step->kind == STORY_ASK && step->need == 0 ? STYLE_CANDIDATE : styles[step->kind];
 }
 
 static void draw_story(const struct scene *self, struct rect rect) {
@@ -62,13 +62,13 @@ static void draw_story(const struct scene *self, struct rect rect) {
         if (tenths < 100) text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
         else if (tenths < 100000) text_addf(&time, "+%lld", tenths / 10);
         else text_addf(&time, "+%lldh", tenths / 36000);
-        story_step_say(step, rect.cols < SENTENCE_COLS, &text);
+        story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
-        cells_text(self->cells, rect, row, 0, STYLE_DIM, time.at);
+        cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
         cells_text(self->cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : step_style(step),
                    story_step_sign(step));
         draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
-                      text.at);
+                      text.data);
         if (at == picked) cells_mark(self->cells, rect, row, 0, rect.cols, true);
         cells_end(self->cells);
     }
@@ -117,14 +117,15 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
     const bool system = self->view->header.subject == SUBJECT_SYSTEM;
-    const enum style style = (system ? system_say_headline : headline_say)(self, &headline);
+    const enum style style =
+        (system ? system_describe_headline : headline_describe)(self, &headline);
     if (!stage->fits) {
-        draw_list(self, headline.at, style);
+        draw_list(self, headline.data, style);
         return;
     }
     main_ring_draw_links(self);
-    for (int i = 0; i < HEADLINE_LINES && headline.at != NULL; i++) {
-        const char *line = strsep(&headline.at, "\n");
+    for (int i = 0; i < HEADLINE_LINES && headline.data != NULL; i++) {
+        const char *line = strsep(&headline.data, "\n");
         const struct rect place =
             draw_narrowed(scene_rect(self, stage->headline), text_columns(line));
         draw_text_cut(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN, line);
@@ -149,17 +150,18 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         const char *sign, *text, *brief;
         enum style style;
     } looks[] = {
-        [SIDE_UNCONFIRMED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
-        [SIDE_CONFIRMED] = { "✓", "write confirmed by ", "confirmed", STYLE_GOOD },
+        [SIDE_UNACKNOWLEDGED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
+        [SIDE_ACKNOWLEDGED] = { "✓", "write confirmed by ", "confirmed", STYLE_GOOD },
         [SIDE_KEPT] = { "✓", "confirmed write kept", "kept", STYLE_GOOD },
-        [SIDE_GONE] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
+        [SIDE_LOST] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
     };
     if (set_is_empty(client->side)) return;
     const struct short_text side = short_letters(client->side);
     const char *sign = looks[client->write].sign;
-    const char *full = text_temp("%s %s's client: %s%s", sign, side.at, looks[client->write].text,
-                                 client->write == SIDE_CONFIRMED ? node_name(client->leader) : "");
-    const char *brief = text_temp("%s %s's write: %s", sign, side.at, looks[client->write].brief);
+    const char *full =
+        text_temp("%s %s's client: %s%s", sign, side.data, looks[client->write].text,
+                  client->write == SIDE_ACKNOWLEDGED ? node_name(client->leader) : "");
+    const char *brief = text_temp("%s %s's write: %s", sign, side.data, looks[client->write].brief);
     draw_text_cut(cells, rect, row, 0, rect.cols, looks[client->write].style,
                   text_columns(full) <= rect.cols ? full : brief);
 }
@@ -174,10 +176,10 @@ static void draw_costs(const struct scene *self, struct rect rect) {
     const struct short_text outage = figure_time(self->availability.unable_us);
     const struct short_text harm = figure_time(self->availability.harm_us);
     const char *const texts[] = {
-        text_temp("nobody could act %s · two did harm %s", outage.at, harm.at),
-        text_temp("nobody could act %s · harm %s", outage.at, harm.at),
-        text_temp("outage %s · harm %s", outage.at, harm.at),
-        text_temp("harm %s", harm.at),
+        text_temp("nobody could act %s · two did harm %s", outage.data, harm.data),
+        text_temp("nobody could act %s · harm %s", outage.data, harm.data),
+        text_temp("outage %s · harm %s", outage.data, harm.data),
+        text_temp("harm %s", harm.data),
     };
     size_t i = 0;
     while (i + 1 < COUNT_OF(texts) && text_columns(texts[i]) > rect.cols) i++;

@@ -39,8 +39,8 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
         struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
         engine_stderr(&d->session->engine, node, &line, &path);
-        if (subject_info[d->view->header.subject].has_sandbox) system_log_message(line.at, &last);
-        else text_add(&last, line.at);
+        if (subject_info[d->view->header.subject].has_sandbox) system_log_message(line.data, &last);
+        else text_add(&last, line.data);
         last_lines[node].read_us = d->real_us;
     }
     return last_lines[node].text;
@@ -87,7 +87,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                                node_name(d->selected));
     if (path.length == 0)
         output_add_tail(sheet, "", STYLE_DIM, "it is kept only while the programs run");
-    else if (!output_add_tail(sheet, path.at, STYLE_DIM, path.at))
+    else if (!output_add_tail(sheet, path.data, STYLE_DIM, path.data))
         sheet_line(sheet, STYLE_DIM, "it has written nothing there");
 }
 

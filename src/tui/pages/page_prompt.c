@@ -281,7 +281,7 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     if (!session_expect(d->session, statement, &why)) return answer_refuse(d, "%s", why.text);
     answer_with(d, "watching...");
     statement_print(statement, &printed);
-    actions_note(d, printed.at);
+    actions_note(d, printed.data);
     intake_events(d); /* before the next key */
     return true;
 }
@@ -310,7 +310,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");
     if (count == 0) return answer_refuse(d, "that names no node at the moment");
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
-        answer_refuse(d, "%s", warning.at);
+        answer_refuse(d, "%s", warning.data);
     act_on_ring(d, commands, count);
     return true;
 }
@@ -398,7 +398,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (candidates.count == 0) text_add(&hints, candidates.hint);
     if (hints.length == 0) return;
     draw_erase(cells, rect);
-    draw_text_cut(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.at);
+    draw_text_cut(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.data);
 }
 
 static const struct key keys[] = {

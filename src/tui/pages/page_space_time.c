@@ -172,7 +172,7 @@ static void draw_times(const struct canvas *c) {
         if (seconds < (fine ? 1000 : 10000)) text_add_int(&text, seconds);
         else text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
         text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
-        draw_text_right(c->cells, c->rect, row, GUTTER - 2, STYLE_DIM, text.at);
+        draw_text_right(c->cells, c->rect, row, GUTTER - 2, STYLE_DIM, text.data);
     }
 }
 
@@ -221,7 +221,7 @@ static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow
     s.look = look_of_token[sent->message];
     if (sent->word[0] == '\0') return s;
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
-    s.look = (struct look){ routine ? STYLE_DIM : STYLE_TOKEN_LEADER, "•", U'─' };
+    s.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return s;
 }
 
@@ -321,8 +321,8 @@ static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool p
 
 /* What matters more is drawn later, on top.  picked: may be NULL. */
 static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
-    static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_ELECTION,
-                                               MESSAGE_LEADER };
+    static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_PRE_VOTE,
+                                               MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
     for (size_t i = 0; i < COUNT_OF(order); i++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
@@ -350,7 +350,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    if (event.kind != EVENT_VIOLATION) event_say(&event, &text);
+    if (event.kind != EVENT_VIOLATION) event_describe(&event, &text);
     else
         text_addf(&text, "%s: %s %s", property_info[event.property].breach,
                   property_name((enum property)event.property),
@@ -360,7 +360,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
             put(c, row, col, bad ? U'═' : U'╌', style);
     }
     draw_text_cut(c->cells, c->rect, row, GUTTER + 1, end - GUTTER - 1, style,
-                  text_temp(" %s ", text.at));
+                  text_temp(" %s ", text.data));
 }
 
 /* First the words beside the lanes, over them the lines across, then the signs by weight. */
@@ -401,17 +401,18 @@ static void draw_legend(const struct canvas *c) {
 static void draw_event(const struct canvas *c, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    event_say_broken(event, c->d->view->header.elect.broken, &what);
+    event_describe_broken(event, c->d->view->header.elect.broken, &what);
     if (event->kind == EVENT_SEND && event->body[0] != '\0') text_addf(&what, ": %s", event->body);
-    text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
-    if (event->list_version > 0) text_addf(&when, ", active list %u", event->list_version);
+    text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
+    if (event->membership_version > 0)
+        text_addf(&when, ", active list %u", event->membership_version);
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
         text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
-                  short_duration(arrow->end_us - event->t_us).at);
+                  short_duration(arrow->end_us - event->t_us).data);
         if (arrow->fate != FATE_ARRIVED) text_addf(&when, ": %s", drop_table[arrow->reason].words);
     }
-    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.at);
-    draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.at);
+    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.data);
+    draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.data);
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
@@ -431,7 +432,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
-    text_addf(&heading, "%s a row", short_duration(c.row_us).at);
+    text_addf(&heading, "%s a row", short_duration(c.row_us).data);
     if (state.acks) text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
     if (diagram.crowded) text_add(&heading, ", not all shown");
     if (state.held) text_add(&heading, ", held: End follows");
@@ -439,7 +440,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || sends_packets ? "the last election" : "nothing since");
     else if (d->playhead->past) text_add(&heading, ", up to the playhead");
-    draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
+    draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
     if (c.rect.rows == 0) return;
 
     draw_times(&c);
@@ -560,7 +561,7 @@ static void go_there(struct dashboard *d) {
 static void write_link(const struct dashboard *d, struct text *out) {
     if (state.zoom != 0) actions_add(out, text_temp("zoom %d", state.zoom));
     if (state.held || state.newest) actions_add(out, "top");
-    if (state.held) text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).at);
+    if (state.held) text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).data);
     if (is_picked(d)) {
         actions_add(out, "pick");
         actions_add_event(d, state.pick, out);

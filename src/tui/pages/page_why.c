@@ -65,9 +65,9 @@ static void ask_event(struct dashboard *d, size_t number) {
     page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
-              words_moment(event.t_us).at);
-    if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).at);
-    if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).at);
+              words_moment(event.t_us).data);
+    if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).data);
+    if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
 /* With the last thing that happened to it. */
@@ -84,7 +84,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
-                words_names(leaders).at);
+                words_names(leaders).data);
     state.split = true;
     size_t at = end;
     do {
@@ -108,7 +108,7 @@ static bool open_why(struct dashboard *d) {
 /* The answer belongs to the moment at which it was asked for. */
 static void write_link(const struct dashboard *d, struct text *out) {
     const bool earlier = state.shown_us != d->now_us;
-    if (earlier) actions_add(out, text_temp("back %s", actions_time(state.shown_us).at));
+    if (earlier) actions_add(out, text_temp("back %s", actions_time(state.shown_us).data));
     actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
     actions_add_event(d, state.number, out);
     if (earlier) actions_add_now(d, out);
@@ -149,7 +149,8 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = state.question;
-    why_add_to_sheet(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).at),
+    why_add_to_sheet(d, sheet,
+                     text_temp("at %s, when you asked", words_moment(state.shown_us).data),
                      &state.of_node);
     sheet->row++;
     why_add_to_sheet(d, sheet, state.event_heading, &state.of_event);

@@ -35,10 +35,10 @@
 #include "why/words.h"
 
 /* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */
-enum { SEARCH_US = 2000000, SHORTEN_US = 1000000, TURN_US = 30000 };
+enum { SEARCH_US = 2000000, SHRINK_US = 1000000, TURN_US = 30000 };
 
 static struct search {
-    struct ways *ways; /* owned; NULL: the page is closed */
+    struct fault_search *ways; /* owned; NULL: the page is closed */
     int64_t began_us;
     bool over;
     char way[1000], detail[EVENT_TEXT_BYTES]; /* detail "": no branch shows it */
@@ -52,7 +52,7 @@ static bool open_wrong(struct dashboard *d) {
     if (dashboard_why_no_branch(d) != NULL)
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
     if (!dashboard_may_act(d)) return false;
-    struct ways *ways = calloc(1, sizeof *ways);
+    struct fault_search *ways = calloc(1, sizeof *ways);
     if (ways == NULL) return answer_refuse(d, "no search: out of memory");
     ways->parent = d->session;
     ways->past = &d->playhead->history;
@@ -77,11 +77,11 @@ static void close_wrong(void) {
 }
 
 /* Acts as a user would, so that links, undo and lessons know of it.  A note names the branch. */
-static void make_branch(struct dashboard *d, const struct ways *ways) {
+static void make_branch(struct dashboard *d, const struct fault_search *ways) {
     struct text way = text_in(state.way, sizeof state.way);
     struct command note = command_for(COMMAND_NOTE, SET_EMPTY);
-    ways_say(ways, &way);
-    text_format(note.note, sizeof note.note, "what if: %.150s%s", way.at,
+    fault_search_describe(ways, &way);
+    text_format(note.note, sizeof note.note, "what if: %.150s%s", way.data,
                 way.length > 150 ? "..." : "");
     past_go_to_event(d, ways->t_us, ways->count);
     if (!act_on_ring(d, &note, 1)) return;
@@ -99,40 +99,42 @@ static void make_branch(struct dashboard *d, const struct ways *ways) {
         if (d->view->property[i].first_us == TIME_PAST || (ways->ignored >> i & 1) != 0) continue;
         text_addf(&way, ": %s (%s)", property_info[i].breach, property_info[i].name);
         text_copy(state.detail, sizeof state.detail, d->view->property[i].detail);
-        answer_with(d, "branch %d: %s", d->branches.count, way.at);
+        answer_with(d, "branch %d: %s", d->branches.count, way.data);
         return;
     }
     answer_refuse(d, "the programs did not do the same on the branch");
 }
 
 bool wrong_continue(struct dashboard *d) {
-    struct ways *ways = state.ways;
+    struct fault_search *ways = state.ways;
     if (ways == NULL || state.over) return false;
     const int64_t spent_us = d->real_us - state.began_us, until_us = clock_now_us() + TURN_US;
-    const bool late = spent_us >= SEARCH_US + (ways->stage == WAYS_SHORTENING ? SHORTEN_US : 0);
-    while (!late && ways->stage < WAYS_FOUND &&
+    const bool late =
+        spent_us >= SEARCH_US + (ways->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
+    while (!late && ways->stage < FAULT_SEARCH_FOUND &&
            (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < until_us))
-        ways_try(ways);
+        fault_search_try(ways);
     d->changed = true;
-    state.over = late || ways->stage >= WAYS_FOUND;
-    if (state.over && (ways->stage == WAYS_SHORTENING || ways->stage == WAYS_FOUND))
+    state.over = late || ways->stage >= FAULT_SEARCH_FOUND;
+    if (state.over && (ways->stage == FAULT_SEARCH_SHRINKING || ways->stage == FAULT_SEARCH_FOUND))
         make_branch(d, ways);
     return !state.over;
 }
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    const struct ways *ways = state.ways;
+    const struct fault_search *ways = state.ways;
     const uint64_t steps = (uint64_t)ways->covered;
     struct text says = text_local(sizeof state.way + 8);
-    if (ways->stage == WAYS_FAILED) text_addf(&says, "No answer: %s", ways->session.info.text);
-    else if (ways->stage != WAYS_SEARCHING)
+    if (ways->stage == FAULT_SEARCH_FAILED)
+        text_addf(&says, "No answer: %s", ways->session.info.text);
+    else if (ways->stage != FAULT_SEARCH_SEARCHING)
         text_addf(&says, "Yes: %s", state.over ? state.way : "looking for a shorter way...");
     else if (!state.over) text_addf(&says, "Searching at depth %d... Esc cancels.", ways->depth);
     else if (steps > 0) text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
     else text_add(&says, "None so far: the time was too short to try every first step.");
     sheet->shrinks = true;
-    sheet_line(sheet, ways->stage == WAYS_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.at);
-    if (ways->stage == WAYS_FAILED) return;
+    sheet_line(sheet, ways->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
+    if (ways->stage == FAULT_SEARCH_FAILED) return;
     if (ways->ignored != 0)
         sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
     if (state.detail[0] != '\0') {
@@ -142,8 +144,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     }
     sheet_line(sheet, STYLE_PLAIN,
                text_temp("Ways tried from %s: %s, of them long and random: %s.",
-                         words_moment(ways->t_us).at, short_count(ways->tried).at,
-                         short_count(ways->drawn).at));
+                         words_moment(ways->t_us).data, short_count(ways->tried).data,
+                         short_count(ways->drawn).data));
     sheet_line(sheet, STYLE_DIM,
                "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "
                "leader resign, repairs, or waits. `ringleader check` and `sweep` go further.");

@@ -49,7 +49,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
     if (out != NULL)
-        recorder_write(d->branch->recorder, dashboard_present(d)->state, header, name, out);
+        command_log_write(d->branch->command_log, dashboard_present(d)->state, header, name, out);
     if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");

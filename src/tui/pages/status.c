@@ -43,7 +43,7 @@
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
-    if (us >= 3600 * US_PER_S) return short_format("%s.%03d", words_hours(us).at, ms);
+    if (us >= 3600 * US_PER_S) return short_format("%s.%03d", words_hours(us).data, ms);
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
@@ -52,21 +52,21 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     const bool past = d->playhead->past;
     if (past && d->live) {
         strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", sign,
-                  words_duration(dashboard_newest_us(d) - d->now_us).at);
+                  words_duration(dashboard_newest_us(d) - d->now_us).data);
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", sign,
-                  exact_time(d->now_us, false).at, exact_time(dashboard_newest_us(d), true).at);
+                  exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
     } else if (d->ended || d->branch->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
     struct text text = strip_begin(strip, 5, style);
-    speed_say(d, &text);
+    speed_describe(d, &text);
     if (past && dashboard_why_not_act(d) == NULL)
         strip_add(strip, 1, style, "a fault here makes a branch");
     if (past && !d->live) return;
     const bool exact = past || (d->branch->paused && !d->ended);
     strip_add(strip, 6, style, "%s",
-              (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).at);
+              (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).data);
 }
 
 /* How the run departs from the protocol, and what will stop it. */
@@ -81,7 +81,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
                   broken > RULES_NAMED ? "..." : rule_table[i].name);
     }
     if (broken > 0)
-        strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.at);
+        strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
     if (subject_info[d->view->header.subject].has_known_rules &&
         timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
@@ -118,7 +118,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details) strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
     text = strip_begin(&strip, 7, style);
-    playlist_say_place(d, &text);
+    playlist_describe_place(d, &text);
     strip.right = true;
     if (d->readonly) strip_add(&strip, 7, style, "read-only");
     add_clock(d, style, &strip);
@@ -138,13 +138,13 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
     } else if (lingers) {
-        strip_add(strip, 20, STYLE_WARN, "★ %s lead", names.at);
+        strip_add(strip, 20, STYLE_WARN, "★ %s lead", names.data);
     } else if (set_count(leaders) > 1) {
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.at);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.data);
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
-                  names.at, words_term(term).at);
+                  names.data, words_term(term).data);
     }
 }
 
@@ -170,7 +170,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     } else if (writes_ready(&state->writes)) {
         const int64_t outage_us = state_availability(state, d->now_us).longest.length_us;
         if (outage_us >= OUTAGE_MIN_US)
-            strip_add(strip, 1, STYLE_PLAIN, "longest outage %s", figure_time(outage_us).at);
+            strip_add(strip, 1, STYLE_PLAIN, "longest outage %s", figure_time(outage_us).data);
     }
 }
 
@@ -187,7 +187,7 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
     }
     if (names.length == 0) strip_add(strip, 15, STYLE_GOOD, "safe ✓");
     else if (monitor->state.elections == 0) strip_add(strip, 15, STYLE_PLAIN, "no violation");
-    else strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.at);
+    else strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
 }
 
 /* "lease exclusivity broken at 3.1 s +1 · UNSAFE ✗".  Expected violations count only if there are
@@ -207,7 +207,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
         struct text text = strip_begin(strip, 2, style);
         text_addf(&text, "%s broken %s", property_info[first].title,
                   expected ? "as expected" : "at ");
-        if (!expected) text_add(&text, words_clock(view->property[first].first_us).at);
+        if (!expected) text_add(&text, words_clock(view->property[first].first_us).data);
         if (count > 1) text_addf(&text, " +%d", count - 1);
         strip_add(strip, 15, style, "UNSAFE ✗");
     } else if (subject_info[view->header.subject].has_start_up) {
@@ -229,7 +229,7 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     strip_draw(&strip, self->cells, rect);
     const int end = strip.count > 1 ? strip.item[strip.count - 1].col : rect.cols;
     if (strip.item[0].cols == 0)
-        draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.at);
+        draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
 }
 
 /* ---- the sentence ---- */
@@ -320,5 +320,5 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
     if (d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news))
         draw_lines(cells, layout->message, 0, d->answer_bad ? STYLE_ERROR : STYLE_TITLE, d->answer);
-    else draw_lines(cells, layout->message, 0, style, sentence.at);
+    else draw_lines(cells, layout->message, 0, style, sentence.data);
 }

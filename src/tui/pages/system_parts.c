@@ -20,25 +20,25 @@
 #include "tui/pages/scene.h"
 #include "why/situation.h"
 
-enum style system_say_headline(const struct scene *self, struct text *out) {
+enum style system_describe_headline(const struct scene *self, struct text *out) {
     const struct writes *writes = &self->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, self->now_us);
     if (!writes_ready(writes)) {
-        text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).at);
+        text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).data);
         return STYLE_WARN;
     }
     if (stopped_us == 0 || set_count(self->availability.leaders) > 1)
-        return headline_say(self, out);
+        return headline_describe(self, out);
     text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
-    headline_say(self, out);
+    headline_describe(self, out);
     return STYLE_BAD;
 }
 
 /* "695 confirmed, 194 gone"; valid until the next call. */
-static const char *figure_writes(uint64_t confirmed, uint64_t gone) {
+static const char *figure_writes(uint64_t acknowledged, uint64_t gone) {
     static char out[80];
     return text_format(out, sizeof out, gone > 0 ? "%s confirmed, %s gone" : "%s confirmed",
-                       short_count(confirmed).at, short_count(gone).at);
+                       short_count(acknowledged).data, short_count(gone).data);
 }
 
 /* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
@@ -51,7 +51,7 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
         const enum write_fate fate =
             writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
         if (fate == WRITES_KEPT) cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
-        else if (fate == WRITES_GONE) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
+        else if (fate == WRITES_LOST) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
         else if (i * cell_us <= self->now_us - WRITES_LAG_US)
             cells_put(self->cells, rect, 0, col, U'·', STYLE_DIM);
     }
@@ -60,7 +60,7 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
 void system_draw_costs(const struct scene *self, struct rect rect) {
     const struct writes *writes = &self->state->writes;
     draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                  figure_writes(writes->confirmed, writes->gone));
+                  figure_writes(writes->acknowledged, writes->gone));
 }
 
 void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
@@ -85,7 +85,7 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
                         (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
         draw_text_cut(self->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
                       writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                      figure_writes(writes->confirmed, writes->gone));
+                      figure_writes(writes->acknowledged, writes->gone));
     }
 }
 
@@ -97,7 +97,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
                   (long)(stopped_us / US_PER_S));
     strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
-              figure_writes(writes->confirmed, writes->gone));
+              figure_writes(writes->acknowledged, writes->gone));
 }
 
 /* Never "safe": lost writes show up late. */
@@ -124,9 +124,9 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
     struct text text = strip_begin(strip, weight, style);
     for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
         text_copy(header.programs.system, bytes, d->view->header.programs.system);
-        text = text_in(text.at, text.bytes);
+        text = text_in(text.data, text.bytes);
         header_add_system(&header, &text);
-        if (!text.cut && text_columns(text.at) <= d->cols - 2) return;
+        if (!text.cut && text_columns(text.data) <= d->cols - 2) return;
     }
 }
 

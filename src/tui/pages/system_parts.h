@@ -12,8 +12,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 
-/* As headline_say(), but writes matter more than who leads. */
-enum style system_say_headline(const struct scene *self, struct text *out);
+/* As headline_describe(), but writes matter more than who leads. */
+enum style system_describe_headline(const struct scene *self, struct text *out);
 /* Below one of two worlds: how many writes were confirmed, and how many are gone. */
 void system_draw_costs(const struct scene *self, struct rect rect);
 /* One node's writes as a bar, in a list of nodes. */

@@ -47,8 +47,8 @@ static void logs_label_folds(const struct folds *folds, struct rect rect, struct
         const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
         if (col > from && fold != NULL) {
             const struct short_text length = words_duration(fold->to_us - fold->from_us);
-            const int first = from + (col - from - text_columns(length.at)) / 2;
-            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.at);
+            const int first = from + (col - from - text_columns(length.data)) / 2;
+            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.data);
         }
         from = col + 1;
     }
@@ -98,7 +98,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     struct short_text label = words_duration(folds_real_us(folds, line.span_us));
     if (d->reading)
         label = short_format(read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
-    draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.at);
+    draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.data);
 }
 
 void timeline_go(struct dashboard *d, uint32_t column) {

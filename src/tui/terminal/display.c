@@ -212,8 +212,8 @@ static enum err open_terminal(struct err_info *info) {
     if (err != ERR_NONE) return err;
 
     if (!tty_open(sequences.leave)) {
-        return err_say(info, ERR_NO_TERMINAL,
-                       "stdin is not a usable terminal" TERMINFO_HEADLESS_ADVICE);
+        return err_describe(info, ERR_NO_TERMINAL,
+                            "stdin is not a usable terminal" TERMINFO_HEADLESS_ADVICE);
     }
 
     depth = terminfo_start_colours(STYLE_COUNT);

@@ -41,13 +41,15 @@ enum err output_queue_open(struct err_info *info) {
     /* `ulimit -f` holds for files in memory, too, and curses reports no failed write. */
     struct rlimit limit;
     if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < FILE_LIMIT_BYTES) {
-        return err_say(info, ERR_NO_TERMINAL,
-                       "the dashboard needs a limit on file sizes (ulimit -f) of at least 1 MiB");
+        return err_describe(
+            info, ERR_NO_TERMINAL,
+            "the dashboard needs a limit on file sizes (ulimit -f) of at least 1 MiB");
     }
 
     file = open_memory_file();
     if (file == NULL)
-        return err_say(info, ERR_NO_FD, "cannot open a file for the screen: %s", strerror(errno));
+        return err_describe(info, ERR_NO_FD, "cannot open a file for the screen: %s",
+                            strerror(errno));
 
     output_queue_clear();
     return ERR_NONE;

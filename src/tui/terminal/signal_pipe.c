@@ -33,7 +33,7 @@ static void on_fatal_signal(int number) {
 enum err signal_pipe_open(struct err_info *info) {
     REQUIRE(signal_pipe[0] < 0);
     if (pipe2(signal_pipe, O_CLOEXEC | O_NONBLOCK) != 0)
-        return err_say(info, ERR_NO_FD, "cannot open a pipe: %s", strerror(errno));
+        return err_describe(info, ERR_NO_FD, "cannot open a pipe: %s", strerror(errno));
 
     for (int number = 1; number < NSIG; number++) {
         struct sigaction action = { .sa_handler = on_signal };

@@ -85,7 +85,7 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
 enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
     const char *name = getenv("TERM");
     if (name == NULL || name[0] == '\0') {
-        return err_say(
+        return err_describe(
             info, ERR_NO_TERMINAL,
             "TERM is not set, so there is no way to know the terminal" OTHER_TERM_ADVICE);
     }
@@ -94,13 +94,14 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
     use_tioctl(TRUE); /* or curses refuses an entry without a size, such as `linux` */
     screen = new_screen();
     if (screen == NULL) {
-        return err_say(info, ERR_NO_TERMINAL,
-                       "TERM=%.60s is not known here (no terminfo entry)" OTHER_TERM_ADVICE, name);
+        return err_describe(info, ERR_NO_TERMINAL,
+                            "TERM=%.60s is not known here (no terminfo entry)" OTHER_TERM_ADVICE,
+                            name);
     }
 
     if (cursor_address == NULL || !record_sequences(sequences)) {
-        return err_say(info, ERR_NO_TERMINAL,
-                       "TERM=%.60s cannot place text on the screen" OTHER_TERM_ADVICE, name);
+        return err_describe(info, ERR_NO_TERMINAL,
+                            "TERM=%.60s cannot place text on the screen" OTHER_TERM_ADVICE, name);
     }
     return ERR_NONE;
 }

@@ -22,7 +22,7 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
         if (self->cells == NULL || row < 0 || row >= self->inner.rows) continue;
         struct text line = text_local(4 * CELLS_COLS_MAX);
         text_add_n(&line, from, bytes);
-        draw_text_cut(self->cells, self->inner, row, col, cols, style, line.at);
+        draw_text_cut(self->cells, self->inner, row, col, cols, style, line.data);
         const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
         if (at >= 0)
             cells_mark(self->cells, self->inner, row, col + at, text_columns(self->highlight),
@@ -39,10 +39,10 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
     const bool at_end = self->follows && (at->top_max == NOT_DRAWN || at->top >= at->top_max);
     at->top_max = rows > 0 && lines > rows ? lines - rows : 0;
     if (at_end || at->top > at->top_max) at->top = at->top_max;
-    if (self->note.at[0] == '\0' && at->top_max > 0)
+    if (self->note.data[0] == '\0' && at->top_max > 0)
         self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
     self->cells = d->cells;
-    self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.at);
+    self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.data);
     self->row = -at->top;
     page->fill(d, self);
 }

@@ -31,8 +31,8 @@ int main(int argc, char **argv) {
     for (uint64_t i = 0; i < inserts; i++) {
         /* new ones evenly among old ones, as a search meets them */
         const bool is_new = (wide)(i + 1) * states / inserts > fresh;
-        uint64_t seed = is_new ? fresh : choose_splitmix64(&random) % (fresh == 0 ? 1 : fresh);
-        const uint64_t fingerprint = choose_splitmix64(&seed) | 1;
+        uint64_t seed = is_new ? fresh : rng_splitmix64(&random) % (fresh == 0 ? 1 : fresh);
+        const uint64_t fingerprint = rng_splitmix64(&seed) | 1;
         uint64_t place = (uint64_t)((wide)fingerprint * slots >> 64);
         while (table[place] != 0 && table[place] != fingerprint) place = (place + 1) % slots;
         if (table[place] == 0) {

@@ -79,14 +79,14 @@ static double most(double a, double b) {
 
 int main(void) {
     static struct why why;
-    struct chooser chance;
+    struct rng chance;
     live_through_a_day();
     const struct history *history = &playhead.history;
     double moment_ms = 0, jump_ms = 0, why_ms = 0;
-    chooser_init(&chance, 1);
+    rng_init(&chance, 1);
     for (int i = 0; i < LOOKS; i++) {
         const int64_t t_us =
-            (int64_t)choose(&chance, (uint32_t)(playhead.last_us / US_PER_S)) * US_PER_S;
+            (int64_t)rng_below(&chance, (uint32_t)(playhead.last_us / US_PER_S)) * US_PER_S;
         double start = now_ms();
         playhead_to(&playhead, t_us);
         (void)playhead_view(&playhead);
