@@ -6,7 +6,7 @@
 #include "base/error.h"
 #include "commands/options.h"
 #include "run/history.h"
-#include "run/recording.h"
+#include "run/trace_source.h"
 #include "trace/event.h"
 
 struct trace_input {

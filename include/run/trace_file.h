@@ -1,4 +1,4 @@
-/* Writing a trace to a file.  run/recording.h reads one. */
+/* Writing a trace to a file.  run/trace_source.h reads one. */
 #pragma once
 
 #include <stdio.h>

@@ -20,7 +20,7 @@
 #include "io/print.h"
 #include "io/version.h"
 #include "judge/monitor.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "run/history.h"
 #include "run/trace_file.h"
 #include "run/why_look.h"

@@ -24,7 +24,7 @@
 #include "io/print.h"
 #include "io/writer.h"
 #include "run/history.h"
-#include "run/recording.h"
+#include "run/trace_source.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/logged.h"

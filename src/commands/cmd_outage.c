@@ -13,10 +13,10 @@
 #include "logs/read/reader.h"
 #include "logs/report/explain.h"
 #include "logs/report/outage_json.h"
-#include "run/recording.h"
 #include "run/recording_source.h"
 #include "run/setup.h"
 #include "run/trace_file.h"
+#include "run/trace_source.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 

@@ -6,9 +6,9 @@
 #include "base/error.h"
 #include "commands/options.h"
 #include "run/history.h"
-#include "run/recording.h"
 #include "run/recording_source.h"
 #include "run/setup.h"
+#include "run/trace_source.h"
 #include "threads/cluster.h"
 
 struct trace_input *trace_input_open(const struct options *options) {

@@ -13,7 +13,7 @@
 #include "election/reasons.h"
 #include "explore/config.h"
 #include "explore/election_model.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "ring/node_clock.h"
 #include "ring/ring.h"
 #include "trace/command.h"

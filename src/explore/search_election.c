@@ -16,7 +16,7 @@
 #include "explore/search_graph.h"
 #include "judge/judge_safety.h"
 #include "judge/violations.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/property.h"

@@ -15,7 +15,7 @@
 #include "io/version.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "run/engine.h"
 #include "run/follow.h"
 #include "run/history.h"

@@ -5,7 +5,7 @@
 
 #include "base/node.h"
 #include "base/time.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "trace/event.h"
 #include "trace/writes.h"
 

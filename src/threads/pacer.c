@@ -3,7 +3,7 @@
 #include "base/node.h"
 #include "base/require.h"
 #include "base/time.h"
-#include "ring/describe.h"
+#include "ring/make_event.h"
 #include "threads/sys.h"
 #include "trace/event.h"
 

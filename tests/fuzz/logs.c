@@ -12,9 +12,9 @@
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"
-#include "logs/read/piece.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h" /* struct log_input */
+#include "logs/read/slice.h"
 
 #include "fuzz/fuzz.h"
 

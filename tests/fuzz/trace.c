@@ -61,7 +61,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT) continue;
-        if (record.event.t_us < t_us) return 0; /* run/recording.c refuses it */
+        if (record.event.t_us < t_us) return 0; /* run/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
     }

@@ -1,7 +1,5 @@
 /* Goal: curses draws, so a terminal gets the sequences that its terminfo names and no others.
  * Method: the bytes that were written are looked at. */
-#include <stdbool.h>
-#include <stddef.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/wait.h>

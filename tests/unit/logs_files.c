@@ -10,9 +10,9 @@
 #include "logs/read/fact.h"
 #include "logs/read/files.h"
 #include "logs/read/input.h"
-#include "logs/read/piece.h"
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
+#include "logs/read/slice.h"
 #include "logs/read/stems.h"
 
 #include "unit/logs_reading.h"

@@ -13,8 +13,8 @@
 #include "logs/analyse/entries.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
-#include "logs/read/piece.h"
 #include "logs/read/rules.h"
+#include "logs/read/slice.h"
 
 enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 

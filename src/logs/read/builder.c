@@ -13,8 +13,8 @@
 #include "base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
-#include "logs/read/piece.h"
 #include "logs/read/rules.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 /* A line in the queue. */

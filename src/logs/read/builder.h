@@ -7,7 +7,7 @@
 
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 /* A fact in the queue, with its text. */

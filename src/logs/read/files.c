@@ -22,8 +22,8 @@
 #include "base/time.h"
 #include "logs/read/input.h"
 #include "logs/read/no_memory.h"
-#include "logs/read/piece.h"
 #include "logs/read/reader_state.h"
+#include "logs/read/slice.h"
 
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 

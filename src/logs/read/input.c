@@ -16,8 +16,8 @@
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
 #include "logs/read/no_memory.h"
-#include "logs/read/piece.h"
 #include "logs/read/reader_state.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 

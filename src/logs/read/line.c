@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "logs/read/fact.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */

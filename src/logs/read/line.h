@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
 
 enum {

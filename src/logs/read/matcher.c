@@ -11,9 +11,9 @@
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
-#include "logs/read/piece.h"
 #include "logs/read/prefilter.h"
 #include "logs/read/rules.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */

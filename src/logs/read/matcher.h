@@ -6,7 +6,7 @@
 
 #include "base/error.h"
 #include "logs/read/fact.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 struct matcher;

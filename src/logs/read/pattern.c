@@ -5,7 +5,7 @@
 
 #include "base/macros.h"
 #include "base/text.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 enum shape {
     CAPTURE_TEXT,

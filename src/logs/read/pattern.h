@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "base/text.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 /* symbol, name, the shape of what it matches */
 #define PATTERN_FIELDS(X)                                                                          \

@@ -10,7 +10,7 @@
 
 #include "logs/read/line.h"
 #include "logs/read/list.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 enum { GRAM = 5, STRIDE = 3, LITERALS_MAX = UINT16_MAX };
 

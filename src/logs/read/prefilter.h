@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #include "logs/read/list.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 enum { HASH_BITS = 14 };
 

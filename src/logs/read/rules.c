@@ -12,7 +12,7 @@
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 enum { RULES_MAX = 1000, TIMEOUTS_MAX = 1000 };

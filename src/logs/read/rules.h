@@ -13,7 +13,7 @@
 #include "base/error.h"
 #include "logs/read/list.h"
 #include "logs/read/pattern.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
 /* symbol, word, may repetitions be folded into one fact?, what a line of this meaning says */

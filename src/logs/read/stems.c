@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 /* ---- the parts of a path --------------------------------------------------------------------- */
 

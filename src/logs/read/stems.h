@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 /* out[i] is the part of paths[i] that distinguishes it from the others; empty only if the path is.
  */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64 };
 

@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 /* A zeroed pool is empty. */
 struct pool {

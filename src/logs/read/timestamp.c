@@ -9,7 +9,7 @@
 #include "base/macros.h"
 #include "base/time.h"
 #include "logs/read/fact.h"
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 #define MONTHS "JanFebMarAprMayJunJulAugSepOctNovDec"
 enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };

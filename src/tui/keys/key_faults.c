@@ -14,8 +14,8 @@
 #include "trace/subject.h"
 #include "tui/model/act.h"
 #include "tui/model/answer.h"
+#include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/recorder.h"
 #include "why/words.h"
 
 static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {

@@ -11,9 +11,9 @@
 #include "trace/subject.h"
 #include "tui/model/actions.h"
 #include "tui/model/answer.h"
+#include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
-#include "tui/model/recorder.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/page.h" /* write_link */
 

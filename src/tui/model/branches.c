@@ -12,9 +12,9 @@
 #include "trace/event.h"
 #include "tui/model/actions.h"
 #include "tui/model/answer.h"
+#include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
-#include "tui/model/recorder.h"
 #include "tui/model/speed.h"
 
 void branches_show(struct dashboard *d, int to) {

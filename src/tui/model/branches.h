@@ -7,9 +7,9 @@
 #include "run/session.h"
 #include "scenario/scenario.h"
 #include "trace/command.h"
+#include "tui/model/command_log.h"
 #include "tui/model/limits.h"
 #include "tui/model/playhead.h"
-#include "tui/model/recorder.h"
 
 struct dashboard;
 

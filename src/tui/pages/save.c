@@ -14,9 +14,9 @@
 #include "tui/draw/picture.h"
 #include "tui/keys/link.h"
 #include "tui/model/answer.h"
+#include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
-#include "tui/model/recorder.h"
 #include "tui/pages/screen.h"
 #include "tui/themes.h"
 

@@ -1,4 +1,4 @@
-#include "run/recording.h"
+#include "run/trace_source.h"
 
 #include <inttypes.h>
 #include <stdio.h>

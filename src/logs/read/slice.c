@@ -1,5 +1,5 @@
 /* Searching in pieces of text. */
-#include "logs/read/piece.h"
+#include "logs/read/slice.h"
 
 #include <string.h>
 

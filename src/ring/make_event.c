@@ -1,4 +1,4 @@
-#include "ring/describe.h"
+#include "ring/make_event.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
-#include "tui/model/recorder.h"
+#include "tui/model/command_log.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "logs/read/feeds.h"
 #include "run/history.h"
-#include "run/recording.h"
+#include "run/trace_source.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"

@@ -19,9 +19,9 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
-#include "tui/model/recorder.h"
 #include "tui/terminal/codes.h"
 #include "view/view.h"
 
