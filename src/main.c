@@ -30,32 +30,44 @@ static void on_require_failed(const char *text) {
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
     tui_restore_terminal();
-    if (write(STDERR_FILENO, text, strlen(text)) < 0) return;
-    if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0) return;
+    if (write(STDERR_FILENO, text, strlen(text)) < 0)
+        return;
+    if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0)
+        return;
 }
 
 int main(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
-    if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0) member_main();
+    if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
+        member_main();
+
     /* If 0, 1 or 2 is closed, a pipe would take its place, and our text would go to a node. */
     for (int fd = 0; fd <= 2; fd++) {
-        if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF) continue;
-        if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd) return EXIT_ENVIRONMENT;
+        if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF)
+            continue;
+        if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd)
+            return EXIT_ENVIRONMENT;
     }
+
     /* All our text is UTF-8, and its width must not depend on the user's locale. */
-    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL) setlocale(LC_CTYPE, "");
+    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL)
+        setlocale(LC_CTYPE, "");
     if (getenv("COMP_LINE") != NULL) { /* a shell asks for completions */
         return (int)completion_answer(getenv("COMP_LINE"));
     }
+
     require_on_failure = on_require_failed;
+
     /* A closed pipe and a limit on file size are to be errors of write(). */
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
     const enum err err = options_parse(&options, argc, argv, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
+
     const int code = subcommand_run(&options);
     launcher_close(&programs_launcher);
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;

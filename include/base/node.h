@@ -36,7 +36,8 @@ static inline bool set_has(struct node_set set, uint8_t node) {
 /* NODE_NONE for the empty set. */
 static inline uint8_t set_first(struct node_set set) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if ((set.bits >> i & 1u) != 0) return i;
+        if ((set.bits >> i & 1u) != 0)
+            return i;
     }
     return NODE_NONE;
 }

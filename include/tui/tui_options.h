@@ -56,7 +56,8 @@ struct tui_options {
 
 /* Does a new run begin at a moment that the simulator has to reach first? */
 static inline bool tui_options_name_moment(const struct tui_options *self) {
-    if (self->recorded) return false; /* its moment is one of the recording */
+    if (self->recorded)
+        return false; /* its moment is one of the recording */
     return self->do_lines != NULL || self->at_text != NULL || self->mark != NULL;
 }
 

@@ -25,10 +25,15 @@ struct date calendar_date(int64_t us) {
     enum { DAYS_OF_400_YEARS = 146097 };
     const int64_t days = us / US_PER_DAY - (us % US_PER_DAY < 0);
     struct date date = { 1, 1, 1 };
-    if (days < calendar_days(date)) return date;
+    if (days < calendar_days(date))
+        return date;
+
     date.year = (int)((days - calendar_days(date)) * 400 / DAYS_OF_400_YEARS) + 2;
-    while (calendar_days(date) > days) date.year--;
-    for (date.month = 12; calendar_days(date) > days;) date.month--;
+    while (calendar_days(date) > days)
+        date.year--;
+    for (date.month = 12; calendar_days(date) > days;)
+        date.month--;
+
     date.day += (int)(days - calendar_days(date));
     return date;
 }
@@ -37,8 +42,10 @@ void calendar_add_date(struct text *out, int64_t us, bool year) {
     static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
     const struct date date = calendar_date(us);
-    if (year) text_addf(out, "%04d-%02d-%02d", date.year, date.month, date.day);
-    else text_addf(out, "%s %d", months[date.month - 1], date.day);
+    if (year)
+        text_addf(out, "%04d-%02d-%02d", date.year, date.month, date.day);
+    else
+        text_addf(out, "%s %d", months[date.month - 1], date.day);
 }
 
 void calendar_add_time(struct text *out, int64_t us, int digits) {
@@ -46,6 +53,7 @@ void calendar_add_time(struct text *out, int64_t us, int digits) {
     const int seconds = (int)(of_day_us / US_PER_S);
     text_addf(out, "%02d:%02d:%02d%s", seconds / 3600, seconds / 60 % 60, seconds % 60,
               digits > 0 ? "." : "");
+
     for (int64_t unit = US_PER_S / 10; digits > 0 && unit > 0; unit /= 10, digits--) {
         text_add_char(out, (char)('0' + of_day_us / unit % 10));
     }
@@ -53,6 +61,8 @@ void calendar_add_time(struct text *out, int64_t us, int digits) {
 
 void calendar_add_zone(struct text *out, int32_t zone_s) {
     const int minutes = zone_s < 0 ? -(zone_s / 60) : zone_s / 60;
-    if (zone_s == 0) text_add(out, "UTC");
-    else text_addf(out, "%c%02d:%02d", zone_s < 0 ? '-' : '+', minutes / 60, minutes % 60);
+    if (zone_s == 0)
+        text_add(out, "UTC");
+    else
+        text_addf(out, "%c%02d:%02d", zone_s < 0 ? '-' : '+', minutes / 60, minutes % 60);
 }

@@ -27,20 +27,23 @@ bool reader_more(const struct reader *self) {
 
 uint32_t reader_column(const struct reader *self) {
     uint32_t column = 1;
-    for (size_t i = 0; i < self->at; i++) column += !text_is_continuation(self->text[i]);
+    for (size_t i = 0; i < self->at; i++)
+        column += !text_is_continuation(self->text[i]);
     return column;
 }
 
 static bool wants(const struct reader *self, enum want kind) {
     for (int i = 0; i < self->wanted_count; i++) {
-        if (self->wanted[i].kind == kind) return true;
+        if (self->wanted[i].kind == kind)
+            return true;
     }
     return false;
 }
 
 /* Notes what would have been accepted here, and returns false. */
 static bool note_wanted(struct reader *self, enum want kind, const char *words) {
-    if (self->failed || (kind != WANT_WORD && wants(self, kind))) return false;
+    if (self->failed || (kind != WANT_WORD && wants(self, kind)))
+        return false;
     REQUIRE(self->wanted_count < READER_WANTED_MAX);
     self->wanted[self->wanted_count++] = (struct wanted){ kind, words };
     return false;
@@ -49,7 +52,9 @@ static bool note_wanted(struct reader *self, enum want kind, const char *words) 
 /* ---- errors ---------------------------------------------------------------------------------- */
 
 bool reader_failf(struct reader *self, const char *format, ...) {
-    if (self->failed) return false;
+    if (self->failed)
+        return false;
+
     struct text message = text_in(self->error.message, sizeof self->error.message);
     va_list arguments;
     va_start(arguments, format);
@@ -68,8 +73,10 @@ bool reader_fail_with(struct reader *self, const char *message) {
 static void quote(const struct reader *self, size_t end, struct text *out) {
     size_t stop = self->at;
     for (int count = 0; stop < end; stop++) {
-        if (!text_is_continuation(self->text[stop]) && count++ == QUOTE_CHARACTERS_MAX) break;
+        if (!text_is_continuation(self->text[stop]) && count++ == QUOTE_CHARACTERS_MAX)
+            break;
     }
+
     text_add_char(out, '`');
     text_add_n(out, self->text + self->at, stop - self->at);
     text_add(out, stop < end ? "...`" : "`");
@@ -77,12 +84,15 @@ static void quote(const struct reader *self, size_t end, struct text *out) {
 
 void reader_describe_wanted(const struct reader *self, struct text *out) {
     const int count = self->wanted_count;
-    if (count > 2) text_add(out, "one of ");
+    if (count > 2)
+        text_add(out, "one of ");
+
     for (int i = 0; i < count; i++) {
         text_add_separator(out, i, count, " or ");
         const struct wanted *it = &self->wanted[i];
         text_addf(out, it->kind == WANT_WORD && count <= 2 ? "`%s`" : "%s", it->words);
-        if (it->kind == WANT_NODE) text_addf(out, " (A to %c)", last_name(self));
+        if (it->kind == WANT_NODE)
+            text_addf(out, " (A to %c)", last_name(self));
     }
 }
 
@@ -90,14 +100,21 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
 static const char *guess_word(const struct reader *self) {
     const size_t length = self->end - self->at;
     const char *word = self->text + self->at, *words[READER_WANTED_MAX];
+
     /* one or two letters are too few to guess from */
-    if (length > WORD_MAX || (length < 3 && isalnum((unsigned char)word[0]))) return NULL;
+    if (length > WORD_MAX || (length < 3 && isalnum((unsigned char)word[0])))
+        return NULL;
+
     char lower[WORD_MAX + 1] = "";
     size_t count = 0;
-    for (size_t i = 0; i < length; i++) lower[i] = (char)tolower((unsigned char)word[i]);
+    for (size_t i = 0; i < length; i++)
+        lower[i] = (char)tolower((unsigned char)word[i]);
+
     for (int i = 0; i < self->wanted_count; i++) {
-        if (self->wanted[i].kind == WANT_WORD) words[count++] = self->wanted[i].words;
+        if (self->wanted[i].kind == WANT_WORD)
+            words[count++] = self->wanted[i].words;
     }
+
     return text_nearest(lower, words, count);
 }
 
@@ -109,39 +126,51 @@ static void check_names(struct reader *self) {
         (void)reader_failf(self, "node names are capital letters: `%c`", toupper(word[0]));
     if (length == 1 && word[0] > last && word[0] <= 'Z')
         (void)reader_failf(self, "there is no node `%c`: the nodes are A to %c", word[0], last);
-    if (length < 2 || length > NODES_MAX) return;
+    if (length < 2 || length > NODES_MAX)
+        return;
+
     struct text apart = text_local(2 * NODES_MAX);
     for (size_t i = 0; i < length; i++) {
-        if (word[i] < 'A' || word[i] > last) return;
+        if (word[i] < 'A' || word[i] > last)
+            return;
         text_addf(&apart, "%s%c", i > 0 ? " " : "", word[i]);
     }
+
     (void)reader_failf(self, "separate the names: `%s`", apart.data);
 }
 
 bool reader_fail(struct reader *self) {
-    if (self->failed) return false;
+    if (self->failed)
+        return false;
+
     /* only reader_node() can leave the list empty */
     if (self->wanted_count == 0)
         return reader_failf(self, "expected a node, but all are named already");
+
     struct text wanted = text_local(STATEMENT_MESSAGE_BYTES),
                 word = text_local(STATEMENT_MESSAGE_BYTES);
     reader_describe_wanted(self, &wanted);
     if (!reader_more(self))
         return reader_failf(self, "the line ends here, but expected %s", wanted.data);
+
     quote(self, self->end, &word);
     if (self->wanted_count == 1 && wants(self, WANT_END))
         return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
     /* the first failure counts, so the most specific message comes first */
-    if (wants(self, WANT_NODE)) check_names(self);
+    if (wants(self, WANT_NODE))
+        check_names(self);
     int64_t number;
     if (wants(self, WANT_DURATION) &&
         text_parse_int(self->text + self->at, self->end - self->at, &number))
         return reader_failf(self, "%s %s", word.data,
                             number < 0 ? "is not a duration: it cannot be negative"
                                        : "needs a unit: us, ms, s or m");
+
     const char *guess = guess_word(self);
-    if (guess == NULL) return reader_failf(self, "expected %s, not %s", wanted.data, word.data);
+    if (guess == NULL)
+        return reader_failf(self, "expected %s, not %s", wanted.data, word.data);
+
     return reader_failf(self, "unknown word %s; did you mean `%s`? expected %s", word.data, guess,
                         wanted.data);
 }
@@ -152,12 +181,14 @@ bool reader_fail(struct reader *self) {
 static bool advance(struct reader *self) {
     const char *text = self->text;
     size_t at = self->end;
-    while (at < self->length && is_blank(text[at])) at++;
+    while (at < self->length && is_blank(text[at]))
+        at++;
     size_t end = at;
     while (end < self->length && !is_blank(text[end]) && text[end] != '|' && text[end] != '>')
         end++;
     if (end == at && at < self->length)
         end += text[at] == '>' && at + 1 < self->length && text[at + 1] == '=' ? 2 : 1;
+
     self->at = at;
     self->end = end;
     self->wanted_count = 0;
@@ -167,13 +198,16 @@ static bool advance(struct reader *self) {
 /* The closing mark of the quotation that begins at `at`; `length`: it has none. */
 static size_t closing_quote(const char *text, size_t length, size_t at) {
     size_t end = at + 1;
-    while (end < length && text[end] != '"') end += text[end] == '\\' ? 2 : 1;
+    while (end < length && text[end] != '"')
+        end += text[end] == '\\' ? 2 : 1;
     return end < length ? end : length;
 }
 
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
+
     *self = (struct reader){ .text = text, .nodes = nodes };
+
     /* Check the whole line first, comments too, so that any part of it is safe to print. */
     while (self->at < length && !self->failed) {
         const size_t bytes = text_character(text + self->at, length - self->at);
@@ -182,17 +216,22 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
             (void)reader_failf(self, "not UTF-8: byte 0x%02x", (unsigned char)text[self->at]);
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
             (void)reader_failf(self, "a control character: \\u%04x", code);
-        else self->at += bytes;
+        else
+            self->at += bytes;
     }
+
     length = self->at;
 
     /* `#` begins a comment, except within a quotation */
     size_t end = 0;
     for (; end < length && text[end] != '#'; end++) {
         const size_t closing = text[end] == '"' ? closing_quote(text, length, end) : length;
-        if (closing < length) end = closing;
+        if (closing < length)
+            end = closing;
     }
-    while (end > 0 && is_blank(text[end - 1])) end--;
+
+    while (end > 0 && is_blank(text[end - 1]))
+        end--;
     self->length = end;
     (void)advance(self);
 }
@@ -212,21 +251,24 @@ bool reader_is(const struct reader *self, const char *word) {
 
 bool reader_word(struct reader *self, const char *words) {
     const size_t first = strcspn(words, " ");
-    if (!word_is(self, words, first)) return note_wanted(self, WANT_WORD, words);
+    if (!word_is(self, words, first))
+        return note_wanted(self, WANT_WORD, words);
     (void)advance(self);
     return words[first] == '\0' || reader_word(self, words + first + 1) || reader_fail(self);
 }
 
 int reader_choice(struct reader *self, const char *const *words, int count) {
     for (int i = 0; i < count; i++) {
-        if (reader_word(self, words[i])) return i;
+        if (reader_word(self, words[i]))
+            return i;
     }
     return -1;
 }
 
 size_t reader_any(struct reader *self, const char **word) {
     const size_t length = self->end - self->at;
-    if (self->failed || !reader_more(self)) return 0;
+    if (self->failed || !reader_more(self))
+        return 0;
     *word = self->text + self->at;
     (void)advance(self);
     return length;
@@ -240,18 +282,23 @@ bool reader_end(struct reader *self) {
 /* ---- values ---------------------------------------------------------------------------------- */
 
 bool reader_node(struct reader *self, uint8_t *out) {
-    if (self->failed) return false;
+    if (self->failed)
+        return false;
+
     const char name = self->end - self->at == 1 ? self->text[self->at] : '\0';
     if (name < 'A' || name > last_name(self))
         return !set_equal(self->named, set_all(self->nodes)) &&
                note_wanted(self, WANT_NODE, "a node");
     const uint8_t node = (uint8_t)(name - 'A');
-    if (set_has(self->named, node)) return reader_failf(self, "`%c` is named twice", name);
+    if (set_has(self->named, node))
+        return reader_failf(self, "`%c` is named twice", name);
+
     self->named = set_with(self->named, node);
     if (self->column[node] == 0) {
         const uint32_t column = reader_column(self);
         self->column[node] = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
     }
+
     *out = node;
     return advance(self);
 }
@@ -264,18 +311,21 @@ static bool read_duration(struct reader *self, size_t skip, bool counted, const 
         !text_parse_counted(self->text + self->at + skip, self->end - self->at - skip, &duration) ||
         (!counted && duration.unit != DURATION_US))
         return note_wanted(self, WANT_DURATION, what);
+
     self->at += skip;
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
     if (duration.unit != DURATION_US && duration.amount > TIMERS_COUNTED_MAX * 1000)
         return reader_failf(self, "too long: expected at most 1000 of a timer");
+
     *out = duration;
     return advance(self);
 }
 
 bool reader_duration(struct reader *self, int64_t *out_us) {
     struct duration duration = { 0 };
-    if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration)) return false;
+    if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration))
+        return false;
     *out_us = duration.amount;
     return true;
 }
@@ -315,11 +365,15 @@ bool reader_name(struct reader *self, char *out, size_t bytes) {
     const char *word = self->text + self->at;
     const size_t length = self->end - self->at;
     size_t plain = 0;
-    while (plain < length && strchr("/\\%", word[plain]) == NULL) plain++;
+    while (plain < length && strchr("/\\%", word[plain]) == NULL)
+        plain++;
     if (self->failed || length == 0 || plain < length)
         return note_wanted(self, WANT_VALUE, "a word without `/` or `%`");
-    if (word[0] == '.') return reader_failf(self, "a name cannot begin with a dot");
-    if (length >= bytes) return reader_failf(self, "the name is too long");
+    if (word[0] == '.')
+        return reader_failf(self, "a name cannot begin with a dot");
+    if (length >= bytes)
+        return reader_failf(self, "the name is too long");
+
     memcpy(out, word, length);
     out[length] = '\0';
     return advance(self);
@@ -328,11 +382,14 @@ bool reader_name(struct reader *self, char *out, size_t bytes) {
 bool reader_text(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     const size_t length = self->length - self->at;
-    if (self->failed || length == 0) return note_wanted(self, WANT_VALUE, "a text");
+    if (self->failed || length == 0)
+        return note_wanted(self, WANT_VALUE, "a text");
     if (length >= bytes)
         return reader_failf(self, "the text is too long: expected at most %zu bytes, not %zu",
                             bytes - 1, length);
-    for (size_t i = 0; i < length; i++) out[i] = text[i] == '\t' ? ' ' : text[i];
+    for (size_t i = 0; i < length; i++)
+        out[i] = text[i] == '\t' ? ' ' : text[i];
+
     out[length] = '\0';
     self->end = self->length;
     return advance(self);
@@ -346,28 +403,39 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
     if (!json_check(text, self->length - self->at, &wrong)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->at += wrong;
-        if (!reader_more(self)) return reader_failf(self, "this is not JSON: it ends too early");
+        if (!reader_more(self))
+            return reader_failf(self, "this is not JSON: it ends too early");
         quote(self, self->length, &rest);
         return reader_failf(self, "this is not JSON: unexpected %s", rest.data);
     }
+
     const char *type = json_find(text, "type");
     if (type != NULL && json_type_of(type) == JSON_STRING && !json_string_is(type, ""))
         return reader_text(self, out, bytes);
+
     return reader_failf(self, "the message needs a \"type\", such as {\"type\":\"stand\"}");
 }
 
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     if (self->failed || !reader_starts(self, "\""))
         return note_wanted(self, WANT_VALUE, "a text in \"...\"");
+
     const size_t end = closing_quote(self->text, self->length, self->at);
-    if (end == self->length) return reader_failf(self, "the text has no closing \"");
+    if (end == self->length)
+        return reader_failf(self, "the text has no closing \"");
+
     struct text text = text_in(out, bytes);
     for (size_t at = self->at + 1; at < end; at++) {
-        if (self->text[at] == '\\') at++;
+        if (self->text[at] == '\\')
+            at++;
         text_add_char(&text, self->text[at]);
     }
-    if (text.cut) return reader_failf(self, "the text is too long");
-    if (text.length == 0) return reader_failf(self, "the text is empty");
+
+    if (text.cut)
+        return reader_failf(self, "the text is too long");
+    if (text.length == 0)
+        return reader_failf(self, "the text is empty");
+
     self->end = end + 1;
     return advance(self);
 }

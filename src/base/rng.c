@@ -38,11 +38,14 @@ uint32_t rng_below(struct rng *self, uint32_t bound) {
 }
 
 void rng_init(struct rng *self, uint64_t seed) {
-    for (int i = 0; i < 4; i++) self->state[i] = rng_splitmix64(&seed);
+    for (int i = 0; i < 4; i++)
+        self->state[i] = rng_splitmix64(&seed);
 }
 
 bool rng_chance_ppm(struct rng *self, uint32_t ppm) {
-    if (ppm == 0) return false;
-    if (ppm >= PPM_PER_ONE) return true;
+    if (ppm == 0)
+        return false;
+    if (ppm >= PPM_PER_ONE)
+        return true;
     return rng_below(self, (uint32_t)PPM_PER_ONE) < ppm;
 }

@@ -23,10 +23,13 @@ struct text text_in(char *buffer, size_t bytes) {
 
 void text_add_n(struct text *self, const char *string, size_t length) {
     if (self->cut || length >= self->bytes - self->length) {
-        for (size_t i = 0; i < length; i++) text_add_char(self, string[i]);
+        for (size_t i = 0; i < length; i++)
+            text_add_char(self, string[i]);
         return;
     }
-    if (length > 0) memmove(self->data + self->length, string, length);
+
+    if (length > 0)
+        memmove(self->data + self->length, string, length);
     self->length += length;
     self->data[self->length] = '\0';
 }
@@ -42,12 +45,15 @@ void text_add_char(struct text *self, char c) {
         self->data[self->length] = '\0';
         return;
     }
+
     if (!self->cut && text_is_continuation(c)) {
         while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
             self->length--;
-        if (self->length > 0) self->length--;
+        if (self->length > 0)
+            self->length--;
         self->data[self->length] = '\0';
     }
+
     self->cut = true;
 }
 
@@ -76,9 +82,12 @@ bool text_is_hidden(uint32_t code) {
         { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb }, /* byte order mark, annotations */
         { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
     };
+
     for (size_t i = 0; i < COUNT_OF(hidden); i++) {
-        if (code >= hidden[i][0] && code <= hidden[i][1]) return true;
+        if (code >= hidden[i][0] && code <= hidden[i][1])
+            return true;
     }
+
     return false;
 }
 
@@ -87,7 +96,8 @@ static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     *bytes = text_character(string, SIZE_MAX);
     const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
     *hidden = *bytes == 0 || text_is_hidden(code);
-    if (*bytes == 0) *bytes = 1;
+    if (*bytes == 0)
+        *bytes = 1;
     return code;
 }
 
@@ -98,22 +108,26 @@ size_t text_add_visible(struct text *self, const char *string) {
         text_add_char(self, *string);
         return 1;
     }
+
     uint32_t code = next_code(string, &bytes, &hidden);
     if (!hidden) {
         text_add_n(self, string, bytes);
         return bytes;
     }
+
     if (code > 0xffff) { /* as UTF-16, which is how JSON has it */
         text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
         code = 0xdc00 | (code & 0x3ffu);
     }
+
     text_addf(self, "\\u%04x", code);
     return bytes;
 }
 
 static bool needs_quotes(const char *word) {
     for (; *word != '\0'; word++) {
-        if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL) return true;
+        if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)
+            return true;
     }
     return false;
 }
@@ -123,44 +137,62 @@ void text_add_shell_word(struct text *self, const char *word) {
     for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
         (void)next_code(word + at, &bytes, &escapes);
     const bool quotes = escapes || needs_quotes(word);
-    if (word[0] == '-' && word[1] != '\0') text_add(self, "./"); /* or it is an option */
-    if (quotes) text_add(self, escapes ? "$'" : "'");
+    if (word[0] == '-' && word[1] != '\0')
+        text_add(self, "./"); /* or it is an option */
+    if (quotes)
+        text_add(self, escapes ? "$'" : "'");
+
     for (size_t bytes; *word != '\0'; word += bytes) {
         bool hidden;
         (void)next_code(word, &bytes, &hidden);
-        if (*word == '\'') text_add(self, escapes ? "\\'" : "'\\''");
-        else if (*word == '\\' && escapes) text_add(self, "\\\\");
-        else if (!hidden) text_add_n(self, word, bytes);
+        if (*word == '\'')
+            text_add(self, escapes ? "\\'" : "'\\''");
+        else if (*word == '\\' && escapes)
+            text_add(self, "\\\\");
+        else if (!hidden)
+            text_add_n(self, word, bytes);
         for (size_t i = 0; hidden && i < bytes; i++)
             text_addf(self, "\\x%02x", (unsigned char)word[i]);
     }
+
     text_add(self, quotes ? "'" : "");
 }
 
 void text_add_argument(struct text *self, const char *argument) {
     const bool quotes = *argument == '\0' || needs_quotes(argument);
-    if (quotes) text_add_char(self, '\'');
+    if (quotes)
+        text_add_char(self, '\'');
+
     for (; *argument != '\0'; argument++) {
-        if (*argument == '\'') text_add(self, "'\\''");
-        else text_add_char(self, *argument);
+        if (*argument == '\'')
+            text_add(self, "'\\''");
+        else
+            text_add_char(self, *argument);
     }
-    if (quotes) text_add_char(self, '\'');
+
+    if (quotes)
+        text_add_char(self, '\'');
 }
 
 /* The columns of the first character once it is made visible. */
 static int next_columns(const char *string, size_t *bytes) {
     bool hidden;
     *bytes = 1;
-    if (*string >= 0x20 && *string < 0x7f) return 1;
+    if (*string >= 0x20 && *string < 0x7f)
+        return 1;
+
     const uint32_t code = next_code(string, bytes, &hidden);
-    if (hidden) return code > 0xffff ? 12 : 6;
+    if (hidden)
+        return code > 0xffff ? 12 : 6;
+
     const int columns = wcwidth((wchar_t)code);
     return columns < 0 ? 1 : columns;
 }
 
 int text_columns(const char *string) {
     int columns = 0;
-    for (size_t bytes; *string != '\0'; string += bytes) columns += next_columns(string, &bytes);
+    for (size_t bytes; *string != '\0'; string += bytes)
+        columns += next_columns(string, &bytes);
     return columns;
 }
 
@@ -168,8 +200,10 @@ size_t text_fit(const char *string, int columns) {
     size_t length = 0;
     for (size_t bytes; string[length] != '\0'; length += bytes) {
         columns -= next_columns(string + length, &bytes);
-        if (columns < 0) break;
+        if (columns < 0)
+            break;
     }
+
     return length;
 }
 
@@ -177,8 +211,10 @@ size_t text_fit(const char *string, int columns) {
 
 /* `spec` is "%-12.40s" or the like. */
 static void add_string(struct text *self, const char *spec, const char *string) {
-    while (spec[1] == '\0' && *string != '\0') string += text_add_visible(self, string);
-    if (spec[1] == '\0') return; /* nearly all have neither width nor precision */
+    while (spec[1] == '\0' && *string != '\0')
+        string += text_add_visible(self, string);
+    if (spec[1] == '\0')
+        return; /* nearly all have neither width nor precision */
     char *end;
     const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
@@ -186,9 +222,12 @@ static void add_string(struct text *self, const char *spec, const char *string) 
     const char *stop = string;
     for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
         blanks -= next_columns(stop, &bytes);
-    for (; width > 0 && blanks > 0; blanks--) text_add_char(self, ' ');
-    while (string < stop) string += text_add_visible(self, string);
-    for (; blanks > 0; blanks--) text_add_char(self, ' ');
+    for (; width > 0 && blanks > 0; blanks--)
+        text_add_char(self, ' ');
+    while (string < stop)
+        string += text_add_visible(self, string);
+    for (; blanks > 0; blanks--)
+        text_add_char(self, ' ');
 }
 
 /* One conversion at a time: libc prints the numbers, but strings must be made visible. */
@@ -202,9 +241,12 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
         char value[64] = "";
         int longs = 0;
         do {
-            if (*format == '*') text_add_int(&spec, va_arg(arguments, int));
-            else if (*format == 'l' || *format == 'z') longs++;
-            else text_add_char(&spec, *format);
+            if (*format == '*')
+                text_add_int(&spec, va_arg(arguments, int));
+            else if (*format == 'l' || *format == 'z')
+                longs++;
+            else
+                text_add_char(&spec, *format);
         } while (strchr("scduxXfg%", *++format) == NULL);
         const char letter = *format++;
         if (letter == 's') {
@@ -217,7 +259,8 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             add_string(self, spec.data, value);
             continue;
         }
-        if (letter != 'f' && letter != 'g') text_add_char(&spec, 'j');
+        if (letter != 'f' && letter != 'g')
+            text_add_char(&spec, 'j');
         text_add_char(&spec, letter);
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
@@ -225,11 +268,16 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             (void)snprintf(value, sizeof value, spec.data, va_arg(arguments, double));
         } else {
             uintmax_t number;
-            if (longs == 2) number = va_arg(arguments, unsigned long long);
-            else if (longs == 1 && letter == 'd') number = (uintmax_t)va_arg(arguments, long);
-            else if (longs == 1) number = va_arg(arguments, unsigned long);
-            else if (letter == 'd') number = (uintmax_t)va_arg(arguments, int);
-            else number = va_arg(arguments, unsigned);
+            if (longs == 2)
+                number = va_arg(arguments, unsigned long long);
+            else if (longs == 1 && letter == 'd')
+                number = (uintmax_t)va_arg(arguments, long);
+            else if (longs == 1)
+                number = va_arg(arguments, unsigned long);
+            else if (letter == 'd')
+                number = (uintmax_t)va_arg(arguments, int);
+            else
+                number = va_arg(arguments, unsigned);
             (void)snprintf(value, sizeof value, spec.data, number);
         }
 #pragma GCC diagnostic pop
@@ -258,23 +306,31 @@ void text_addf(struct text *self, const char *format, ...) {
 void text_add_int(struct text *self, int64_t value) {
     char digits[20];
     size_t count = 0;
-    if (value < 0) text_add_char(self, '-');
-    do digits[count++] = (char)('0' + llabs(value % 10));
+    if (value < 0)
+        text_add_char(self, '-');
+    do
+        digits[count++] = (char)('0' + llabs(value % 10));
     while ((value /= 10) != 0);
-    while (count > 0) text_add_char(self, digits[--count]);
+    while (count > 0)
+        text_add_char(self, digits[--count]);
 }
 
 struct short_text short_decimal(int64_t value, int64_t unit) {
     int digits = 0;
     int64_t fraction = value % unit;
-    if (fraction == 0) return short_format("%" PRId64, value / unit);
-    for (int64_t rest = unit; rest > 1; rest /= 10) digits++;
-    for (; fraction % 10 == 0; fraction /= 10) digits--;
+    if (fraction == 0)
+        return short_format("%" PRId64, value / unit);
+
+    for (int64_t rest = unit; rest > 1; rest /= 10)
+        digits++;
+    for (; fraction % 10 == 0; fraction /= 10)
+        digits--;
     return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
 }
 
 void text_add_separator(struct text *self, int index, int count, const char *last) {
-    if (index > 0) text_add(self, index + 1 == count ? last : ", ");
+    if (index > 0)
+        text_add(self, index + 1 == count ? last : ", ");
 }
 
 static struct short_text join(struct node_set set, const char *between, const char *last) {
@@ -282,9 +338,11 @@ static struct short_text join(struct node_set set, const char *between, const ch
     struct text text = text_in(out.data, sizeof out.data);
     for (uint8_t node; (node = set_first(set)) != NODE_NONE;) {
         set = set_without(set, node);
-        if (text.length > 0) text_add(&text, set_is_empty(set) ? last : between);
+        if (text.length > 0)
+            text_add(&text, set_is_empty(set) ? last : between);
         text_add_char(&text, node_letter(node));
     }
+
     return out;
 }
 
@@ -320,13 +378,16 @@ static const struct {
 };
 
 struct short_text short_duration(int64_t us) {
-    if (us % US_PER_S == 0) return short_format("%llds", (long long)(us / US_PER_S));
-    if (us % US_PER_MS == 0) return short_format("%lldms", (long long)(us / US_PER_MS));
+    if (us % US_PER_S == 0)
+        return short_format("%llds", (long long)(us / US_PER_S));
+    if (us % US_PER_MS == 0)
+        return short_format("%lldms", (long long)(us / US_PER_MS));
     return short_format("%lldus", (long long)us);
 }
 
 struct short_text short_counted(struct duration duration) {
-    if (duration.unit == DURATION_US) return short_duration(duration.amount);
+    if (duration.unit == DURATION_US)
+        return short_duration(duration.amount);
     return short_format("%s%s", short_decimal(duration.amount, 1000).data,
                         units[duration.unit].name);
 }
@@ -342,11 +403,16 @@ struct short_text short_format(const char *format, ...) {
 }
 
 struct short_text short_time(int64_t us) {
-    if (us == TIME_PAST || us == TIME_NEVER) return short_format("-");
+    if (us == TIME_PAST || us == TIME_NEVER)
+        return short_format("-");
+
     const char *sign = us < 0 ? "-" : "";
     const long long size = llabs(us), ms = size / US_PER_MS;
-    if (ms >= 1000) return short_format("%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
-    if (ms >= 10) return short_format("%s%lld ms", sign, ms);
+    if (ms >= 1000)
+        return short_format("%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
+    if (ms >= 10)
+        return short_format("%s%lld ms", sign, ms);
+
     return short_format("%s%lld.%lld ms", sign, ms, size % 1000 / 100);
 }
 
@@ -360,12 +426,18 @@ const char *node_name(uint8_t node) {
 /* RFC 3629: no overlong forms, no surrogates, nothing above U+10FFFF. */
 size_t text_character(const char *string, size_t length) {
     const unsigned char *at = (const unsigned char *)string;
-    if (at[0] < 0x80) return 1;
+    if (at[0] < 0x80)
+        return 1;
+
     const size_t size = at[0] < 0xE0 ? 2 : at[0] < 0xF0 ? 3 : 4;
-    if (at[0] < 0xC2 || at[0] > 0xF4 || size > length) return 0;
+    if (at[0] < 0xC2 || at[0] > 0xF4 || size > length)
+        return 0;
+
     for (size_t i = 1; i < size; i++) {
-        if ((at[i] & 0xC0u) != 0x80u) return 0;
+        if ((at[i] & 0xC0u) != 0x80u)
+            return 0;
     }
+
     const bool overlong = (at[0] == 0xE0 && at[1] < 0xA0) || (at[0] == 0xF0 && at[1] < 0x90);
     const bool surrogate = at[0] == 0xED && at[1] >= 0xA0;
     const bool beyond = at[0] == 0xF4 && at[1] >= 0x90;
@@ -374,7 +446,8 @@ size_t text_character(const char *string, size_t length) {
 
 uint32_t text_code(const char *character, size_t bytes) {
     uint32_t code = (unsigned char)character[0] & (bytes == 1 ? 0x7fu : 0xffu >> (bytes + 1));
-    for (size_t i = 1; i < bytes; i++) code = code << 6 | ((unsigned char)character[i] & 0x3fu);
+    for (size_t i = 1; i < bytes; i++)
+        code = code << 6 | ((unsigned char)character[i] & 0x3fu);
     return code;
 }
 
@@ -382,7 +455,8 @@ const char *text_next_line(const char **at, const char *end, size_t *length) {
     const char *line = *at, *newline = memchr(line, '\n', (size_t)(end - line));
     *length = (size_t)((newline != NULL ? newline : end) - line);
     *at += *length + (newline != NULL);
-    if (*length > 0 && line[*length - 1] == '\r') --*length;
+    if (*length > 0 && line[*length - 1] == '\r')
+        --*length;
     return line;
 }
 
@@ -393,8 +467,10 @@ int text_find(const char *text, size_t bytes, const char *part) {
         while (same < length &&
                tolower((unsigned char)text[at + same]) == tolower((unsigned char)part[same]))
             same++;
-        if (same == length) return (int)at;
+        if (same == length)
+            return (int)at;
     }
+
     return -1;
 }
 
@@ -405,15 +481,23 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
         base = 16;
         at = 2;
     }
-    if (at == length) return false;
+
+    if (at == length)
+        return false;
+
     uint64_t value = 0;
     for (; at < length; at++) {
         const int c = tolower((unsigned char)string[at]);
-        if (base == 16 ? !isxdigit(c) : !isdigit(c)) return false;
+        if (base == 16 ? !isxdigit(c) : !isdigit(c))
+            return false;
+
         const int digit = isdigit(c) ? c - '0' : c - 'a' + 10;
-        if (value > (UINT64_MAX - (uint64_t)digit) / base) return false;
+        if (value > (UINT64_MAX - (uint64_t)digit) / base)
+            return false;
+
         value = value * base + (uint64_t)digit;
     }
+
     *out = value;
     return true;
 }
@@ -422,7 +506,9 @@ bool text_parse_int(const char *string, size_t length, int64_t *out) {
     const bool negative = length > 0 && string[0] == '-';
     const size_t sign = length > 0 && (string[0] == '-' || string[0] == '+') ? 1 : 0;
     uint64_t size;
-    if (!text_parse_uint(string + sign, length - sign, &size) || size > INT64_MAX) return false;
+    if (!text_parse_uint(string + sign, length - sign, &size) || size > INT64_MAX)
+        return false;
+
     *out = negative ? -(int64_t)size : (int64_t)size;
     return true;
 }
@@ -432,13 +518,19 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
     const int64_t limit = INT64_MAX / 2 / scale;
     int64_t whole = 0, fraction = 0, weight = scale;
     bool point = false;
+
     for (size_t at = 0; at < length; at++) {
         const int digit = string[at] - '0';
-        if (string[at] == '.' && !point) point = true;
-        else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10)) return false;
-        else if (point) fraction += (weight /= 10) * digit;
-        else whole = whole * 10 + digit;
+        if (string[at] == '.' && !point)
+            point = true;
+        else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10))
+            return false;
+        else if (point)
+            fraction += (weight /= 10) * digit;
+        else
+            whole = whole * 10 + digit;
     }
+
     *out = whole * scale + fraction;
     return length > (point ? 1 : 0);
 }
@@ -448,6 +540,7 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
         *out = (struct duration){ 0 };
         return true;
     }
+
     for (size_t i = 0; i < COUNT_OF(units); i++) {
         const size_t suffix = strlen(units[i].name);
         int64_t amount;
@@ -457,6 +550,7 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
             return true;
         }
     }
+
     return false;
 }
 
@@ -469,9 +563,12 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
 }
 
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
-    if (length > 0 && string[length - 1] == '%') length--;
+    if (length > 0 && string[length - 1] == '%')
+        length--;
     int64_t value;
-    if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE) return false;
+    if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE)
+        return false;
+
     *out_ppm = (uint32_t)value;
     return true;
 }
@@ -481,10 +578,13 @@ enum { NEAREST_WORD_MAX = 32 };
 /* Levenshtein distance (V. Levenshtein, 1966), one row at a time. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
     size_t row[NEAREST_WORD_MAX + 1];
-    for (size_t j = 0; j <= b_length; j++) row[j] = j;
+    for (size_t j = 0; j <= b_length; j++)
+        row[j] = j;
+
     for (size_t i = 1; i <= a_length; i++) {
         size_t diagonal = row[0];
         row[0] = i;
+
         for (size_t j = 1; j <= b_length; j++) {
             const size_t change = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
             const size_t shorter = row[j] < row[j - 1] ? row[j] : row[j - 1];
@@ -492,6 +592,7 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
             row[j] = change < shorter + 1 ? change : shorter + 1;
         }
     }
+
     return row[b_length];
 }
 
@@ -499,15 +600,20 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
     const size_t length = strlen(word);
     const char *best = NULL;
     size_t best_distance = length / 3 + 2; /* one past the farthest accepted */
-    if (length > NEAREST_WORD_MAX) return NULL;
+    if (length > NEAREST_WORD_MAX)
+        return NULL;
+
     for (size_t i = 0; i < count; i++) {
         const size_t other = strlen(words[i]);
-        if (other > NEAREST_WORD_MAX) continue;
+        if (other > NEAREST_WORD_MAX)
+            continue;
+
         const size_t distance = edit_distance(word, length, words[i], other);
         if (distance < best_distance && distance < length + other) {
             best = words[i];
             best_distance = distance;
         }
     }
+
     return best;
 }

@@ -29,14 +29,17 @@ enum {
 };
 
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
-    if (self->err != ERR_NONE) return 0;
-    if (text == NULL) text = "out of memory for the search";
+    if (self->err != ERR_NONE)
+        return 0;
+    if (text == NULL)
+        text = "out of memory for the search";
     self->err = err_describe(&self->info, err, "%s", text);
     return 0;
 }
 
 void *cache_allocated(struct cache *self, void *memory) {
-    if (memory == NULL) cache_fail(self, ERR_NO_MEMORY, NULL);
+    if (memory == NULL)
+        cache_fail(self, ERR_NO_MEMORY, NULL);
     return memory;
 }
 
@@ -46,27 +49,36 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
     if (old.entry == NULL || 2 * (old.count + 1) > size) {
         const uint32_t larger = size == 0 ? FIRST_ENTRIES : 2 * size;
         struct index_entry *entry = calloc(larger, sizeof *entry);
-        if (entry == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+        if (entry == NULL)
+            return cache_fail(self, ERR_NO_MEMORY, NULL);
+
         *index = (struct index){ entry, larger - 1, old.count };
-        for (uint32_t i = 0; i < size; i++) *index_entry(index, old.entry[i].key) = old.entry[i];
+        for (uint32_t i = 0; i < size; i++)
+            *index_entry(index, old.entry[i].key) = old.entry[i];
         free(old.entry);
     }
+
     *index_entry(index, key) = (struct index_entry){ key, number };
     index->count++;
     return number;
 }
 
 static void free_step(struct step *step) {
-    if (!step->shares_answer) answer_free(&step->answer);
+    if (!step->shares_answer)
+        answer_free(&step->answer);
     free(step->outcome);
     free(step->exit);
 }
 
 void cache_close(struct cache *self) {
-    for (int node = 0; node < EXPLORE_NODES_MAX; node++) process_close(&self->process[node]);
+    for (int node = 0; node < EXPLORE_NODES_MAX; node++)
+        process_close(&self->process[node]);
     process_close(&self->spare);
-    for (uint32_t i = 1; i <= self->steps; i++) free_step(&self->step[i]);
-    for (uint32_t i = 1; i <= self->values; i++) free(self->value[i]);
+    for (uint32_t i = 1; i <= self->steps; i++)
+        free_step(&self->step[i]);
+    for (uint32_t i = 1; i <= self->values; i++)
+        free(self->value[i]);
+
     free(self->step);
     free(self->value_index.entry);
     free(self->set_index.entry);
@@ -85,16 +97,20 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
         uint64_t sum = type;
         struct json_member member;
         text_add_char(out, type == JSON_OBJECT ? '{' : '[');
+
         for (uint64_t i = 0; json_next(&value, &member); i++) {
             uint64_t pair[2] = { i, 0 };
-            if (i > 0) text_add_char(out, ',');
+            if (i > 0)
+                text_add_char(out, ',');
             if (type == JSON_OBJECT) {
                 pair[0] = copy_json(self, member.name, rename, out);
                 text_add_char(out, ':');
             }
+
             pair[1] = copy_json(self, member.value, rename, out);
             sum += search_fingerprint(pair, sizeof pair);
         }
+
         text_add_char(out, type == JSON_OBJECT ? '}' : ']');
         return search_fingerprint(&sum, sizeof sum);
     }
@@ -104,9 +120,11 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
         if (json_string_is(value, peer_name(self->header, node).data))
             text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).data);
     }
+
     if (out->length == start) { /* a number may be the whole text, and end with its NUL */
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
     }
+
     return search_fingerprint(out->data + start, out->length - start);
 }
 
@@ -114,14 +132,19 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     struct text text = text_in(self->line, sizeof self->line);
     const uint64_t key = copy_json(self, json, rename, &text);
     const uint32_t known = index_find(&self->value_index, key);
-    if (known != 0) return (uint16_t)known;
+    if (known != 0)
+        return (uint16_t)known;
+
     if (self->values == NUMBERS_MAX) {
         return cache_fail(self, ERR_BUDGET,
                           "the nodes send more than 65,000 different values: keep clocks and "
                           "counters out of messages and `memory`");
     }
+
     char *copy = strdup(text.data);
-    if (copy == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+    if (copy == NULL)
+        return cache_fail(self, ERR_NO_MEMORY, NULL);
+
     self->value[++self->values] = copy;
     self->bytes += text.length + 1 + sizeof copy;
     return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
@@ -131,26 +154,32 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool a
     const uint32_t key = (uint32_t)set << 16 | value;
     const struct value_set old = self->set[set];
     uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
-    if (with != 0 || !alone || self->err != ERR_NONE) return with;
+    if (with != 0 || !alone || self->err != ERR_NONE)
+        return with;
+
     if (old.highest > value) {
         with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
     } else {
-        if (self->sets == NUMBERS_MAX) return cache_fail(self, ERR_BUDGET, "too many sets");
+        if (self->sets == NUMBERS_MAX)
+            return cache_fail(self, ERR_BUDGET, "too many sets");
         with = (uint16_t)++self->sets;
         self->set[with] = (struct value_set){ value, set };
     }
+
     return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
 uint16_t cache_local(struct cache *self, const struct local *local) {
     const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
     const uint32_t known = index_find(&self->local_index, key);
-    if (known != 0) return (uint16_t)known;
+    if (known != 0)
+        return (uint16_t)known;
     if (self->locals == NUMBERS_MAX) {
         return cache_fail(self, ERR_BUDGET,
                           "the nodes have more than 65,000 different memories: keep clocks and "
                           "counters out of `memory`");
     }
+
     memcpy(&self->local[++self->locals], local, offsetof(struct local, killed));
     self->bytes += sizeof *local;
     return (uint16_t)cache_index_add(self, &self->local_index, key, self->locals);
@@ -188,8 +217,11 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
     /* A crash in each run [first, end) of messages between two stores.  One before anything is
      * done, or after everything, is a move of its own. */
     uint16_t stored = before->stored;
+
     for (int first = 0, end = 0; end <= outputs; end++) {
-        if (end < outputs && output[end].to != NODE_NONE) continue;
+        if (end < outputs && output[end].to != NODE_NONE)
+            continue;
+
         const bool subsets = end - first <= SUBSETS_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
         for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
@@ -199,20 +231,29 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
             bool in_order = true; /* on a link, no message overtakes another */
             for (const struct send *send = step->send; send < step->send + step->sends; send++) {
                 const bool sent = (crash.done >> send->bit & 1) != 0;
-                if (!sent) missed = set_with(missed, send->to);
-                else if (set_has(missed, send->to)) in_order = false;
+                if (!sent)
+                    missed = set_with(missed, send->to);
+                else if (set_has(missed, send->to))
+                    in_order = false;
                 crash.sends += sent;
             }
-            if (!in_order) continue;
+
+            if (!in_order)
+                continue;
+
             crash.local = dead_local(self, before->node, before->reported, stored);
             outcome[count++] = crash;
         }
-        if (end < outputs) stored = output[end].body;
+
+        if (end < outputs)
+            stored = output[end].body;
         first = end + 1;
     }
 
     step->outcome = cache_allocated(self, malloc(count * sizeof outcome[0]));
-    if (step->outcome == NULL) return;
+    if (step->outcome == NULL)
+        return;
+
     memcpy(step->outcome, outcome, count * sizeof outcome[0]);
     step->outcomes = count;
 }
@@ -222,43 +263,57 @@ static void parse_answer(struct cache *self, struct step *step) {
     const struct local *before = &self->local[step->local];
     struct local after;
     memcpy(&after, before, sizeof after);
-    if (step->input == INPUT_WAKE) after.waits = false;
+    if (step->input == INPUT_WAKE)
+        after.waits = false;
+
     if (step->input >= INPUT_INIT) {
         after.alive = true;
         reported_restart(&after.reported);
     }
+
     step->wrong = step->end != ANSWER_WHOLE;
 
     struct send output[OUTPUTS_MAX];
     uint8_t outputs = 0;
     unsigned reports = 0;
     const char *line;
+
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
         struct parsed_line parsed;
-        if (!program_parse(self->header, line, length, &parsed, NULL)) step->wrong = true;
-        if (parsed.kind == PARSED_UNKNOWN) step->wrong = true;
+        if (!program_parse(self->header, line, length, &parsed, NULL))
+            step->wrong = true;
+        if (parsed.kind == PARSED_UNKNOWN)
+            step->wrong = true;
+
         if (parsed.kind == PARSED_STATE) {
-            if ((parsed.fields & STATE_HAS_WAKE) != 0) after.waits = parsed.wake_us != TIME_NEVER;
+            if ((parsed.fields & STATE_HAS_WAKE) != 0)
+                after.waits = parsed.wake_us != TIME_NEVER;
             if ((parsed.fields & STATE_HAS_MEMORY) != 0)
                 after.memory = cache_value(self, parsed.memory, NULL);
             reports |= reported_update(&after.reported, after.node, &parsed);
         }
-        if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE) continue;
+
+        if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE)
+            continue;
         if (outputs == OUTPUTS_MAX) {
             cache_fail(self, ERR_BUDGET,
                        "an answer has more than 63 messages: too many for `check`");
             return;
         }
+
         const bool stores = parsed.kind == PARSED_STORE;
         const char *json = stores ? parsed.stored_value : parsed.body;
         const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
                                    cache_value(self, json, NULL) };
         output[outputs++] = send;
-        if (stores) after.stored = send.body;
+        if (stores)
+            after.stored = send.body;
     }
+
     for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
         for (int i = 0; i < outputs; i++) {
-            if (output[i].to == to) step->send[step->sends++] = output[i];
+            if (output[i].to == to)
+                step->send[step->sends++] = output[i];
         }
     }
 
@@ -285,6 +340,7 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
                                     .seed = self->later ? 1000003 : 0,
                                     .memory = with_memory ? self->value[local->memory] : NULL };
     program_begin_line(self->header, &head, &line);
+
     if (input < INPUT_WAKE) {
         text_add(&line, self->value[(uint16_t)input]);
     } else if (input < INPUT_INIT) {
@@ -293,6 +349,7 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
         program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
                          &line);
     }
+
     text_add_char(&line, '}');
     REQUIRE(!line.cut);
     if (!process_write_line(&self->process[local->node], line.data, line.length))
@@ -316,8 +373,11 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, gone = process->pid == 0;
-    if (gone || (init && self->used[local->node])) replace_process(self, process);
-    if (self->err != ERR_NONE) return;
+    if (gone || (init && self->used[local->node]))
+        replace_process(self, process);
+    if (self->err != ERR_NONE)
+        return;
+
     self->used[local->node] = true;
     if (gone && !init) { /* the new process must learn its name first */
         write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, false);
@@ -326,25 +386,32 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
 
     write_input(self, local, step->input, with_memory);
     step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
-    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0) step->end = ANSWER_EXTRA;
+    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
+        step->end = ANSWER_EXTRA;
     if (step->end == ANSWER_ENDED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
         step->exit = strdup(exit.data);
-        if (step->exit == NULL) step->end = ANSWER_NO_MEMORY;
+        if (step->exit == NULL)
+            step->end = ANSWER_NO_MEMORY;
     }
-    if (step->end == ANSWER_NO_MEMORY) cache_fail(self, ERR_NO_MEMORY, NULL);
+
+    if (step->end == ANSWER_NO_MEMORY)
+        cache_fail(self, ERR_NO_MEMORY, NULL);
     parse_answer(self, step);
 }
 
 uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative) {
     const uint32_t known = cache_lookup(self, local, input);
-    if (known != 0 || self->err != ERR_NONE) return known;
+    if (known != 0 || self->err != ERR_NONE)
+        return known;
     if ((self->steps & (self->steps + 1)) == 0) { /* the next number is a power of two */
         struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
-        if (larger == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+        if (larger == NULL)
+            return cache_fail(self, ERR_NO_MEMORY, NULL);
         self->step = larger;
     }
+
     struct step *step = &self->step[++self->steps];
     const struct local *node = &self->local[local];
     *step = (struct step){ .local = local, .input = input, .answer.is_probe = speculative };
@@ -352,19 +419,30 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
     for (const struct step *twin = self->step + 1; input >= INPUT_INIT && twin < step; twin++) {
         const struct local *other = &self->local[twin->local];
-        if (twin->input != input || twin->end != ANSWER_WHOLE) continue;
-        if (other->node != node->node || other->stored != node->stored) continue;
+        if (twin->input != input || twin->end != ANSWER_WHOLE)
+            continue;
+        if (other->node != node->node || other->stored != node->stored)
+            continue;
+
         step->answer = twin->answer;
         step->shares_answer = true;
     }
-    if (step->shares_answer) parse_answer(self, step);
-    else ask(self, step, true);
+
+    if (step->shares_answer)
+        parse_answer(self, step);
+    else
+        ask(self, step, true);
     self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
 
-    if (self->err != ERR_NONE) return 0;
+    if (self->err != ERR_NONE)
+        return 0;
+
     /* one that hangs would be blamed for the next question, too; its first `init` is the last */
-    if (step->wrong && input != INPUT_INIT + 1) process_kill(&self->process[node->node]);
-    if (step->wrong && speculative) return self->steps;
+    if (step->wrong && input != INPUT_INIT + 1)
+        process_kill(&self->process[node->node]);
+    if (step->wrong && speculative)
+        return self->steps;
+
     return cache_index_add(self, &self->step_index, (uint64_t)local << 32 | input, self->steps);
 }
 
@@ -388,6 +466,7 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
         free_step(&again);
         return true;
     }
+
     bool same = again.outcome[0].local == step->outcome[0].local &&
                 again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
     for (int i = 0; same && i < step->sends; i++)
@@ -398,9 +477,12 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
         struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
         size_t at = answer_difference(&step->answer, &again.answer), length;
         const char *line;
-        if (answer_next(&one->answer, &at, &line, &length)) text_add_n(&text, line, length);
-        else text_add(&text, one->exit != NULL ? one->exit : "nothing");
+        if (answer_next(&one->answer, &at, &line, &length))
+            text_add_n(&text, line, length);
+        else
+            text_add(&text, one->exit != NULL ? one->exit : "nothing");
     }
+
     free_step(&again);
     return same;
 }
@@ -409,9 +491,11 @@ bool cache_depends_on_time(struct cache *self) {
     bool same = true;
     self->later = true;
     for (uint32_t i = 1; i <= self->steps && same; i++) {
-        if (self->step[i].wrong || self->step[i].input >= INPUT_INIT) continue;
+        if (self->step[i].wrong || self->step[i].input >= INPUT_INIT)
+            continue;
         same = repeats(self, i, true, NULL);
     }
+
     self->later = false;
     return !same;
 }
@@ -425,7 +509,8 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
     } else {
         struct json_member member;
         for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
-            if (json_string_is(member.name, "type")) json_quote(member.value, &out);
+            if (json_string_is(member.name, "type"))
+                json_quote(member.value, &out);
         }
         text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).data);
     }
@@ -437,12 +522,18 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
                          struct memory_gap *gap) {
     size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
     for (; last < count; last++) {
-        if (self->gives_up != NULL && self->gives_up()) return true;
+        if (self->gives_up != NULL && self->gives_up())
+            return true;
+
         const uint16_t local = self->step[steps[last]].local;
-        if (last > 0 && local_after(self, steps[last - 1]) != local) given = last;
-        if (!repeats(self, steps[last], given == last, gap)) break;
+        if (last > 0 && local_after(self, steps[last - 1]) != local)
+            given = last;
+        if (!repeats(self, steps[last], given == last, gap))
+            break;
     }
-    if (last == count) return true;
+
+    if (last == count)
+        return true;
 
     const struct step *step = &self->step[steps[last]];
     const struct local *local = &self->local[step->local];
@@ -454,12 +545,16 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     /* What is missing was learned in the latest step from which the difference still shows. */
     for (size_t first = last; first-- > given && self->step[steps[first]].input < INPUT_INIT;) {
         bool same = true;
-        for (size_t i = first; i <= last; i++) same = repeats(self, steps[i], i == first, NULL);
-        if (same) continue;
+        for (size_t i = first; i <= last; i++)
+            same = repeats(self, steps[i], i == first, NULL);
+        if (same)
+            continue;
+
         describe_input(self, self->step[steps[first]].input,
                        text_in(gap->missing, sizeof gap->missing));
         break;
     }
+
     return false;
 }
 
@@ -473,7 +568,8 @@ struct tour {
 
 static uint32_t first_pending(const struct tour *tour, uint16_t local) {
     uint32_t step = tour->first[local];
-    while (step != 0 && !tour->pending[step]) step = tour->next[step];
+    while (step != 0 && !tour->pending[step])
+        step = tour->next[step];
     return step;
 }
 
@@ -483,21 +579,29 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
     memset(tour->first, 0, (self->locals + 1) * sizeof *tour->first);
     for (uint32_t i = self->steps; i > 0; i--) {
         const struct step *step = &self->step[i];
-        if (self->local[step->local].node != node) continue;
-        if (step->wrong || step->input >= INPUT_INIT) continue;
+        if (self->local[step->local].node != node)
+            continue;
+        if (step->wrong || step->input >= INPUT_INIT)
+            continue;
+
         tour->next[i] = tour->first[step->local];
         tour->first[step->local] = i;
         tour->pending[i] = true;
     }
+
     for (uint32_t i = 1; i <= self->steps; i++) {
         while (tour->pending[i]) {
             /* a pending step from here, or a detour to one, or else a jump */
             const uint16_t here = local_after(self, tour->step[tour->count - 1]);
             uint32_t step = first_pending(tour, here);
+
             for (uint32_t via = tour->first[here]; via != 0 && step == 0; via = tour->next[via]) {
-                if (first_pending(tour, local_after(self, via)) != 0) step = via;
+                if (first_pending(tour, local_after(self, via)) != 0)
+                    step = via;
             }
-            if (step == 0) step = i;
+
+            if (step == 0)
+                step = i;
             tour->step[tour->count++] = step;
             tour->pending[step] = false;
         }
@@ -507,9 +611,13 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
     rng_init(&rng, 0);
     for (int i = 0; i < RANDOM_STEPS; i++) {
         uint32_t step = tour->first[local_after(self, tour->step[tour->count - 1])], choices = 0;
-        for (uint32_t each = step; each != 0; each = tour->next[each]) choices++;
-        if (choices == 0) return;
-        for (uint32_t skip = rng_below(&rng, choices); skip > 0; skip--) step = tour->next[step];
+        for (uint32_t each = step; each != 0; each = tour->next[each])
+            choices++;
+        if (choices == 0)
+            return;
+
+        for (uint32_t skip = rng_below(&rng, choices); skip > 0; skip--)
+            step = tour->next[step];
         tour->step[tour->count++] = step;
     }
 }
@@ -517,7 +625,9 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
     const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
     struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
-    if (cache_allocated(self, tour.step) == NULL) return true;
+    if (cache_allocated(self, tour.step) == NULL)
+        return true;
+
     tour.next = tour.step + longest;
     tour.pending = tour.next + steps;
     tour.first = tour.pending + steps;
@@ -526,14 +636,18 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struc
     for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
         tour.count = 0;
         tour.step[tour.count++] = cache_first_step(self, node);
+
         for (size_t i = 0; i < length; i++) {
             const struct step *step = &self->step[path[i]];
-            if (path[i] == 0 || step->wrong || self->local[step->local].node != node) continue;
+            if (path[i] == 0 || step->wrong || self->local[step->local].node != node)
+                continue;
             tour.step[tour.count++] = path[i];
         }
+
         plan_tour(self, &tour, node);
         same = verify_steps(self, tour.step, tour.count, gap);
     }
+
     free(tour.step);
     return same;
 }

@@ -30,23 +30,27 @@ static enum err search_election(struct check *self, struct err_info *info) {
     if (config->whole_answers)
         return err_describe(info, ERR_USAGE,
                             "check: --whole-answers needs a program for the nodes: -- PROGRAM");
+
     if (config->liveness && no_quorum) {
         return err_describe(
             info, ERR_USAGE,
             "check: --liveness: nothing is promised with quorum none; use active or majority");
     }
+
     if (!explore_configure(config, EXPLORE_UNIT_US)) {
         return err_describe(info, ERR_USAGE,
                             "check: these times are too long: a hop takes at most %d ticks, "
                             "everything else less than %d",
                             DELAY_TICKS_MAX, config->drift ? 50 : 250);
     }
+
     const enum timer_inequality broken = timers_broken(&config->elect.timers);
     if (broken != INEQUALITY_COUNT && !self->request.settings.unsafe) {
         struct text text = text_local(300);
         timers_explain(&config->elect.timers, broken, config->tick_us, &text);
         return err_describe(info, ERR_USAGE, "check: %s (--unsafe allows it)", text.data);
     }
+
     if (explore_starts(config) > self->request.limits.states_max) {
         return err_describe(info, ERR_USAGE,
                             "check: --start any: %" PRIu64
@@ -57,15 +61,18 @@ static enum err search_election(struct check *self, struct err_info *info) {
 
     if (!explore_run(config, &self->request.limits, result))
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
+
     self->stats = result->stats;
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
+
     /* without --terms, no move was meant to be left out */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.overflows == 0 &&
                      (self->stats.beyond_terms == 0 || self->request.bounds_terms);
     const enum unjudged_reason why = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
     if (check_is_asked(self, PROPERTY_L1) && !result->liveness.judged)
         self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : why;
+
     return ERR_NONE;
 }
 
@@ -78,19 +85,25 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
     if (!setup_header(&settings, NULL, NULL, &check->header, &complaints))
         return err_describe(info, ERR_USAGE, "%s", complaints.first.text);
+
     check->header.engine = ENGINE_CHECK;
     check->config = self->config;
 
     enum err err = programs_prepare(&check->header, self->command, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     err = program_check_run(check, self->command, &programs_launcher, &self->request.limits, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     self->config = check->config;
     self->stats = check->stats;
     self->unjudged = check->unjudged;
     self->broken = check->forgets ? PROPERTY_N1 : check->broken;
     self->complete = self->stats.limit == LIMIT_NONE && self->broken == PROPERTY_COUNT;
     self->fails = self->broken != PROPERTY_COUNT || (self->complete && !check->led);
+
     if (check->forgets) {
         text_format(self->detail, sizeof self->detail,
                     "the `memory` of %s leaves out something that changes its answer to %s",
@@ -98,6 +111,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     } else if (self->complete && !check->led) {
         text_copy(self->detail, sizeof self->detail, "nobody ever leads, whatever happens");
     }
+
     return ERR_NONE;
 }
 
@@ -109,7 +123,8 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     if (progress_begin(self, out != NULL && !request->quiet))
         self->request.limits.progress = progress_show;
     signals_install();
-    if (request->time_limit_us > 0) signals_interrupt_after(request->time_limit_us);
+    if (request->time_limit_us > 0)
+        signals_interrupt_after(request->time_limit_us);
 
     enum err err = request->programs ? search_programs(self, info) : search_election(self, info);
     self->searched = err == ERR_NONE;

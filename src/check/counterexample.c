@@ -54,9 +54,11 @@ static void describe_event(const struct event *event, bool last, struct text *ou
     switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
-    case EVENT_LEADER_WRITE: return;
+    case EVENT_LEADER_WRITE:
+        return;
     case EVENT_DELIVER: /* if anything follows, that says the rest */
-        if (!last || !event->direct || !leader || event->origin == event->to) return;
+        if (!last || !event->direct || !leader || event->origin == event->to)
+            return;
         text_addf(out, "%s does not answer", node_name(event->node));
         return;
     case EVENT_SEND: /* signing a LEADER token is an event of its own */
@@ -66,29 +68,37 @@ static void describe_event(const struct event *event, bool last, struct text *ou
                   event->message == MESSAGE_PRE_VOTE ? "has no objection and " : "",
                   event->direct ? "sends it back" : "passes it on",
                   leader ? " without a vote" : "");
-        if (leader && event->need != 0) text_addf(out, ", asking for term %u", event->need);
+        if (leader && event->need != 0)
+            text_addf(out, ", asking for term %u", event->need);
         return;
     case EVENT_ROLE:
-        if (event->role == ROLE_FOLLOWER) break;
+        if (event->role == ROLE_FOLLOWER)
+            break;
         text_addf(out, "%s %s, term %u", node_name(event->node),
                   event->role == ROLE_LEADER ? "leads" : "asks for votes", event->term);
         return;
     case EVENT_WRITE:
-        if (event->accepted) return;
+        if (event->accepted)
+            return;
         break;
     case EVENT_DROP:
-        if (event->message == MESSAGE_HOPACK || event->reason == DROP_LOSS) return;
+        if (event->message == MESSAGE_HOPACK || event->reason == DROP_LOSS)
+            return;
         break;
-    default: break;
+    default:
+        break;
     }
+
     event_describe(event, out);
 }
 
 /* Other events give their own reason or need none, unless a broken rule made a difference. */
 static bool needs_reason(const struct event *event, const struct why *why) {
     for (int i = 0; i < why->count; i++) {
-        if (why->line[i].kind == WHY_IS_BROKEN) return true;
+        if (why->line[i].kind == WHY_IS_BROKEN)
+            return true;
     }
+
     const enum event_kind kind = event->kind;
     return kind == EVENT_PRE_VOTE || kind == EVENT_VOTE || kind == EVENT_LEASE ||
            kind == EVENT_SEND || kind == EVENT_DELIVER || kind == EVENT_SKIP ||
@@ -102,18 +112,26 @@ static void print_step(struct path_writer *self, const struct explore_step *step
     static struct why why; /* large */
     const struct history *history = &self->history;
     print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data, step->heading);
+
     for (size_t i = first; i < history->count; i++) {
         struct event event;
         struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
         describe_event(history_get(history, i, &event), i + 1 == history->count, &line);
-        if (line.length == 0) continue;
+        if (line.length == 0)
+            continue;
+
         print(self->text, "          %s\n", line.data);
-        if (step->number == 0) continue;
+        if (step->number == 0)
+            continue;
+
         why_look(history, i, &why);
-        if (!needs_reason(&event, &why)) continue;
+        if (!needs_reason(&event, &why))
+            continue;
+
         why_add_short(&why, &reason);
         print(self->text, "            because %s\n", reason.data);
     }
+
     if (step->number == self->path.loop)
         fputs("----- what follows can repeat for ever -----\n", self->text);
 }
@@ -122,10 +140,14 @@ static void take_step(void *context, const struct explore_step *step) {
     struct path_writer *self = context;
     struct explore_path *path = &self->path;
     const size_t first = self->history.count;
-    for (int i = 0; i < step->events; i++) monitor_event(&self->monitor, &step->event[i]);
-    if (self->text != NULL && step->number <= path->length) print_step(self, step, first);
+    for (int i = 0; i < step->events; i++)
+        monitor_event(&self->monitor, &step->event[i]);
+    if (self->text != NULL && step->number <= path->length)
+        print_step(self, step, first);
+
     path->violation.t_us = step->now_us;
-    if (!step->calm || !property_is_liveness(path->violation.property)) return;
+    if (!step->calm || !property_is_liveness(path->violation.property))
+        return;
 
     /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
     struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
@@ -138,6 +160,7 @@ static void take_step(void *context, const struct explore_step *step) {
         text_format(note.note, sizeof note.note, "from here on no further fault%s",
                     path->race ? ", and yet terms keep rising" : "");
     }
+
     make_event_command(&event, step->now_us, &note);
     monitor_event(&self->monitor, &event);
 }
@@ -147,21 +170,28 @@ static void print_shortened(const struct check *check, FILE *out) {
     const struct explore_path *path = &check->election.path;
     const struct explore_config *was = &check->config, *is = &path->config;
     struct text changes = text_local(LINE_BYTES);
-    if (path->length == check->steps_found) return;
+    if (path->length == check->steps_found)
+        return;
     if (is->elect.nodes != was->elect.nodes)
         text_addf(&changes, ", %d nodes instead of %d", is->elect.nodes, was->elect.nodes);
+
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (is->bound[i] == was->bound[i]) continue;
+        if (is->bound[i] == was->bound[i])
+            continue;
         text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
     }
-    if (path->race) text_add(&changes, ", the first rounds of the race of terms");
-    if (changes.length > 0) changes.data[0] = ':';
+
+    if (path->race)
+        text_add(&changes, ", the first rounds of the race of terms");
+    if (changes.length > 0)
+        changes.data[0] = ':';
     print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
           check->steps_found, path->length, changes.data);
 }
 
 static void print_walked(const struct check *check, FILE *out) {
-    if (out == NULL || !check->walked) return;
+    if (out == NULL || !check->walked)
+        return;
     fputs("found by a random walk; within the bounds asked for, ", out);
     print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
 }
@@ -176,9 +206,12 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     text_copy(header->program, sizeof header->program, program_version);
     header->engine = ENGINE_CHECK;
     header->elect = path->config.elect;
-    for (uint8_t i = 0; i < header->elect.nodes; i++) header->ring[i] = i;
+    for (uint8_t i = 0; i < header->elect.nodes; i++)
+        header->ring[i] = i;
+
     /* a hop within its tick takes some time, though none that the model sees */
-    if (header->elect.timers.hop_us == 0) header->elect.timers.hop_us = 1;
+    if (header->elect.timers.hop_us == 0)
+        header->elect.timers.hop_us = 1;
     if (!history_open(&self->history, header))
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
@@ -188,6 +221,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         print_shortened(self->check, out);
         print_walked(self->check, out);
     }
+
     /* That something never ends shows only in the graph of all states; the rest the judges of the
      * trace must confirm. */
     const bool liveness = property_is_liveness(path->violation.property);
@@ -195,14 +229,18 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
     trace_file_begin(&self->trace, header, trace);
     explore_replay(path, take_step, self);
+
     const bool acknowledged = self->found || liveness;
-    if (!self->found) monitor_violation(&self->monitor, &path->violation);
+    if (!self->found)
+        monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
     if (self->text != NULL && path->race)
         fputs("----- and so on: the search followed it until terms were too far apart -----\n",
               out);
-    if (acknowledged) return ERR_NONE;
+    if (acknowledged)
+        return ERR_NONE;
+
     return err_describe(info, ERR_TRACE,
                         "the trace's judge does not find this violation: a bug of the explorer");
 }
@@ -210,20 +248,29 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
 /* The first line of a step says what happened, the others what came of it. */
 static void print_program_event(struct path_writer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
-    if (kind == EVENT_VIOLATION) return;
+    if (kind == EVENT_VIOLATION)
+        return;
     if (event->t_us > self->step_us) { /* each step has a time of its own */
         self->step_us = event->t_us;
         self->step++;
         self->lines = 0;
     }
-    if (kind == EVENT_LEASE || kind == EVENT_START) return;
-    if (kind == EVENT_STOP && self->lines <= 1) return; /* the line before has said it */
-    if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER) return;
+
+    if (kind == EVENT_LEASE || kind == EVENT_START)
+        return;
+    if (kind == EVENT_STOP && self->lines <= 1)
+        return; /* the line before has said it */
+    if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER)
+        return;
+
     struct text line = text_local(LINE_BYTES);
-    if (kind == EVENT_COMMAND) text_add(&line, "--- ");
+    if (kind == EVENT_COMMAND)
+        text_add(&line, "--- ");
     event_describe(event, &line);
-    if (self->lines++ > 0) print(self->text, "          %s\n", line.data);
-    else print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
+    if (self->lines++ > 0)
+        print(self->text, "          %s\n", line.data);
+    else
+        print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
 }
 
 static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
@@ -232,15 +279,19 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     if (out != NULL)
         print(out, "\ncounterexample, %u step%s\n", check->steps, plural(check->steps));
     print_walked(self->check, out);
-    if (self->text != NULL) print(out, "   0  %8s  all start at once\n", short_time(0).data);
+    if (self->text != NULL)
+        print(out, "   0  %8s  all start at once\n", short_time(0).data);
+
     self->lines = 1;
     monitor_init(&self->monitor, &check->header, &self->judged);
     self->monitor.judged = UINT32_C(1) << check->broken;
     trace_file_begin(&self->trace, &check->header, trace);
     const bool replayed = program_check_replay(check, &self->monitor.sink);
+
     /* let the time pass for which the judges still wait */
     const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
-    if (open_us != TIME_PAST) monitor_time(&self->monitor, open_us + 1);
+    if (open_us != TIME_PAST)
+        monitor_time(&self->monitor, open_us + 1);
     trace_file_end(&self->trace, &self->monitor.verdict);
     return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
@@ -248,9 +299,13 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
 static void take_judged_event(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink;
     trace_file_event(&self->trace, event);
-    if (!self->check->request.programs) history_add(&self->history, event);
-    else if (self->text != NULL) print_program_event(self, event);
-    if (event->kind != EVENT_VIOLATION) return;
+    if (!self->check->request.programs)
+        history_add(&self->history, event);
+    else if (self->text != NULL)
+        print_program_event(self, event);
+    if (event->kind != EVENT_VIOLATION)
+        return;
+
     text_copy(self->check->detail, sizeof self->check->detail, event->detail);
     self->found = true;
     self->monitor.judged = 0; /* once is enough */
@@ -268,9 +323,12 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
         path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
     enum err err = check->request.programs ? write_programs(&self, out, trace, info)
                                            : write_election(&self, out, trace, info);
-    if (path != NULL && trace == NULL) err = ERR_WRITE; /* *info has the reason */
-    if (trace != NULL && err == ERR_NONE) err = output_close(trace, path, info);
-    if (out == NULL || err == ERR_NO_MEMORY) return err;
+    if (path != NULL && trace == NULL)
+        err = ERR_WRITE; /* *info has the reason */
+    if (trace != NULL && err == ERR_NONE)
+        err = output_close(trace, path, info);
+    if (out == NULL || err == ERR_NO_MEMORY)
+        return err;
 
     print(out, "VIOLATED: %s\n", check->detail);
     if (check->request.programs && check->broken == PROPERTY_L1)
@@ -282,6 +340,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
               path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
               file.data, program_version);
     }
+
     fputs("\n", out);
     return err;
 }

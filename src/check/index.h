@@ -15,7 +15,8 @@ struct index {
 /* The entry with this key, or the free one where it belongs.  Requires that there are entries. */
 static inline struct index_entry *index_entry(const struct index *self, uint64_t key) {
     uint32_t at = (uint32_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & self->mask;
-    while (self->entry[at].key != key && self->entry[at].key != 0) at = (at + 1) & self->mask;
+    while (self->entry[at].key != key && self->entry[at].key != 0)
+        at = (at + 1) & self->mask;
     return &self->entry[at];
 }
 

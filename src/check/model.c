@@ -79,7 +79,8 @@ static int link_at(const struct explorer *self, int from, int to) {
 
 static void take_first(const struct explorer *self, uint16_t *state, const struct action *action) {
     uint16_t *link = state + link_at(self, action->from, action->node);
-    for (int i = 1; i < self->channel; i++) link[i - 1] = link[i];
+    for (int i = 1; i < self->channel; i++)
+        link[i - 1] = link[i];
     link[self->channel - 1] = 0;
 }
 
@@ -89,26 +90,36 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
     const struct step *step = &self->cache.step[action->step];
     const uint64_t done = step->outcome[action->outcome].done;
     uint64_t lost = 0;
+
     for (const struct send *send = step->send; send < step->send + step->sends; send++) {
-        if ((done >> send->bit & 1) == 0) continue;
+        if ((done >> send->bit & 1) == 0)
+            continue;
+
         uint16_t *link = state + link_at(self, action->node, send->to);
         int count = 0;
-        while (count < self->channel && link[count] != 0) count++;
+        while (count < self->channel && link[count] != 0)
+            count++;
         const bool repeated = count > 0 && link[count - 1] == send->body;
+
         if (!repeated && count < self->channel) {
             link[count] = send->body;
             continue;
         }
+
         lost |= UINT64_C(1) << send->bit;
-        if (!repeated && self->tracks_full) state[self->full] = 1;
+        if (!repeated && self->tracks_full)
+            state[self->full] = 1;
     }
+
     return lost;
 }
 
 uint64_t model_overflow(const struct explorer *self, const uint16_t *before, struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
-    if (before != NULL) memcpy(state, before, (size_t)self->length * sizeof *state);
-    if (action.kind == ACTION_DELIVER) take_first(self, state, &action);
+    if (before != NULL)
+        memcpy(state, before, (size_t)self->length * sizeof *state);
+    if (action.kind == ACTION_DELIVER)
+        take_first(self, state, &action);
     return send_all(self, state, &action);
 }
 
@@ -119,7 +130,8 @@ static bool is_judged(const struct explorer *self, enum property property) {
 }
 
 static int term_at(const struct explorer *self, uint32_t term) {
-    if (term == TERM_NONE) return self->links - 1;
+    if (term == TERM_NONE)
+        return self->links - 1;
     const uint32_t name = term_is_named(term) ? term % TERM_NAMES : 0;
     return self->terms + (int)term_number(term) * self->names + (int)name;
 }
@@ -128,7 +140,8 @@ static int term_at(const struct explorer *self, uint32_t term) {
 static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t node, int at) {
     const int none = self->links - 1;
     unsigned sets = state[at] | state[none];
-    for (int i = self->terms; at == none && i < none; i++) sets |= state[i];
+    for (int i = self->terms; at == none && i < none; i++)
+        sets |= state[i];
     return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
 }
 
@@ -140,18 +153,24 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
     const bool whole = action->outcome == 0;
     if (step->leads && (state[at] & me) == 0) {
         if (!whole || !step->claims) {
-            if (whole || step->outcome[action->outcome].sends > 0) state[at] |= me << MAY_HAVE_LED;
+            if (whole || step->outcome[action->outcome].sends > 0)
+                state[at] |= me << MAY_HAVE_LED;
             return false;
         }
-        if (!self->led && !self->check->sets) self->led = true;
+
+        if (!self->led && !self->check->sets)
+            self->led = true;
         const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
         state[at] = (uint16_t)((state[at] & ~(me << MAY_HAVE_LED | me << FOLLOWED)) | me);
-        if (second && is_judged(self, PROPERTY_S1)) return true;
+        if (second && is_judged(self, PROPERTY_S1))
+            return true;
     }
+
     if (whole && step->follows != NODE_NONE && is_judged(self, PROPERTY_S6) &&
         !has_led(self, state, step->follows, at)) {
         state[at] |= 1u << step->follows << FOLLOWED;
     }
+
     return false;
 }
 
@@ -159,7 +178,8 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
 static bool has_news(const struct explorer *self, const uint16_t *state) {
     bool news =
         state[self->full] != 0 || (whole_budget(self) - state[self->budget]) % DUPLICATE > 0;
-    for (int i = self->links; i < self->length; i++) news |= state[i] != 0;
+    for (int i = self->links; i < self->length; i++)
+        news |= state[i] != 0;
     return news;
 }
 
@@ -172,23 +192,30 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
     for (int at = self->terms; at < self->links; at++) {
         const unsigned followed = state[at] >> FOLLOWED;
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
-            if ((followed >> leader & 1) == 0) continue;
-            if (self->check->sets) return true; /* they cannot tell whether news is still to come */
+            if ((followed >> leader & 1) == 0)
+                continue;
+            if (self->check->sets)
+                return true; /* they cannot tell whether news is still to come */
             const uint32_t number = (uint32_t)((at - self->terms) / self->names);
             const uint32_t name = (uint32_t)((at - self->terms) % self->names);
             const uint32_t in =
                 self->names == 1 ? number : term_with_name(number, NODE_NONE) + name;
             const bool later = term != TERM_NONE && at != self->links - 1 && term > in;
             const bool settled = leader == action->node && later;
+
             /* no violation if a message may have made it go on, or may still come */
             bool excused = has_news(self, settled ? before : state);
-            if (settled) excused |= action->kind != ACTION_WAKE;
+            if (settled)
+                excused |= action->kind != ACTION_WAKE;
             for (int node = 0; !settled && node < self->nodes; node++)
                 excused |= self->cache.local[state[node]].waits;
-            if (!excused && !has_led(self, state, leader, at)) return true;
-            if (settled) state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
+            if (!excused && !has_led(self, state, leader, at))
+                return true;
+            if (settled)
+                state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
         }
     }
+
     return false;
 }
 
@@ -204,11 +231,16 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
     const int budget = self->scope.explorer->budget;
     uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
-    if (self->next[budget] != self->state[budget]) sort = FAULT;
-    if (sort == self->scope.wanted) sort = WANTED;
-    if (action->broken != PROPERTY_COUNT) sort = VIOLATION;
+    if (self->next[budget] != self->state[budget])
+        sort = FAULT;
+    if (sort == self->scope.wanted)
+        sort = WANTED;
+    if (action->broken != PROPERTY_COUNT)
+        sort = VIOLATION;
+
     const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.chance, 1 << 16));
-    if (rank > self->rank) self->rank = rank;
+    if (rank > self->rank)
+        self->rank = rank;
     return rank == self->rank;
 }
 
@@ -218,35 +250,52 @@ static void end_move(struct expander *self, const struct action *action) {
     struct successors *out = self->out;
     const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
     if (out->next != NULL && action->broken != PROPERTY_COUNT) {
-        if (self->scope.sets && out->violation != 0) return; /* one is enough */
+        if (self->scope.sets && out->violation != 0)
+            return; /* one is enough */
         const uint32_t rank =
             (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
-        if (out->violation == 0 || rank < out->violation) out->violation = rank;
+        if (out->violation == 0 || rank < out->violation)
+            out->violation = rank;
+
         successors_add(out, (struct successor){ .fault = true });
         return;
     }
-    if (out->next == NULL && self->found == NULL) return;
+
+    if (out->next == NULL && self->found == NULL)
+        return;
     if (action->broken == PROPERTY_COUNT && action->step != 0 && self->scope.sets) {
-        if (memcmp(self->next, self->state, bytes) == 0) return;
+        if (memcmp(self->next, self->state, bytes) == 0)
+            return;
         self->unknown |= ++self->moves > SET_MOVES_MAX;
-        if (self->unknown) return;
+        if (self->unknown)
+            return;
     }
+
     const struct local *local = &explorer->cache.local[self->next[action->node]];
-    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_way) return;
+    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_way)
+        return;
 
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
-    if (self->scope.symmetric) (void)model_symmetry_choose(explorer, self->next, chosen);
-    else memcpy(chosen, self->next, bytes);
+    if (self->scope.symmetric)
+        (void)model_symmetry_choose(explorer, self->next, chosen);
+    else
+        memcpy(chosen, self->next, bytes);
+
     if (out->next != NULL) {
         successors_add(out, (struct successor){ .bytes = bytes });
         return;
     }
+
     bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
-    if (self->fingerprint != 0) matches &= self->fingerprint == search_fingerprint(chosen, bytes);
-    if (self->scope.chance != NULL ? !is_drawn(self, action) : !matches) return;
+    if (self->fingerprint != 0)
+        matches &= self->fingerprint == search_fingerprint(chosen, bytes);
+    if (self->scope.chance != NULL ? !is_drawn(self, action) : !matches)
+        return;
+
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
-    if (self->scope.chance == NULL) self->found = NULL;
+    if (self->scope.chance == NULL)
+        self->found = NULL;
 }
 
 static bool may_fail(const struct expander *self, unsigned unit) {
@@ -254,7 +303,8 @@ static bool may_fail(const struct expander *self, unsigned unit) {
 }
 
 static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highest) {
-    if (term == TERM_NONE) return false;
+    if (term == TERM_NONE)
+        return false;
     return term_number(term) > highest || (term_is_named(term) && self->names == 1);
 }
 
@@ -264,7 +314,9 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
     uint32_t step = cache_lookup(cache, self->state[node], input);
     if (step == 0 && self->alone)
         step = cache_step(cache, self->state[node], input, self->scope.sets);
-    if (self->scope.sets && step != 0 && cache->step[step].wrong) step = 0;
+    if (self->scope.sets && step != 0 && cache->step[step].wrong)
+        step = 0;
+
     self->unknown |= step == 0;
     return step;
 }
@@ -284,19 +336,24 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
     struct explorer *explorer = self->scope.explorer;
     const bool calm = self->scope.calm;
     action.step = step_for(self, action.node, input);
-    if (action.step == 0) return;
+    if (action.step == 0)
+        return;
 
     const struct step *step = &explorer->cache.step[action.step];
     if (step->wrong || (step->term_falls && is_judged(explorer, PROPERTY_S3))) {
-        if (calm && step->wrong) return;
+        if (calm && step->wrong)
+            return;
         action.broken = step->wrong ? PROPERTY_N1 : PROPERTY_S3;
         (void)begin_move(self);
         end_move(self, &action);
         return;
     }
+
     if (is_beyond(explorer, step->term, self->scope.terms)) {
         self->out->beyond_terms++;
-        if (calm) return;
+        if (calm)
+            return;
+
         action.broken = PROPERTY_S6;
         if (follows_no_leader(explorer, self->state, begin_move(self), &action, step->term))
             end_move(self, &action);
@@ -308,25 +365,33 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
          action.outcome++) {
         const struct outcome_of_step *outcome = &step->outcome[action.outcome];
         uint16_t *next = begin_move(self);
-        if (action.kind == ACTION_DELIVER) take_first(explorer, next, &action);
-        if (action.kind == ACTION_DUPLICATE) next[explorer->budget] -= DUPLICATE;
-        if (action.kind == ACTION_RESIGN) next[explorer->budget] -= RESIGN;
-        if (action.outcome > 0) next[explorer->budget] -= KILL;
+        if (action.kind == ACTION_DELIVER)
+            take_first(explorer, next, &action);
+        if (action.kind == ACTION_DUPLICATE)
+            next[explorer->budget] -= DUPLICATE;
+        if (action.kind == ACTION_RESIGN)
+            next[explorer->budget] -= RESIGN;
+        if (action.outcome > 0)
+            next[explorer->budget] -= KILL;
         next[action.node] = outcome->local;
         for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
             add_message(self, action.node, step->send[i]);
         const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action);
-        if (lost != 0) self->out->overflows += (uint64_t)__builtin_popcountll(lost);
+        if (lost != 0)
+            self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
         if (calm && step->claims &&
             !is_beyond(explorer, term, explorer->check->config.highest_term))
             explorer->led = true;
-        if (calm) action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
-        else if (note_leader(explorer, next, &action)) action.broken = PROPERTY_S1;
+        if (calm)
+            action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
+        else if (note_leader(explorer, next, &action))
+            action.broken = PROPERTY_S1;
         else if (follows_no_leader(explorer, self->state, next, &action, term))
             action.broken = PROPERTY_S6;
-        else action.broken = PROPERTY_COUNT;
+        else
+            action.broken = PROPERTY_COUNT;
         end_move(self, &action);
     }
 }
@@ -335,7 +400,9 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
 static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
     const struct explorer *explorer = self->scope.explorer;
     const uint16_t body = self->state[link_at(explorer, from, to)];
-    if (body == 0) return;
+    if (body == 0)
+        return;
+
     struct action action = { ACTION_DELIVER, to, from, .broken = PROPERTY_COUNT };
     const bool alive = explorer->cache.local[self->state[to]].alive;
     if (self->scope.sets) {
@@ -345,15 +412,20 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
             give_input(self, action, (uint32_t)from << 16 | sets[set].highest);
         return;
     }
+
     if (alive) {
         give_input(self, action, (uint32_t)from << 16 | body);
         action.kind = ACTION_DUPLICATE;
-        if (may_fail(self, DUPLICATE)) give_input(self, action, (uint32_t)from << 16 | body);
-        if (!may_fail(self, LOSS)) return;
+        if (may_fail(self, DUPLICATE))
+            give_input(self, action, (uint32_t)from << 16 | body);
+        if (!may_fail(self, LOSS))
+            return;
     }
+
     action.kind = alive ? ACTION_LOSE : ACTION_TO_DEAD;
     take_first(explorer, begin_move(self), &action);
-    if (alive) self->next[explorer->budget] -= LOSS;
+    if (alive)
+        self->next[explorer->budget] -= LOSS;
     end_move(self, &action);
 }
 
@@ -362,8 +434,11 @@ static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     const struct local *local = &explorer->cache.local[self->state[node]];
     struct action action = { ACTION_WAKE, node, NODE_NONE, .broken = PROPERTY_COUNT };
-    if (local->waits) give_input(self, action, INPUT_WAKE);
-    if (local->alive) return;
+    if (local->waits)
+        give_input(self, action, INPUT_WAKE);
+    if (local->alive)
+        return;
+
     const unsigned kills =
         explorer->check->config.bound[BOUND_KILLS] - faults_left(explorer, self->state, KILL);
     action.kind = ACTION_REVIVE;
@@ -394,6 +469,7 @@ void model_start_sets(struct explorer *self) {
     if (self->symmetry != NULL)
         (void)model_symmetry_holds(self); /* asks for the images of all steps */
     memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);
+
     for (const struct step *step = cache->step + 1; step <= cache->step + cache->steps; step++) {
         const uint8_t from = cache->local[step->local].node;
         for (int i = 0; i < step->sends && !step->wrong; i++) {
@@ -412,8 +488,10 @@ void model_start_sets(struct explorer *self) {
 static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
     const uint32_t number = step_for(self, node, input);
     const struct step *step = &self->scope.explorer->cache.step[number];
-    if (number == 0 || step->sends == 0 || step->outcome[0].local != self->state[node]) return;
-    for (int i = 0; i < step->sends; i++) add_message(self, node, step->send[i]);
+    if (number == 0 || step->sends == 0 || step->outcome[0].local != self->state[node])
+        return;
+    for (int i = 0; i < step->sends; i++)
+        add_message(self, node, step->send[i]);
 }
 
 /* Makes the move that adds all stale messages and replies.  False: none is missing. */
@@ -421,24 +499,31 @@ static bool add_missing(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     const struct value_set *sets = explorer->cache.set;
     const uint16_t *next = begin_move(self);
+
     for (uint32_t before = UINT32_MAX; self->added != before && !self->unknown;) {
         before = self->added;
         for (uint8_t to = 0; to < explorer->nodes; to++) {
             const struct local *local = &explorer->cache.local[self->state[to]];
             const uint32_t term = term_number(local->reported.term);
-            if (local->waits) add_replies(self, to, INPUT_WAKE);
+            if (local->waits)
+                add_replies(self, to, INPUT_WAKE);
+
             for (uint8_t from = 0; from < explorer->nodes; from++) {
                 const uint16_t *stale = explorer->stale[from * explorer->nodes + to];
                 uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
                 for (; set != 0; set = sets[set].rest)
                     add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
+
                 set = local->alive ? next[link_at(explorer, from, to)] : 0;
                 for (; set != 0; set = sets[set].rest)
                     add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
             }
         }
     }
-    if (self->added == 0 || self->unknown) return self->unknown;
+
+    if (self->added == 0 || self->unknown)
+        return self->unknown;
+
     end_move(self, &(struct action){ .broken = PROPERTY_COUNT });
     return true;
 }
@@ -449,17 +534,24 @@ static bool add_missing(struct expander *self) {
 static void expand_all(struct expander *self) {
     struct explorer *explorer = self->scope.explorer;
     struct cache *cache = &explorer->cache;
-    if (self->scope.sets && add_missing(self)) return;
+    if (self->scope.sets && add_missing(self))
+        return;
+
     for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++) {
-        if (!cache->local[self->state[node]].alive) continue;
+        if (!cache->local[self->state[node]].alive)
+            continue;
         begin_move(self)[node] = cache_killed(cache, self->state[node]);
         self->next[explorer->budget] -= KILL;
         end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .broken = PROPERTY_COUNT });
     }
+
     for (uint8_t from = 0; from < explorer->nodes; from++) {
-        for (uint8_t to = 0; to < explorer->nodes; to++) expand_link(self, from, to);
+        for (uint8_t to = 0; to < explorer->nodes; to++)
+            expand_link(self, from, to);
     }
-    for (uint8_t node = 0; node < explorer->nodes; node++) expand_node(self, node);
+
+    for (uint8_t node = 0; node < explorer->nodes; node++)
+        expand_node(self, node);
     for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++) {
         const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
         if (reported_leads(&cache->local[self->state[node]].reported))
@@ -486,8 +578,11 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
     self.broken = ANY_MOVE;
-    if (from == NODE_NONE) expand_node(&self, node);
-    else expand_link(&self, from, node);
+    if (from == NODE_NONE)
+        expand_node(&self, node);
+    else
+        expand_link(&self, from, node);
+
     *lost |= none.overflows > 0;
     return self.found == NULL;
 }
@@ -507,24 +602,35 @@ bool model_start(struct explorer *self, struct transition *out) {
     struct action *action = &out->action;
     *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .broken = PROPERTY_COUNT } };
     out->state[self->budget] = whole_budget(self);
+
     for (; action->node < self->nodes; action->node++) {
         action->step = cache_first_step(cache, action->node);
-        if (action->step == 0) return false;
+        if (action->step == 0)
+            return false;
+
         const struct step *step = &cache->step[action->step];
-        if (step->wrong) action->broken = PROPERTY_N1;
-        if (step->wrong || (cache->named_terms && self->names == 1)) return false;
+        if (step->wrong)
+            action->broken = PROPERTY_N1;
+        if (step->wrong || (cache->named_terms && self->names == 1))
+            return false;
+
         if (is_beyond(self, step->term, config->highest_term)) {
             return cache_fail(cache, ERR_USAGE,
                               text_temp("check: %s begins in term %u: raise --terms",
                                         node_name(action->node), term_number(step->term)));
         }
+
         out->state[action->node] = step->outcome[0].local;
         (void)send_all(self, out->state, action);
-        if (!note_leader(self, out->state, action)) continue;
+        if (!note_leader(self, out->state, action))
+            continue;
+
         action->broken = PROPERTY_S1;
         return false;
     }
-    if (follows_no_leader(self, NULL, out->state, action, TERM_NONE)) action->broken = PROPERTY_S6;
+
+    if (follows_no_leader(self, NULL, out->state, action, TERM_NONE))
+        action->broken = PROPERTY_S6;
     return action->broken == PROPERTY_COUNT;
 }
 
@@ -554,11 +660,13 @@ struct symmetry {
 void model_symmetry_open(struct explorer *self) {
     const int nodes = self->nodes;
     REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
+
     size_t count = 1, tuples = 1;
     for (int i = 1; i <= nodes; i++) {
         count *= (size_t)i;
         tuples *= (size_t)nodes;
     }
+
     struct symmetry *symmetry =
         cache_allocated(&self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
     self->symmetry = symmetry;
@@ -567,11 +675,14 @@ void model_symmetry_open(struct explorer *self) {
     for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
         struct permutation p = { .to = { 0 } };
         size_t digits = tuple;
+
         for (int node = nodes - 1; node >= 0; node--, digits /= (size_t)nodes) {
             p.to[node] = (uint8_t)(digits % (size_t)nodes);
             p.from[p.to[node]] = (uint8_t)node;
-            for (int set = 0; set <= SET; set++) p.set[set] |= (set >> node & 1) << p.to[node];
+            for (int set = 0; set <= SET; set++)
+                p.set[set] |= (set >> node & 1) << p.to[node];
         }
+
         for (int i = 0; i < nodes * nodes; i++)
             p.link[i] = link_at(self, p.to[i / nodes], p.to[i % nodes]);
         if (p.set[SET] == set_all((uint8_t)nodes).bits)
@@ -584,24 +695,31 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
 /* A local state, a JSON value or a set with the names permuted. */
 static inline uint16_t image_of(struct explorer *self, enum table table, int p, uint16_t number) {
     struct symmetry *symmetry = self->symmetry;
-    if (number == 0) return 0;
+    if (number == 0)
+        return 0;
+
     uint16_t *image = &symmetry->image[(TABLES * number + (int)table) * symmetry->count + p];
-    if (*image == 0) *image = compute_image(self, table, p, number);
+    if (*image == 0)
+        *image = compute_image(self, table, p, number);
     return *image;
 }
 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
-    if (table == VALUES) return cache_value(&self->cache, self->cache.value[number], to);
+    if (table == VALUES)
+        return cache_value(&self->cache, self->cache.value[number], to);
     if (table == SETS) {
         const struct value_set set = self->cache.set[number];
         const uint16_t rest = image_of(self, SETS, p, set.rest);
         return cache_set_with(&self->cache, rest, image_of(self, VALUES, p, set.highest), true);
     }
+
     struct local local;
     memcpy(&local, &self->cache.local[number], sizeof local);
     local.node = to[local.node];
-    if (local.reported.leader != NODE_NONE) local.reported.leader = to[local.reported.leader];
+    if (local.reported.leader != NODE_NONE)
+        local.reported.leader = to[local.reported.leader];
+
     local.memory = image_of(self, VALUES, p, local.memory);
     local.stored = image_of(self, VALUES, p, local.stored);
     return cache_local(&self->cache, &local);
@@ -609,12 +727,16 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
 
 static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_t number) {
     uint16_t *orbit = &self->symmetry->orbit[table][number];
-    if (*orbit != 0) return *orbit;
+    if (*orbit != 0)
+        return *orbit;
+
     uint16_t lowest = number;
     for (int p = 0; p < self->symmetry->count; p++) {
         const uint16_t image = image_of(self, table, p, number);
-        if (image < lowest) lowest = image;
+        if (image < lowest)
+            lowest = image;
     }
+
     *orbit = lowest;
     return lowest;
 }
@@ -624,16 +746,25 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
                      const struct step *other, uint32_t k) {
     const struct outcome_of_step *outcome = &step->outcome[i];
     uint64_t unmatched = other->outcome[k].done;
-    if (outcome->sends != other->outcome[k].sends) return false;
-    if (image_of(self, LOCALS, p, outcome->local) != other->outcome[k].local) return false;
+    if (outcome->sends != other->outcome[k].sends)
+        return false;
+    if (image_of(self, LOCALS, p, outcome->local) != other->outcome[k].local)
+        return false;
+
     for (const struct send *send = step->send; send < step->send + step->sends; send++) {
-        if ((outcome->done >> send->bit & 1) == 0) continue;
+        if ((outcome->done >> send->bit & 1) == 0)
+            continue;
+
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
         const struct send *twin = other->send, *end = twin + other->sends;
-        while (twin < end && (twin->to != to || (unmatched >> twin->bit & 1) == 0)) twin++;
-        if (twin == end || twin->body != image_of(self, VALUES, p, send->body)) return false;
+        while (twin < end && (twin->to != to || (unmatched >> twin->bit & 1) == 0))
+            twin++;
+        if (twin == end || twin->body != image_of(self, VALUES, p, send->body))
+            return false;
+
         unmatched &= ~(UINT64_C(1) << twin->bit);
     }
+
     return true;
 }
 
@@ -645,28 +776,39 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
         const uint32_t from = self->symmetry->permutation[p].to[input >> 16];
         input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
     }
+
     const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, local, input, true) : 0;
-    if (image == 0) return false;
+    if (image == 0)
+        return false;
 
     const struct step *step = &cache->step[number], *other = &cache->step[image];
-    if (other->wrong || other->outcomes != step->outcomes) return false;
-    if (other->term_falls != step->term_falls) return false;
-    if (other->leads != step->leads || other->claims != step->claims) return false;
+    if (other->wrong || other->outcomes != step->outcomes)
+        return false;
+    if (other->term_falls != step->term_falls)
+        return false;
+    if (other->leads != step->leads || other->claims != step->claims)
+        return false;
+
     for (uint32_t i = 0; i < step->outcomes; i++) {
         uint32_t k = 0;
-        while (k < other->outcomes && !is_image(self, p, step, i, other, k)) k++;
-        if (k == other->outcomes) return false;
+        while (k < other->outcomes && !is_image(self, p, step, i, other, k))
+            k++;
+        if (k == other->outcomes)
+            return false;
     }
+
     return true;
 }
 
 bool model_symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
-        if (self->cache.step[++symmetry->checked].wrong) continue;
+        if (self->cache.step[++symmetry->checked].wrong)
+            continue;
         for (int p = 1; p < symmetry->count && !symmetry->broken; p++)
             symmetry->broken = !is_symmetric_step(self, p, symmetry->checked);
     }
+
     return !symmetry->broken;
 }
 
@@ -674,21 +816,26 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
     const int nodes = self->nodes, channel = self->channel, links = self->links;
-    for (int i = 0; i < nodes; i++) out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
+    for (int i = 0; i < nodes; i++)
+        out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
+
     out[self->budget] = state[self->budget];
     out[self->full] = state[self->full];
     for (int i = self->terms; i < links; i++) {
         const unsigned sets = state[i];
         out[i] = set[sets & SET];
-        if (sets <= SET) continue; /* the usual case */
+        if (sets <= SET)
+            continue; /* the usual case */
         out[i] |= set[sets >> MAY_HAVE_LED & SET] << MAY_HAVE_LED;
         out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
     }
+
     const uint16_t *link = state + links;
     const enum table table = self->check->sets ? SETS : VALUES;
     for (int i = 0; i < nodes * nodes; i++, link += channel) {
         uint16_t *image = out + permutation->link[i];
-        for (int k = 0; k < channel; k++) image[k] = image_of(self, table, p, link[k]);
+        for (int k = 0; k < channel; k++)
+            image[k] = image_of(self, table, p, link[k]);
     }
 }
 
@@ -699,7 +846,9 @@ int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t
     const uint16_t *link = state + self->links;
     const enum table table = self->check->sets ? SETS : VALUES;
     uint32_t hash[EXPLORE_NODES_MAX];
-    for (int i = 0; i < nodes; i++) hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
+    for (int i = 0; i < nodes; i++)
+        hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
+
     for (int from = 0; from < nodes; from++) {
         for (int to = 0; to < nodes; to++, link += channel) {
             for (int i = 0; i < channel && link[i] != 0; i++) {
@@ -715,16 +864,23 @@ int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t
     for (int p = 0; p < self->symmetry->count; p++) {
         const uint8_t *from = self->symmetry->permutation[p].from;
         int sorted = 1, at = 0;
-        while (sorted < nodes && hash[from[sorted - 1]] <= hash[from[sorted]]) sorted++;
-        if (sorted < nodes) continue;
+        while (sorted < nodes && hash[from[sorted - 1]] <= hash[from[sorted]])
+            sorted++;
+        if (sorted < nodes)
+            continue;
+
         model_symmetry_apply(self, p, state, chosen < 0 ? out : other);
         if (chosen >= 0) {
-            while (at < self->length && other[at] == out[at]) at++;
-            if (at == self->length || other[at] > out[at]) continue;
+            while (at < self->length && other[at] == out[at])
+                at++;
+            if (at == self->length || other[at] > out[at])
+                continue;
             memcpy(out, other, (size_t)self->length * sizeof *other);
         }
+
         chosen = p;
     }
+
     return chosen;
 }
 
@@ -746,10 +902,15 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     struct expander self = { *scope, (const uint16_t *)state, next, out, .alone = alone };
     (void)bytes;
     expand_all(&self);
-    if (!alone) return self.unknown ? EXPAND_ALONE : EXPANDED;
-    if (self.unknown) cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+    if (!alone)
+        return self.unknown ? EXPAND_ALONE : EXPANDED;
+    if (self.unknown)
+        cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+
     scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
-    if (scope->symmetric && !model_symmetry_holds(scope->explorer)) return EXPAND_ABORT;
+    if (scope->symmetric && !model_symmetry_holds(scope->explorer))
+        return EXPAND_ABORT;
+
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
 }
 
@@ -758,10 +919,13 @@ static bool prepare(void *context) {
     const struct scope *scope = context;
     struct explorer *self = scope->explorer;
     struct cache *cache = &self->cache;
+
     for (uint32_t i = 1; i <= cache->locals; i++) {
         (void)cache_killed(cache, (uint16_t)i);
-        if (scope->symmetric) (void)orbit_of(self, LOCALS, (uint16_t)i);
+        if (scope->symmetric)
+            (void)orbit_of(self, LOCALS, (uint16_t)i);
     }
+
     for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++)
         (void)orbit_of(self, VALUES, (uint16_t)i);
     for (uint32_t i = 1; scope->symmetric && i <= cache->sets; i++)

@@ -51,7 +51,9 @@ enum {
 static struct transition *extend_path(struct explorer *self) {
     struct transition *path =
         cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
-    if (path == NULL) return NULL;
+    if (path == NULL)
+        return NULL;
+
     self->path = path;
     path += ++self->check->steps;
     *path = path[-1];
@@ -64,9 +66,12 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
                       uint8_t broken) {
     struct explorer *self = scope.explorer;
     struct search_path states;
-    if (!search_path(search, state, &states)) cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
+    if (!search_path(search, state, &states))
+        cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
     const uint32_t steps = states.length + (broken != PROPERTY_COUNT);
-    while (self->check->steps < steps && self->cache.err == ERR_NONE) (void)extend_path(self);
+    while (self->check->steps < steps && self->cache.err == ERR_NONE)
+        (void)extend_path(self);
+
     struct transition *path = self->path;
 
     /* With symmetry, the moves lead to a renaming of that state.  Undo it all along the path. */
@@ -74,18 +79,24 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
             (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+
         const int permutation = model_symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
             states.fingerprint[i] =
                 search_fingerprint(renamed, (size_t)self->length * sizeof *renamed);
         }
+
         scope.symmetric = false;
     }
+
     for (uint32_t i = 0; i < steps && self->cache.err == ERR_NONE; i++) {
-        if (i == states.length) (void)model_find(&scope, &path[i], broken, 0);
-        else (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+        if (i == states.length)
+            (void)model_find(&scope, &path[i], broken, 0);
+        else
+            (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
     }
+
     free(states.fingerprint);
 }
 
@@ -113,12 +124,17 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
     struct explorer *self = ((const struct scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->length * sizeof *state;
+
     for (int i = self->links; i < self->length && !self->check->sets; i += self->channel) {
-        if (state[i] != 0) return true;
+        if (state[i] != 0)
+            return true;
     }
+
     for (int node = 0; node < self->nodes; node++) {
-        if (reported_leads(&self->cache.local[state[node]].reported)) return true;
+        if (reported_leads(&self->cache.local[state[node]].reported))
+            return true;
     }
+
     pthread_mutex_lock(&self->lock);
     const bool room = buffer_reserve(&self->quiet, quiet_bytes(self));
     if (room) {
@@ -128,13 +144,15 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
         memcpy(quiet->state, state, (size_t)self->links * sizeof *state);
         self->quiet.end += quiet_bytes(self);
     }
+
     pthread_mutex_unlock(&self->lock);
     return room;
 }
 
 static int compare_quiet(const void *a, const void *b) {
     const struct quiet_state *one = a, *other = b;
-    if (one->depth != other->depth) return one->depth < other->depth ? -1 : 1;
+    if (one->depth != other->depth)
+        return one->depth < other->depth ? -1 : 1;
     return (one->fingerprint > other->fingerprint) - (one->fingerprint < other->fingerprint);
 }
 
@@ -149,9 +167,11 @@ struct walk {
 static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
     if (self->led || !model_advance(self->explorer, &self->at, from, node, &self->lost))
         return false;
+
     self->led = self->at.action.broken == PROPERTY_L1;
     struct transition *last = self->records ? extend_path(self->explorer) : NULL;
-    if (last != NULL) *last = self->at;
+    if (last != NULL)
+        *last = self->at;
     return true;
 }
 
@@ -171,7 +191,8 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
     const struct explorer *explorer = self->explorer;
     memcpy(self->at.state, state, (size_t)explorer->length * sizeof *state);
     for (int node = 0; node < explorer->nodes; node++) {
-        if (!explorer->cache.local[self->at.state[node]].alive) walk_wake(self, node);
+        if (!explorer->cache.local[self->at.state[node]].alive)
+            walk_wake(self, node);
     }
 }
 
@@ -184,6 +205,7 @@ static bool leads_soon(struct explorer *self, const uint16_t *state) {
         for (int i = 0; i < 2 * self->nodes; i++)
             walk_wake(&walk, (way < self->nodes ? way : way + i) % self->nodes);
     }
+
     return walk.led || walk.lost;
 }
 
@@ -195,12 +217,17 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
         if (term != TERM_NONE && term + SUSPECT_TERMS > calm.terms)
             calm.terms = term + SUSPECT_TERMS;
     }
-    if (limits.states_max > SUSPECT_STATES) limits.states_max = SUSPECT_STATES;
+
+    if (limits.states_max > SUSPECT_STATES)
+        limits.states_max = SUSPECT_STATES;
     const struct model model = model_for_search(&calm);
     struct search_stats stats = { .limit = LIMIT_MEMORY };
     search_close(search_run(&model, &limits, &stats));
-    if (stats.violation >> 8 == PROPERTY_L1 + 1) return false;
-    if (stats.limit != LIMIT_NONE) self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
+    if (stats.violation >> 8 == PROPERTY_L1 + 1)
+        return false;
+    if (stats.limit != LIMIT_NONE)
+        self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
+
     return stats.limit == LIMIT_NONE;
 }
 
@@ -208,30 +235,42 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
 static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
     const size_t stride = quiet_bytes(self), count = self->quiet.end / stride;
-    if (count > 0) qsort(self->quiet.data, count, stride, compare_quiet);
+    if (count > 0)
+        qsort(self->quiet.data, count, stride, compare_quiet);
     bool timers = false; /* without them, a node cannot notice that something was lost */
-    for (uint32_t i = 1; i <= cache->locals; i++) timers |= cache->local[i].waits;
+    for (uint32_t i = 1; i <= cache->locals; i++)
+        timers |= cache->local[i].waits;
 
     struct index tried = { 0 }; /* only the local states decide what follows */
     enum search_limit *limit = &self->check->stats.limit;
     uint32_t stuck = STATE_NONE, suspects = 0;
+
     for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
         const struct quiet_state *quiet =
             (const struct quiet_state *)(self->quiet.data + i * stride);
         const uint16_t *state = quiet->state;
         const uint64_t key = search_fingerprint(state, (size_t)self->nodes * sizeof *state);
-        if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0)) continue;
-        if (index_find(&tried, key) != 0) continue;
+        if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0))
+            continue;
+        if (index_find(&tried, key) != 0)
+            continue;
+
         (void)cache_index_add(cache, &tried, key, 1);
-        if (limits->interrupted != NULL && limits->interrupted()) *limit = LIMIT_INTERRUPT;
-        if (*limit != LIMIT_INTERRUPT && leads_soon(self, state)) continue;
+        if (limits->interrupted != NULL && limits->interrupted())
+            *limit = LIMIT_INTERRUPT;
+        if (*limit != LIMIT_INTERRUPT && leads_soon(self, state))
+            continue;
+
         if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
             self->check->unjudged.why[PROPERTY_L1] =
                 *limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_MANY;
             break;
         }
-        if (never_leads(self, state, *limits)) stuck = quiet->number;
+
+        if (never_leads(self, state, *limits))
+            stuck = quiet->number;
     }
+
     free(tried.entry);
     return cache->err == ERR_NONE ? stuck : STATE_NONE;
 }
@@ -243,18 +282,25 @@ static void show_stuck(struct explorer *self) {
     self->stuck = *steps;
     walk_begin(&walk, self->path[*steps].state);
     const uint32_t revived = *steps;
+
     for (int round = 0; round < ROUNDS_MAX; round++) {
         const uint32_t before = *steps;
-        for (int node = 0; node < self->nodes; node++) walk_wake(&walk, node);
-        if (*steps == before) return; /* nothing can happen any more */
+        for (int node = 0; node < self->nodes; node++)
+            walk_wake(&walk, node);
+        if (*steps == before)
+            return; /* nothing can happen any more */
         for (uint32_t i = revived; i < *steps; i++) {
             const size_t bytes = (size_t)self->length * sizeof *walk.at.state;
-            if (memcmp(self->path[i].state, walk.at.state, bytes) != 0) continue;
+            if (memcmp(self->path[i].state, walk.at.state, bytes) != 0)
+                continue;
             self->loop = *steps - i;
             return;
         }
-        if (round == 0) first_round = *steps;
+
+        if (round == 0)
+            first_round = *steps;
     }
+
     *steps = first_round;
     self->race = true;
 }
@@ -273,6 +319,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
                            .terms = check->config.highest_term };
     scope.sets = check->sets;
     scope.guided = way == GUIDED;
+
     struct model model = model_for_search(&scope);
     model.visit = visit;
     self->quiet.end = self->stuck = self->loop = check->steps = 0;
@@ -280,9 +327,12 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->broken = PROPERTY_COUNT;
     check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     check->symmetric = symmetric;
-    if (symmetric && !model_symmetry_holds(self)) return false;
+    if (symmetric && !model_symmetry_holds(self))
+        return false;
+
     struct search_limits now = limits;
-    if (states < limits.states_max) now.states_max = states;
+    if (states < limits.states_max)
+        now.states_max = states;
     struct search *search = cache_allocated(&self->cache, search_run(&model, &now, &check->stats));
     check->led = self->led;
 
@@ -294,25 +344,30 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
     } else if (valid && judges_l1 && check->led) {
         const uint32_t stuck = find_stuck(self, &limits);
+
         if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
             check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
         } else if (stuck != STATE_NONE) {
             check->broken = PROPERTY_L1;
             find_path(scope, search, stuck, PROPERTY_COUNT);
-            if (!check->sets) show_stuck(self);
+            if (!check->sets)
+                show_stuck(self);
         }
     }
+
     search_close(search);
     return valid;
 }
 
 static void search_ring(struct explorer *self, struct search_limits limits, uint64_t states) {
     const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
-    if (!done && self->cache.err == ERR_NONE) (void)search_states(self, limits, states, PLAIN);
+    if (!done && self->cache.err == ERR_NONE)
+        (void)search_states(self, limits, states, PLAIN);
 }
 
 static void mark_way(struct explorer *self, const struct transition *way, uint32_t steps) {
-    for (uint32_t i = 1; i <= self->cache.locals; i++) self->cache.local[i].on_way = false;
+    for (uint32_t i = 1; i <= self->cache.locals; i++)
+        self->cache.local[i].on_way = false;
     for (uint32_t i = 0; i <= steps; i++) {
         for (int node = 0; node < self->nodes; node++)
             self->cache.local[way[i].state[node]].on_way = true;
@@ -330,26 +385,39 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     struct scope scope = { .explorer = self, .chance = &chance };
     rng_init(&chance, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
+
     for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
-        if (limits.interrupted != NULL && limits.interrupted()) break;
+        if (limits.interrupted != NULL && limits.interrupted())
+            break;
+
         const uint32_t pace = 3 + rng_below(&chance, 2u << rng_below(&chance, 4));
-        if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
+        if (!scope.guided)
+            scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
+
         for (uint32_t i = 1; i < length; i++, done++) {
             scope.wanted = rng_below(&chance, pace);
-            if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0)) break;
-            if (way[i].action.broken == PROPERTY_COUNT) continue;
+            if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0))
+                break;
+            if (way[i].action.broken == PROPERTY_COUNT)
+                continue;
+
             memcpy(best, way, sizeof best);
             mark_way(self, best, length = i);
             steps = done + SHRINK;
             scope.guided = true;
         }
     }
-    if (!scope.guided) return false;
+
+    if (!scope.guided)
+        return false;
+
     (void)search_states(self, limits, SHRINK, GUIDED);
     check->stats = seen;
     check->stats.limit = LIMIT_NONE;
     check->walked = true;
-    if (check->broken != PROPERTY_COUNT) return true;
+    if (check->broken != PROPERTY_COUNT)
+        return true;
+
     check->broken = (enum property)best[length].action.broken;
     while (check->steps < length && extend_path(self) != NULL)
         self->path[check->steps] = best[check->steps];
@@ -369,18 +437,24 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     const struct program_check found = *check;
     const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
-    if (self->cache.err != ERR_NONE) return true;
+    if (self->cache.err != ERR_NONE)
+        return true;
+
     const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
-    if (found.broken == PROPERTY_COUNT) return decided || found.stats.limit == LIMIT_INTERRUPT;
+    if (found.broken == PROPERTY_COUNT)
+        return decided || found.stats.limit == LIMIT_INTERRUPT;
 
     mark_way(self, self->path, found.steps);
     check->sets = false;
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
-    if (safe) search_ring(self, near, UINT64_MAX);
+    if (safe)
+        search_ring(self, near, UINT64_MAX);
     if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
-    if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
+    if (check->stats.limit == LIMIT_STATES)
+        check->stats.limit = LIMIT_NONE;
+
     return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }
 
@@ -393,19 +467,28 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     alone.jobs = 1;
     const uint64_t first = check->config.first_pass;
     bool more = first > 0;
+
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
         search_ring(self, alone, scale * first);
-        if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE) return;
-        if (check->broken != PROPERTY_COUNT) break; /* its level may have one with fewer faults */
+        if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
+            return;
+        if (check->broken != PROPERTY_COUNT)
+            break; /* its level may have one with fewer faults */
         const struct search_stats seen = check->stats;
         const uint64_t steps = scale * first * (uint64_t)(self->nodes - 1) / 2;
-        if (search_at_random(self, alone, steps, seen)) return;
+        if (search_at_random(self, alone, steps, seen))
+            return;
+
         (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
         more = self->cache.has_terms && !check->sets_fail; /* without terms, sets only grow */
-        if (more && self->led && search_sets(self, limits, scale, &more)) return;
+        if (more && self->led && search_sets(self, limits, scale, &more))
+            return;
+
         check->sets = false;
-        if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen)) return;
+        if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen))
+            return;
     }
+
     search_ring(self, *limits, UINT64_MAX);
 }
 
@@ -416,20 +499,31 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
     uint32_t highest = given > 0 ? given : CANDIDACIES;
     for (uint8_t node = 0; node < nodes; node++) {
         const uint32_t first = cache_first_step(cache, node);
-        if (first == 0 || cache->step[first].wrong) return (uint8_t)highest; /* reported later */
+        if (first == 0 || cache->step[first].wrong)
+            return (uint8_t)highest; /* reported later */
         local[node] = cache->step[first].outcome[0].local;
-        if (cache->local[local[node]].memory == 0) return (uint8_t)highest;
+        if (cache->local[local[node]].memory == 0)
+            return (uint8_t)highest;
     }
+
     for (int i = 0; i < CANDIDACIES * nodes && given == 0; i++) {
         uint16_t *at = &local[i % nodes];
-        if (!cache->local[*at].waits) continue;
+        if (!cache->local[*at].waits)
+            continue;
+
         const uint32_t woken = cache_step(cache, *at, INPUT_WAKE, false);
-        if (woken == 0 || cache->step[woken].wrong) continue;
+        if (woken == 0 || cache->step[woken].wrong)
+            continue;
+
         *at = cache->step[woken].outcome[0].local;
         const uint32_t term = term_number(cache->step[woken].term);
-        if (term != TERM_NONE && term > highest) highest = term;
+        if (term != TERM_NONE && term > highest)
+            highest = term;
     }
-    if (highest <= EXPLORE_TERMS_MAX) return (uint8_t)highest;
+
+    if (highest <= EXPLORE_TERMS_MAX)
+        return (uint8_t)highest;
+
     return (uint8_t)cache_fail(cache, ERR_USAGE,
                                text_temp("check: the nodes reach term %u, but the limit is %d: let "
                                          "terms start lower and rise in smaller steps",
@@ -444,8 +538,11 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         check->broken = (enum property)self->path->action.broken;
         return;
     }
+
     for (int node = 0; node < self->nodes; node++) {
-        if (cache->local[self->path->state[node]].memory != 0) continue;
+        if (cache->local[self->path->state[node]].memory != 0)
+            continue;
+
         cache_fail(cache, ERR_USAGE,
                    text_temp("check: `%s` does not hand over its memory: every `state` needs a "
                              "field `memory` with all that the node knows, and every line may "
@@ -454,7 +551,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
-    if (check->config.symmetry) model_symmetry_open(self);
+    if (check->config.symmetry)
+        model_symmetry_open(self);
     search_in_passes(self, limits);
     free(self->symmetry);
     self->symmetry = NULL;
@@ -465,11 +563,17 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
-    if (steps == NULL) return;
-    for (uint32_t i = 0; i < check->steps; i++) steps[i] = self->path[i + 1].action.step;
-    if (check->broken == PROPERTY_COUNT) cache->gives_up = limits->interrupted;
+    if (steps == NULL)
+        return;
+
+    for (uint32_t i = 0; i < check->steps; i++)
+        steps[i] = self->path[i + 1].action.step;
+    if (check->broken == PROPERTY_COUNT)
+        cache->gives_up = limits->interrupted;
     check->forgets = !cache_verify(cache, steps, check->steps, &check->gap);
-    if (cache->gives_up != NULL && cache->gives_up()) check->stats.limit = LIMIT_INTERRUPT;
+    if (cache->gives_up != NULL && cache->gives_up())
+        check->stats.limit = LIMIT_INTERRUPT;
+
     free(steps);
 }
 
@@ -484,19 +588,24 @@ static void summarize(struct explorer *self) {
     why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
     for (uint32_t i = 1; i <= cache->locals; i++) {
         const uint8_t leader = cache->local[i].reported.leader;
-        if (leader != NODE_NONE && leader != cache->local[i].node) why[PROPERTY_S6] = UNJUDGED_NOT;
+        if (leader != NODE_NONE && leader != cache->local[i].node)
+            why[PROPERTY_S6] = UNJUDGED_NOT;
     }
+
     const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2) why[i] = UNJUDGED_STOPPED;
-        if ((check->config.properties >> i & 1) == 0) why[i] = UNJUDGED_NOT;
+        if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2)
+            why[i] = UNJUDGED_STOPPED;
+        if ((check->config.properties >> i & 1) == 0)
+            why[i] = UNJUDGED_NOT;
     }
 
     check->answers = cache->steps;
     check->first_term = TERM_NONE;
     for (uint32_t i = 1; i <= cache->steps; i++) {
         const uint32_t term = term_number(cache->step[i].term);
-        if (cache->step[i].leads && term < check->first_term) check->first_term = term;
+        if (cache->step[i].leads && term < check->first_term)
+            check->first_term = term;
     }
 
     for (int node = 0; node < check->config.elect.nodes; node++)
@@ -509,14 +618,17 @@ static void summarize(struct explorer *self) {
 
     /* Time plays no part here, but the judge of a trace waits a while before it asks whether a node
      * has led, and how long two have. */
-    if (check->broken == PROPERTY_L1) check->header.programs.recover_us = STUCK_US;
+    if (check->broken == PROPERTY_L1)
+        check->header.programs.recover_us = STUCK_US;
     check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US;
 }
 
 static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
                     const struct search_limits *limits, struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
-    if (self == NULL) return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
+    if (self == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
+
     struct cache *cache = &self->cache;
     check->broken = PROPERTY_COUNT;
     check->explorer = self;
@@ -533,18 +645,25 @@ static enum err run(struct program_check *check, const char *command, struct lau
     check->config.highest_term =
         derive_terms(cache, check->config.elect.nodes, check->config.highest_term);
     launcher->gives_up = gives_up;
-    if (limits->interrupted != NULL && limits->interrupted()) check->stats.limit = LIMIT_INTERRUPT;
+    if (limits->interrupted != NULL && limits->interrupted())
+        check->stats.limit = LIMIT_INTERRUPT;
+
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
+
         /* A message that found no room may be to blame.  A slower search can tell. */
         again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
                 (check->stats.overflows > 0 || check->walked) && !self->tracks_full;
         self->tracks_full |= again;
+
         /* it may turn out on the way that terms have names: then states need room for them */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
-    if (cache->err == ERR_NONE && check->stats.states > 0) verify_memory(self, limits);
-    if (cache->err == ERR_NONE) summarize(self);
+
+    if (cache->err == ERR_NONE && check->stats.states > 0)
+        verify_memory(self, limits);
+    if (cache->err == ERR_NONE)
+        summarize(self);
     *info = cache->info;
     return cache->err;
 }
@@ -554,7 +673,9 @@ enum err program_check_run(struct program_check *self, const char *command,
                            struct err_info *info) {
     const struct program_check asked = *self;
     const enum err err = run(self, command, launcher, limits, info);
-    if (err == ERR_NONE || self->explorer == NULL || !self->explorer->tried_sets) return err;
+    if (err == ERR_NONE || self->explorer == NULL || !self->explorer->tried_sets)
+        return err;
+
     /* With message sets the nodes may have been given more than they ever get within the bounds. */
     program_check_close(self);
     *self = asked;
@@ -564,7 +685,9 @@ enum err program_check_run(struct program_check *self, const char *command,
 
 void program_check_close(struct program_check *self) {
     struct explorer *explorer = self->explorer;
-    if (explorer == NULL) return;
+    if (explorer == NULL)
+        return;
+
     cache_close(&explorer->cache);
     pthread_mutex_destroy(&explorer->lock);
     free(explorer->path);
@@ -585,22 +708,29 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
     const char *line;
     int bit = 0; /* of the next message or store */
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
-        if (action.outcome > 0 && done >> bit == 0) break;
+        if (action.outcome > 0 && done >> bit == 0)
+            break;
+
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool left = (done >> bit & 1) != 0;
         if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0))
             ENSURE(sim_lose(sim, sim->ring.last_id, action.node, left ? DROP_FULL : DROP_LOSS));
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
-    if (action.outcome > 0) host_kill(host, action.node, false);
-    if (step->end == ANSWER_WHOLE) return;
+
+    if (action.outcome > 0)
+        host_kill(host, action.node, false);
+    if (step->end == ANSWER_WHOLE)
+        return;
 
     /* the host needs the process, for what it wrote to stderr */
     struct host_node *node = &host->node[action.node];
-    if (node->asked[0] == '\0') text_copy(node->asked, sizeof node->asked, "init");
+    if (node->asked[0] == '\0')
+        text_copy(node->asked, sizeof node->asked, "init");
     node->process = self->cache.process[action.node];
     memset(&self->cache.process[action.node], 0, sizeof node->process);
-    if (step->end == ANSWER_ENDED) host_ended(host, action.node, step->exit);
+    if (step->end == ANSWER_ENDED)
+        host_ended(host, action.node, step->exit);
     else
         host_report_answer(host, action.node, step->end,
                            node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
@@ -611,35 +741,47 @@ static void replay_action(struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
     command.mid_answer = action.outcome > 0;
-    if (action.kind == ACTION_KILL || command.mid_answer) ring_command(&sim->ring, &command);
-    if (action.kind == ACTION_KILL) host_kill(host, action.node, false);
-    if (action.kind == ACTION_WAKE) sim_time(sim, action.node);
+    if (action.kind == ACTION_KILL || command.mid_answer)
+        ring_command(&sim->ring, &command);
+    if (action.kind == ACTION_KILL)
+        host_kill(host, action.node, false);
+    if (action.kind == ACTION_WAKE)
+        sim_time(sim, action.node);
+
     if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {
         command.kind = action.kind == ACTION_REVIVE ? COMMAND_REVIVE : COMMAND_RESIGN;
         ring_command(&sim->ring, &command);
     }
+
     if (action.kind == ACTION_REVIVE) {
         host->node[action.node].begun = true; /* start no program: its answer is in the cache */
         ring_start(&sim->ring, action.node);
     }
-    if (action.from == NODE_NONE) return;
+
+    if (action.from == NODE_NONE)
+        return;
 
     const struct sim_flight *oldest = sim->first[action.node];
     while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
         oldest = oldest->next;
     const uint64_t id = oldest->frame.id;
-    if (action.kind == ACTION_LOSE) ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
-    else ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
+    if (action.kind == ACTION_LOSE)
+        ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
+    else
+        ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
 }
 
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->broken == PROPERTY_L1;
     struct host *host = calloc(1, sizeof *host); /* large */
-    if (host == NULL) return false;
+    if (host == NULL)
+        return false;
+
     struct ring *ring = &host->sim.ring;
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
     ring->sink = sink;
+
     /* messages stay in flight until the path says what becomes of them */
     struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
     slow.delay_us = TIME_NEVER / 2;
@@ -649,17 +791,22 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         host->node[node].begun = true;
         ring_start(ring, node);
     }
+
     /* the first steps are the nodes' `init`, up to one that went wrong */
     for (uint8_t node = 0; node < self->nodes && node < self->cache.steps; node++) {
         const struct action init = { .kind = ACTION_REVIVE, .node = node, .step = node + 1u };
         replay_answer(self, host, NULL, init);
     }
+
     for (uint32_t i = 0; i <= check->steps; i++) {
         const struct action action = self->path[i].action;
         ring->now_us = i * PROGRAM_CHECK_STEP_US;
-        if (i > 0) replay_action(host, action);
-        if (i > 0 && action.step != 0) replay_answer(self, host, self->path[i - 1].state, action);
-        if (stuck && i == self->stuck) ring_note(ring, "from here on nobody can ever lead");
+        if (i > 0)
+            replay_action(host, action);
+        if (i > 0 && action.step != 0)
+            replay_answer(self, host, self->path[i - 1].state, action);
+        if (stuck && i == self->stuck)
+            ring_note(ring, "from here on nobody can ever lead");
         if (self->loop > 0 && i == check->steps - self->loop)
             ring_note(ring, text_temp("the next %u steps can repeat for ever", self->loop));
     }
@@ -667,10 +814,14 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     /* nothing is violated at any one moment, so let time pass until L1 is */
     const char *end =
         "nothing can happen any more: nothing is under way, and nobody waits for a wake";
-    if (self->loop > 0) end = "and so on for ever";
-    if (self->race) end = "and so on, in higher and higher terms";
+    if (self->loop > 0)
+        end = "and so on for ever";
+    if (self->race)
+        end = "and so on, in higher and higher terms";
+
     ring->now_us += STUCK_US + 1;
-    if (stuck) ring_note(ring, end);
+    if (stuck)
+        ring_note(ring, end);
     host_close(host, 0);
     free(host);
     return true;

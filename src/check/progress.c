@@ -28,7 +28,8 @@ static struct progress {
 } progress;
 
 static struct short_text roughly(double seconds) {
-    if (seconds < 100) return short_format("%.0f s", seconds < 1 ? 1 : seconds);
+    if (seconds < 100)
+        return short_format("%.0f s", seconds < 1 ? 1 : seconds);
     return short_format("%.0f min", seconds / 60);
 }
 
@@ -51,7 +52,9 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
         text_addf(out, "; %s to %s left", roughly(left / 4).data, roughly(left * 4 + 1).data);
     } else {
         text_add(out, wide ? "; still growing" : "; growing");
-        if (!wide || now->bytes <= then->bytes || progress.check->request.time_limit_us > 0) return;
+        if (!wide || now->bytes <= then->bytes || progress.check->request.time_limit_us > 0)
+            return;
+
         const double free_bytes =
             (double)progress.check->request.limits.memory_max - (double)now->bytes;
         text_addf(out, ", memory lasts %s",
@@ -70,7 +73,8 @@ void progress_show(const struct search_stats *stats) {
         progress.told = true;
     }
     const struct sample now = { *stats, now_us };
-    if (stats->expanded < progress.newer.stats.expanded) progress.newer = progress.older = now;
+    if (stats->expanded < progress.newer.stats.expanded)
+        progress.newer = progress.older = now;
     if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {
         progress.older = progress.newer;
         progress.newer = now;
@@ -82,17 +86,22 @@ void progress_show(const struct search_stats *stats) {
     int columns = INT16_MAX;
 #ifdef TIOCGWINSZ
     struct winsize size;
-    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) columns = size.ws_col;
+    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
+        columns = size.ws_col;
 #endif
     struct text line = text_local(200);
     text_addf(&line, "%" PRIu64 " states", stats->states);
     if (columns >= 100)
         text_addf(&line, " in %s", roughly((double)(now_us - progress.began_us) / US_PER_S).data);
-    if (columns >= 80) text_addf(&line, ", all paths of %" PRIu32 " steps", stats->depth);
-    else if (columns >= 50) text_addf(&line, ", depth %" PRIu32, stats->depth);
+    if (columns >= 80)
+        text_addf(&line, ", all paths of %" PRIu32 " steps", stats->depth);
+    else if (columns >= 50)
+        text_addf(&line, ", depth %" PRIu32, stats->depth);
     add_outlook(stats, now_us, columns >= 80, &line);
-    if (progress.terminal) print(stderr, "\r%.*s\033[K", columns - 1, line.data);
-    else print(stderr, "%s\n", line.data);
+    if (progress.terminal)
+        print(stderr, "\r%.*s\033[K", columns - 1, line.data);
+    else
+        print(stderr, "%s\n", line.data);
     fflush(stderr);
 }
 
@@ -110,5 +119,6 @@ bool progress_begin(const struct check *check, bool into_log) {
 }
 
 void progress_end(void) {
-    if (progress.terminal && progress.shown_us > progress.began_us) fputs("\r\033[K", stderr);
+    if (progress.terminal && progress.shown_us > progress.began_us)
+        fputs("\r\033[K", stderr);
 }

@@ -46,12 +46,15 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_end(out);
     writer_rules(out, "broken", config->elect.broken);
     writer_unjudged(out, "not_judged", &self->unjudged);
-    if (self->fails) writer_put(out, "steps", path->length);
-    if (path->length == self->steps_found) return;
+    if (self->fails)
+        writer_put(out, "steps", path->length);
+    if (path->length == self->steps_found)
+        return;
     writer_begin(out, "shortened", '{');
     writer_put(out, "from_steps", self->steps_found);
     writer_put(out, "nodes", path->config.elect.nodes);
-    for (int i = 0; i < BOUND_COUNT; i++) writer_put(out, bound_names[i], path->config.bound[i]);
+    for (int i = 0; i < BOUND_COUNT; i++)
+        writer_put(out, bound_names[i], path->config.bound[i]);
     writer_end(out);
 }
 
@@ -63,19 +66,24 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     writer_put(out, "beyond_terms", self->stats.beyond_terms);
     writer_put(out, "full", self->stats.overflows);
     writer_put(out, "led", check->led);
+
     if (check->forgets) {
         writer_put(out, "detail", "`memory` leaves out something that changes an answer");
         writer_put(out, "node", node_name(gap->node));
         writer_put(out, "memory", gap->memory);
         writer_put(out, "told", gap->input);
         writer_begin(out, "answers", '[');
-        for (int i = 0; i < 2; i++) writer_put(out, NULL, gap->answer[i]);
+        for (int i = 0; i < 2; i++)
+            writer_put(out, NULL, gap->answer[i]);
+
         writer_end(out);
-        if (gap->missing[0] != '\0') writer_put(out, "missing", gap->missing);
+        if (gap->missing[0] != '\0')
+            writer_put(out, "missing", gap->missing);
     } else if (self->broken != PROPERTY_COUNT) {
         writer_put(out, "detail", self->detail);
         writer_put(out, "steps", check->steps);
     }
+
     writer_unjudged(out, "not_judged", &self->unjudged);
 }
 
@@ -85,8 +93,11 @@ static void report_json(const struct check *self, struct writer *out) {
     const bool programs = self->request.programs;
     writer_begin(out, NULL, '{');
     writer_put(out, "nodes", config->elect.nodes);
-    if (programs) writer_put(out, "program", self->program.header.programs.command);
-    else writer_put(out, "quorum", quorum_table[config->elect.policy].name);
+    if (programs)
+        writer_put(out, "program", self->program.header.programs.command);
+    else
+        writer_put(out, "quorum", quorum_table[config->elect.policy].name);
+
     writer_put(out, "states", self->stats.states);
     writer_put(out, "transitions", self->stats.transitions);
     writer_put(out, "depth", self->stats.depth);
@@ -94,37 +105,54 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_put(out, "violations", self->fails ? 1 : 0);
     writer_put(out, "property",
                self->broken != PROPERTY_COUNT ? property_name(self->broken) : NULL);
+
     if (liveness->judged) {
         writer_put(out, "recovery_ticks_max", liveness->ticks_max);
         writer_put(out, "recovery_ticks_bound", liveness->bound_ticks);
     } else if (!programs) {
         writer_literal(out, "recovery_ticks_max", "null", NULL);
     }
+
     writer_put(out, "seconds", self->seconds);
 
     writer_begin(out, "bounds", '{');
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (!programs || is_program_bound(i)) writer_put(out, bound_names[i], config->bound[i]);
+        if (!programs || is_program_bound(i))
+            writer_put(out, bound_names[i], config->bound[i]);
     }
+
     if (programs || self->request.bounds_terms)
         writer_put(out, "terms", programs ? config->highest_term : config->term_spread);
-    if (!programs) writer_put(out, "clocks", config->drift ? "drift" : "exact");
-    if (!programs) writer_put(out, "start", config->any ? "any" : "boot");
-    if (config->between_ticks) writer_put(out, "between_ticks", config->between_ticks);
+    if (!programs)
+        writer_put(out, "clocks", config->drift ? "drift" : "exact");
+    if (!programs)
+        writer_put(out, "start", config->any ? "any" : "boot");
+    if (config->between_ticks)
+        writer_put(out, "between_ticks", config->between_ticks);
+
     writer_put(out, "channel", config->channel);
     writer_end(out);
     writer_begin(out, "reduction", '[');
+
     for (int i = 0; i < REDUCTION_COUNT && !programs; i++) {
-        if ((config->reductions >> i & 1) != 0) writer_put(out, NULL, reduction_names[i]);
+        if ((config->reductions >> i & 1) != 0)
+            writer_put(out, NULL, reduction_names[i]);
     }
-    if (self->program.symmetric) writer_put(out, NULL, "names");
-    if (self->program.sets) writer_put(out, NULL, "message sets");
+
+    if (self->program.symmetric)
+        writer_put(out, NULL, "names");
+    if (self->program.sets)
+        writer_put(out, NULL, "message sets");
     writer_end(out);
     writer_put(out, "limit", limit_name(self));
 
-    if (programs) json_of_programs(self, out);
-    else json_of_election(self, out);
-    if (self->walked) writer_put(out, "random_walk", self->walked);
+    if (programs)
+        json_of_programs(self, out);
+    else
+        json_of_election(self, out);
+    if (self->walked)
+        writer_put(out, "random_walk", self->walked);
+
     writer_put(out, "version", program_version);
     writer_end(out);
 }
@@ -139,17 +167,22 @@ static void print_setup(const struct check *self, FILE *out) {
               c->any ? "arbitrary local states" : "the start",
               c->drift ? "a fifth fast or slow" : "exact");
     }
+
     for (int i = 0; i < BOUND_COUNT; i++) {
         const bool always = self->request.programs && is_program_bound(i) && i != BOUND_RESIGNS;
-        if (c->bound[i] > 0 || always) print(out, ", %s %d", bound_names[i], c->bound[i]);
+        if (c->bound[i] > 0 || always)
+            print(out, ", %s %d", bound_names[i], c->bound[i]);
     }
+
     if (self->request.programs) {
         print(out,
               ", terms to %d\na link holds %d message%s, and none twice in a row; more are lost\n",
               c->highest_term, c->channel, plural(c->channel));
         return;
     }
-    if (self->request.bounds_terms) print(out, ", terms at most %d apart", c->term_spread);
+
+    if (self->request.bounds_terms)
+        print(out, ", terms at most %d apart", c->term_spread);
     if (c->bound[BOUND_STALLS] > 0)
         print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
     const struct timers *t = &c->elect.timers;
@@ -164,15 +197,19 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     FILE *out = writer->out;
     const struct explore_liveness *liveness = &self->election.liveness;
     fputs("safety: ", out);
+
     for (enum property p = 0; p < PROPERTY_COUNT; p++) {
         const bool judged =
             self->request.programs
                 ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
                 : (property_info[p].runs & FOR_CHECK) != 0 &&
                       property_applies(p, SUBJECT_BUILTIN, self->config.elect.policy);
-        if (!judged || property_is_liveness(p) || !check_is_asked(self, p)) continue;
-        if (self->unjudged.why[p] == UNJUDGED_NOT) print(out, "%s ", property_name(p));
+        if (!judged || property_is_liveness(p) || !check_is_asked(self, p))
+            continue;
+        if (self->unjudged.why[p] == UNJUDGED_NOT)
+            print(out, "%s ", property_name(p));
     }
+
     const bool verified = self->request.programs && self->stats.limit != LIMIT_INTERRUPT;
     print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
 
@@ -180,7 +217,10 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
         self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {
         fputs("L1: a leader can come from every state, once the faults are over\n", out);
     }
-    if (!liveness->judged) return;
+
+    if (!liveness->judged)
+        return;
+
     print(out,
           "liveness: without further faults, a leader emerges and stays wherever one is required; "
           "%" PRIu64 " states have none yet\n"
@@ -208,33 +248,42 @@ static void print_caveats(const struct check *self, FILE *out) {
     if (self->request.programs) {
         const bool symmetric = self->program.symmetric, sets = self->program.sets;
         const char *twice = c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
-        if (symmetric) fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
-        if (sets) fputs(symmetric ? "            " : "reductions: ", out);
+        if (symmetric)
+            fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
+        if (sets)
+            fputs(symmetric ? "            " : "reductions: ", out);
         if (sets)
             fputs("message sets (with any loss, duplication and order, on links of any size)\n",
                   out);
+
         print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
         print(out, "chance (`seed` is always 0)%s",
               c->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
             print(out, ", terms above %d (%" PRIu64 " moves led there)", c->highest_term,
                   self->stats.beyond_terms);
+
         fputs("\n", out);
         return;
     }
 
     fputs("reductions: ", out);
     for (int i = 0, listed = 0; i < REDUCTION_COUNT; i++) {
-        if ((c->reductions >> i & 1) == 0) continue;
+        if ((c->reductions >> i & 1) == 0)
+            continue;
         print(out, "%s%s", listed++ > 0 ? ", " : "", reduction_names[i]);
     }
+
     fputs("\n", out);
     if (c->between_ticks)
         fputs("not explored: nodes and links that fail or recover in the middle of a tick\n", out);
+
     /* A step stores its vote before its token leaves.  A kill in between is like a whole step whose
      * tokens are lost, which --losses explores.  But the acknowledgement leaves before the vote is
      * stored: killed there, a node has answered for a token that it never took. */
-    if (c->bound[BOUND_KILLS] == 0) return;
+    if (c->bound[BOUND_KILLS] == 0)
+        return;
+
     print(out, "not explored: a kill inside a step, after its acknowledgement%s\n",
           c->bound[BOUND_LOSSES] == 0 ? " or between storing a vote and passing it on" : "");
 }
@@ -249,9 +298,11 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               "NOT complete: stopped by a limit (%s); every path of up to %" PRIu32
               " step%s was seen",
               limit_name(self), stats->depth, plural(stats->depth));
-        if (advise) fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
+        if (advise)
+            fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
         if (self->request.programs || self->config.liveness)
             writer_unjudged(writer, NULL, &self->unjudged);
+
         if (advise && self->program.answers > MANY_ANSWERS) {
             fputs("\nnodes had very many different memories: only what decides belongs there, no "
                   "clock and no counter",
@@ -267,6 +318,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               self->detail);
         if (stats->beyond_terms > 0)
             print(out, "; or does it take a term above %d (--terms)?", self->config.highest_term);
+
         if (stats->overflows > 0) {
             print(out, "; or does a link have to hold more than %d messages (--channel)?",
                   self->config.channel);
@@ -278,12 +330,15 @@ static void print_verdict(const struct check *self, struct writer *writer) {
         print(out, "complete%s: every behaviour within these bounds was seen%s",
               self->election.liveness.unsure > 0 ? " for safety, NOT for liveness" : "",
               self->request.bounds_terms ? "" : ", in terms of any height");
+
         if (stats->beyond_terms > 0) {
             print(out, "; %" PRIu64 " moves would have led terms further apart",
                   stats->beyond_terms);
         }
+
         writer_unjudged(writer, NULL, &self->unjudged);
     }
+
     fputs("\n", out);
 }
 
@@ -292,7 +347,9 @@ static void report_text(const struct check *self, struct writer *writer) {
     const struct memory_gap *gap = &self->program.gap;
     FILE *out = writer->out;
     print_setup(self, out);
-    if (self->request.programs) print(out, "%" PRIu32 " answers; ", self->program.answers);
+    if (self->request.programs)
+        print(out, "%" PRIu32 " answers; ", self->program.answers);
+
     print(out,
           "%" PRIu64 " states, %" PRIu64 " transitions, depth %" PRIu32 "; %.2f s, %.2f million "
           "transitions/s, %d job%s, %.0f bytes a state\n",
@@ -322,6 +379,8 @@ static void report_text(const struct check *self, struct writer *writer) {
 }
 
 void check_report(const struct check *self, struct writer *out) {
-    if (out->json) report_json(self, out);
-    else report_text(self, out);
+    if (out->json)
+        report_json(self, out);
+    else
+        report_text(self, out);
 }

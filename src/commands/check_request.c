@@ -51,14 +51,17 @@ static void read_search(struct check_request *self, const struct options *option
         .first_pass = reduce ? FIRST_PASS : 0,
     };
 
-    if (programs) self->config.highest_term = number(options, "terms", 0);
-    else self->config.term_spread = number(options, "terms", EXPLORE_TERMS_MAX);
+    if (programs)
+        self->config.highest_term = number(options, "terms", 0);
+    else
+        self->config.term_spread = number(options, "terms", EXPLORE_TERMS_MAX);
 
 #define X(symbol, name, count, help)                                                               \
     self->config.bound[BOUND_##symbol] = number(options, name, count);
     BOUNDS(X)
 #undef X
-    if (programs) self->config.bound[BOUND_DUPLICATES] = number(options, "duplicates", 1);
+    if (programs)
+        self->config.bound[BOUND_DUPLICATES] = number(options, "duplicates", 1);
     self->config.liveness =
         options_has(options, "liveness") ||
         (options_has(options, "property") && (self->config.properties >> PROPERTY_L1 & 1) != 0);
@@ -69,8 +72,11 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states "
         "memory time jobs trace format force quiet no-reduction judge whole-answers ";
+
     for (int i = 0; i < options->value_count; i++) {
-        if (strstr(allowed, text_temp(" %s ", options->value[i].name)) != NULL) continue;
+        if (strstr(allowed, text_temp(" %s ", options->value[i].name)) != NULL)
+            continue;
+
         return err_describe(
             info, ERR_USAGE,
             "check: --%s is about the built-in election; of programs every order of "
@@ -83,6 +89,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     if ((options_word_bits(options, "property", 0) & ~judged) != 0)
         return err_describe(info, ERR_USAGE,
                             "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
+
     return ERR_NONE;
 }
 

@@ -72,19 +72,24 @@ static int check_main(const struct options *options) {
     enum err err = ERR_NONE;
     if (trace != NULL)
         err = output_check(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
-    if (err == ERR_NONE) err = check_request_read(&request, options, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
+    if (err == ERR_NONE)
+        err = check_request_read(&request, options, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
 
     /* A trace on stdout has it to itself. */
     FILE *out = trace != NULL && text_equal(trace, "-") ? stderr : stdout;
     struct writer writer = { .out = out, .json = options_json(options) };
     err = check_run(&check, &request, writer.json ? NULL : out, &info);
     const int code = setup_fail(err, &info);
-    if (!check.searched) return code;
+    if (!check.searched)
+        return code;
 
     /* What was found counts, even if its trace could not be written. */
     check_report(&check, &writer);
-    if (check.fails) return EXIT_VIOLATED;
+    if (check.fails)
+        return EXIT_VIOLATED;
+
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
                       !unjudged_any(&check.unjudged, options_word_bits(options, "judge", 0));
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;

@@ -115,16 +115,22 @@ static int play(const struct options *options, const struct scenario *scenario,
                                              .for_us = options_us(options, "for", 0) };
     header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
-    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    if (session_open(&session, &opening) != ERR_NONE)
+        return setup_fail(session.err, &session.info);
+
     while (!session.ended) {
-        if (session_next(&session, true, &event) != ENGINE_EVENT) continue;
-        if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER) figure[LEADER] = event.t_us;
-        if (run->wrong[0] != '\0') continue;
+        if (session_next(&session, true, &event) != ENGINE_EVENT)
+            continue;
+        if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER)
+            figure[LEADER] = event.t_us;
+        if (run->wrong[0] != '\0')
+            continue;
         if (event.kind == EVENT_EXPECT && !event.met)
             snprintf(run->wrong, sizeof run->wrong, "line %" PRIu32, event.scenario_line);
         if (event.kind == EVENT_VIOLATION && monitor_fails(&session.monitor, &event))
             text_copy(run->wrong, sizeof run->wrong, property_name((enum property)event.property));
     }
+
     const int code = setup_fail(session_close(&session), &session.info);
 
     const struct availability availability = state_availability(state, session.now_us);
@@ -133,16 +139,19 @@ static int play(const struct options *options, const struct scenario *scenario,
     figure[SPLIT] = availability.split_us;
     figure[UNABLE] = availability.unable_us;
     figure[HARM] = availability.harm_us;
-    for (int i = 0; i < MESSAGE_COUNT; i++) figure[MESSAGES] += (int64_t)verdict->messages[i];
+    for (int i = 0; i < MESSAGE_COUNT; i++)
+        figure[MESSAGES] += (int64_t)verdict->messages[i];
     for (int i = 0; i < verdict->type_count; i++)
         figure[MESSAGES] += (int64_t)verdict->type[i].count;
+
     figure[ELECTIONS] = (int64_t)state->elections;
     figure[REFUSED] = (int64_t)state->refused;
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
     figure[GONE] = (int64_t)state->writes.gone;
 
     const bool unread = state->has_clients && !writes_read_back(&state->writes);
-    if (unread && run->wrong[0] == '\0') text_copy(run->wrong, sizeof run->wrong, "reading back");
+    if (unread && run->wrong[0] == '\0')
+        text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = verdict->exit == EXIT_HOLDS && !unread;
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }
@@ -164,32 +173,45 @@ static void print_medians(const struct comparison *self, const struct variant *w
     static int64_t values[SEEDS_MAX];
     const int count = self->run_count;
     int holding = 0;
+
     for (enum figure figure = 0; figure < FIGURE_COUNT; figure++) {
-        if (!is_in_table(self, figure)) continue;
-        for (int i = 0; i < count; i++) values[i] = world->runs[i].figure[figure];
+        if (!is_in_table(self, figure))
+            continue;
+
+        for (int i = 0; i < count; i++)
+            values[i] = world->runs[i].figure[figure];
         qsort(values, (size_t)count, sizeof values[0], by_value);
         const int64_t median = values[(count - 1) / 2];
         if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
             print(stdout, "%*s", figures[figure].width, short_time(median).data);
-        else print(stdout, "%*" PRId64, figures[figure].width, median);
+        else
+            print(stdout, "%*" PRId64, figures[figure].width, median);
     }
-    for (int i = 0; i < count; i++) holding += world->runs[i].holds;
-    if (count > 1) print(stdout, "  %d of %d hold\n", holding, count);
-    else if (holding > 0) puts("  holds");
-    else print(stdout, "  %s fails\n", world->runs[0].wrong);
+
+    for (int i = 0; i < count; i++)
+        holding += world->runs[i].holds;
+    if (count > 1)
+        print(stdout, "  %d of %d hold\n", holding, count);
+    else if (holding > 0)
+        puts("  holds");
+    else
+        print(stdout, "  %s fails\n", world->runs[0].wrong);
 }
 
 static void print_table(const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
     int left = 0;
     for (const struct variant *world = first; world < end; world++) {
-        if (text_columns(world->label) > left) left = text_columns(world->label);
+        if (text_columns(world->label) > left)
+            left = text_columns(world->label);
     }
+
     print(stdout, "%s", first->header.scenario);
     if (self->run_count > 1)
         print(stdout, ", %d seeds: %" PRIu64 " to %" PRIu64 "; each figure is the median",
               self->run_count, first->runs[0].seed, first->runs[self->run_count - 1].seed);
     putchar('\n');
+
     for (int row = 0; row < 2; row++) {
         print(stdout, "\n%*s", left, "");
         for (enum figure i = 0; i < FIGURE_COUNT; i++) {
@@ -197,6 +219,7 @@ static void print_table(const struct comparison *self) {
                 print(stdout, "%*s", figures[i].width, figures[i].heading[row]);
         }
     }
+
     puts("  verdict");
     for (const struct variant *world = first; world < end; world++) {
         print(stdout, "%-*s", left, world->label);
@@ -210,9 +233,11 @@ static void print_table(const struct comparison *self) {
 static void put_csv_field(struct writer *out, const char *string) {
     struct text field = text_local(400);
     for (const char *at = string; *at != '\0'; at++) {
-        if (*at == '"') text_add_char(&field, '"');
+        if (*at == '"')
+            text_add_char(&field, '"');
         text_add_char(&field, *at);
     }
+
     writer_text(out, strpbrk(string, ",\"") != NULL ? "\"%s\"," : "%s,", field.data);
 }
 
@@ -223,16 +248,23 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     put_csv_field(out, world->label);
     writer_put(out, "world", world->label);
     writer_seed(out, "seed", run->seed, "%s");
+
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
         if (i == UNABLE) {
             writer_show(out, "holds", run->holds, ",%s,");
             writer_show(out, "wrong", run->holds ? NULL : run->wrong, "%s");
         }
-        if (figures[i].shown == ONLY_WITH_CLIENTS && !self->clients) continue;
+
+        if (figures[i].shown == ONLY_WITH_CLIENTS && !self->clients)
+            continue;
+
         writer_text(out, ",");
-        if (run->figure[i] == TIME_NEVER) writer_string(out, figures[i].key, NULL, NULL);
-        else writer_show(out, figures[i].key, run->figure[i], "%s");
+        if (run->figure[i] == TIME_NEVER)
+            writer_string(out, figures[i].key, NULL, NULL);
+        else
+            writer_show(out, figures[i].key, run->figure[i], "%s");
     }
+
     writer_text(out, "\n");
     writer_end(out);
 }
@@ -240,18 +272,22 @@ static void put_run(struct writer *out, const struct comparison *self, const str
 static void put_runs(struct writer *out, const struct comparison *self) {
     writer_text(out, "scenario,world,seed");
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
-        if (i == UNABLE) writer_text(out, ",holds,wrong");
+        if (i == UNABLE)
+            writer_text(out, ",holds,wrong");
         if (figures[i].shown != ONLY_WITH_CLIENTS || self->clients)
             writer_text(out, ",%s", figures[i].key);
     }
+
     writer_text(out, "\n");
     writer_begin(out, NULL, '{');
     writer_put(out, "scenario", self->world[0].header.scenario);
     writer_begin(out, "runs", '[');
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
-        for (int i = 0; i < self->run_count; i++) put_run(out, self, world, &world->runs[i]);
+        for (int i = 0; i < self->run_count; i++)
+            put_run(out, self, world, &world->runs[i]);
     }
+
     writer_end(out);
     writer_put(out, "version", program_version);
     writer_end(out);
@@ -301,20 +337,28 @@ static int make_header(const struct options *options, const struct scenario *sce
     const uint32_t given = all.given | scenario->header.given;
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;
-    if ((given & SETTING_BIT(SEED)) == 0) all.seed = 1;
+    if ((given & SETTING_BIT(SEED)) == 0)
+        all.seed = 1;
+
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
     (void)setup_header(&all, scenario, options->operands[0], &world->header, &wrong);
-    if (diagnostics_print(&wrong) == EXIT_HOLDS) return EXIT_HOLDS;
+    if (diagnostics_print(&wrong) == EXIT_HOLDS)
+        return EXIT_HOLDS;
+
     return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
 }
 
 static int compare_main(const struct options *options) {
     static struct comparison self; /* large */
     struct diagnostics wrong;
-    if (read_worlds(&self, options) != EXIT_HOLDS) return EXIT_USAGE;
+    if (read_worlds(&self, options) != EXIT_HOLDS)
+        return EXIT_USAGE;
+
     struct scenario *scenario = setup_load(options->operands[0], &wrong);
     int code = diagnostics_print(&wrong);
-    if (scenario == NULL) return code;
+    if (scenario == NULL)
+        return code;
+
     for (int i = 0; i < self.world_count; i++) {
         code = exit_code_worse(code, make_header(options, scenario, &self.world[i]));
         self.clients |= self.world[i].header.has_clients;
@@ -323,7 +367,9 @@ static int compare_main(const struct options *options) {
     const int total = self.world_count * self.run_count;
     struct trial_result *runs = calloc((size_t)total, sizeof *runs);
     bool all_hold = true;
-    if (runs == NULL) code = setup_fail(ERR_NO_MEMORY, NULL);
+    if (runs == NULL)
+        code = setup_fail(ERR_NO_MEMORY, NULL);
+
     signals_install();
     for (int i = 0; runs != NULL && i < total && code == EXIT_HOLDS; i++) {
         struct variant *world = &self.world[i / self.run_count];
@@ -334,11 +380,16 @@ static int compare_main(const struct options *options) {
         code = play(options, scenario, world->header, &runs[i]);
         all_hold &= runs[i].holds;
     }
+
     if (code == EXIT_HOLDS) {
-        if (options_word_index(options, "format", 0) == 0) print_table(&self);
-        else put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
-        if (!all_hold && options_has(options, "strict")) code = EXIT_VIOLATED;
+        if (options_word_index(options, "format", 0) == 0)
+            print_table(&self);
+        else
+            put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
+        if (!all_hold && options_has(options, "strict"))
+            code = EXIT_VIOLATED;
     }
+
     free(runs);
     free(scenario);
     return code;

@@ -24,8 +24,10 @@ static int exec_main(const struct options *options) {
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
         return setup_refuse(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
+
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
                                      options->operands + 1, &status, &info);
+
     /* We are halfway in a sandbox, so exit handlers must not run: LeakSanitizer's would hang. */
     _exit(err == ERR_NONE ? status : setup_fail(err, &info));
 }

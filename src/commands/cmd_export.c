@@ -69,13 +69,16 @@ static void refuse_late_window(void) {
 /* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
 static void add_node(uint8_t node, struct text *out) {
     text_add(out, subject->has_member_names ? names.of[node] : node_name(node));
-    if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).data);
+    if (header->programs.names[0] != '\0')
+        text_addf(out, " %s", header_name(header, node).data);
 }
 
 /* A program's message by its type, or "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
-    if (subject->names_messages) text_addf(out, "%s", event->message_type);
-    else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
+    if (subject->names_messages)
+        text_addf(out, "%s", event->message_type);
+    else
+        text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
 }
 
 /* ==== Mermaid: a sequence diagram with messages as arrows, and the story as notes.  Without a
@@ -116,8 +119,10 @@ static bool is_failure(const struct event *event) {
 
 static void keep_notes(struct chart *self, const struct story *story) {
     for (int i = 0; i < story->count && self->note_count < NOTES_MAX; i++) {
-        if (story->step[i].kind == STORY_VIOLATION) continue; /* its event says more */
-        if (story->step[i].t_us >= window.from_us) self->notes[self->note_count++] = story->step[i];
+        if (story->step[i].kind == STORY_VIOLATION)
+            continue; /* its event says more */
+        if (story->step[i].t_us >= window.from_us)
+            self->notes[self->note_count++] = story->step[i];
     }
 }
 
@@ -125,16 +130,21 @@ static void keep_notes(struct chart *self, const struct story *story) {
 static void rate_incident(struct chart *self) {
     enum interest interest = self->failed ? INTEREST_FAILURE : INTEREST_ANY;
     for (int i = 0; i < self->current.count && !self->failed; i++) {
-        if (self->current.step[i].kind == STORY_LEAD) interest = INTEREST_ELECTION;
+        if (self->current.step[i].kind == STORY_LEAD)
+            interest = INTEREST_ELECTION;
     }
+
     self->failed = false;
-    if (interest < self->interest || self->interest == INTEREST_FAILURE) return;
+    if (interest < self->interest || self->interest == INTEREST_FAILURE)
+        return;
+
     self->interest = interest;
     self->best = self->current;
 }
 
 static void end_incident(struct chart *self) {
-    if (window.given) keep_notes(self, &self->current);
+    if (window.given)
+        keep_notes(self, &self->current);
     rate_incident(self);
 }
 
@@ -143,11 +153,16 @@ static void track_incidents(struct chart *self, const struct event *event) {
     const struct story *story = &history_newest(&input->history)->story;
     const bool was_over = self->current.over;
     const bool is_new = story->count > 0 && story->step[0].first != self->current.step[0].first;
-    if (!was_over && is_new) end_incident(self);
-    if (!was_over || !story->over) self->current = *story;
+    if (!was_over && is_new)
+        end_incident(self);
+    if (!was_over || !story->over)
+        self->current = *story;
+
     self->failed |= is_failure(event);
-    if (!was_over && !is_new && story->over) end_incident(self);
-    if (was_over && story->over && self->failed) rate_incident(self); /* the failure showed later */
+    if (!was_over && !is_new && story->over)
+        end_incident(self);
+    if (was_over && story->over && self->failed)
+        rate_incident(self); /* the failure showed later */
 }
 
 /* Many characters have a meaning in Mermaid or in HTML, so all but a few become numbers. */
@@ -156,10 +171,13 @@ static void add_label(struct text *out, const char *words) {
         const unsigned char c = (unsigned char)*at;
         const bool plain =
             c >= 0x80 || (c >= '0' && c <= '9') || ((c | 32) >= 'a' && (c | 32) <= 'z');
+
         /* `wrap:` at the beginning of a text is a directive */
         const bool colon = c == ':' && at[1] == ' ' && (at == words || (at[-1] | 32) != 'p');
-        if (plain || colon || strchr(" .,()|/+-=!?'", c) != NULL) text_add_char(out, (char)c);
-        else text_addf(out, "#%u;", c);
+        if (plain || colon || strchr(" .,()|/+-=!?'", c) != NULL)
+            text_add_char(out, (char)c);
+        else
+            text_addf(out, "#%u;", c);
     }
 }
 
@@ -171,7 +189,8 @@ static struct short_text id_of(uint8_t node) {
 
 static void draw_line(struct chart *self, const struct text *line) {
     self->full |= self->out.length + line->length + self->reserve_bytes > self->out.bytes;
-    if (self->full) return;
+    if (self->full)
+        return;
     text_add(&self->out, line->data);
     text_add(&self->out, "\n");
 }
@@ -187,9 +206,13 @@ static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint
         text_add(&line, "<br/>");
         add_label(&line, remark);
     }
+
     const char *at = strstr(self->out.data + self->after_note, line.data);
-    while (at != NULL && at[line.length] != '\n') at = strstr(at + 1, line.data);
-    if (at != NULL) return;
+    while (at != NULL && at[line.length] != '\n')
+        at = strstr(at + 1, line.data);
+    if (at != NULL)
+        return;
+
     self->full |= self->arrows++ >= ARROWS_MAX;
     draw_line(self, &line);
 }
@@ -205,6 +228,7 @@ static void add_note_time(int64_t t_us, struct text *out) {
         logs_add_date(&header->logs, t_us, out);
         text_add_char(out, ' ');
     }
+
     logs_add_time(&header->logs, t_us, 0, out);
 }
 
@@ -212,10 +236,14 @@ static void add_note_time(int64_t t_us, struct text *out) {
 static void draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
     struct text line = text_local(LINE_BYTES);
     int first = 0, last = header->elect.nodes - 1;
-    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first])) first++;
-    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last])) last--;
+    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first]))
+        first++;
+    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last]))
+        last--;
+
     text_addf(&line, "    Note over %s", id_of(header->ring[first]).data);
-    if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).data);
+    if (last > first)
+        text_addf(&line, ",%s", id_of(header->ring[last]).data);
     text_add(&line, ": ");
     add_note_time(t_us, &line);
     text_add(&line, "<br/>");
@@ -229,7 +257,9 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
     for (; self->notes_drawn < self->note_count; self->notes_drawn++) {
         const struct story_step *step = &self->notes[self->notes_drawn];
         const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
-        if (step->t_us > t_us || (step->t_us == t_us && later)) break;
+        if (step->t_us > t_us || (step->t_us == t_us && later))
+            break;
+
         struct text words = text_local(120);
         story_step_describe(step, false, &words);
         draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.data);
@@ -250,6 +280,7 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
     } else if (!lost && state_acknowledged(state, event->to, event->t_us) != event->origin) {
         return true;
     }
+
     struct node_set *unreached = &self->unreached[event->from];
     const bool was_lost = set_has(*unreached, event->to);
     *unreached = lost ? set_with(*unreached, event->to) : set_without(*unreached, event->to);
@@ -260,9 +291,12 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
 static const char *later_drop(size_t number, const struct event *event) {
     static struct event next; /* large */
     for (size_t i = number + 1; i < input->history.count && i <= number + STEP_EVENTS; i++) {
-        if (history_get(&input->history, i, &next)->t_us > event->t_us) break;
-        if (next.kind == EVENT_DROP && next.id == event->id) return drop_table[next.reason].words;
+        if (history_get(&input->history, i, &next)->t_us > event->t_us)
+            break;
+        if (next.kind == EVENT_DROP && next.id == event->id)
+            return drop_table[next.reason].words;
     }
+
     return NULL;
 }
 
@@ -271,7 +305,9 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     const struct view *view = history_view(&input->history, &moment, number);
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
-    if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return;
+    if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event))
+        return;
+
     struct text words = text_local(200);
     const bool names_messages = subject->names_messages;
     if (!names_messages && event->message == MESSAGE_HEARTBEAT &&
@@ -282,9 +318,13 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     } else {
         add_message(event, &words);
     }
-    if (names_messages) term_describe(", ", event->term, &words);
+
+    if (names_messages)
+        term_describe(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
-    if (remark == NULL && !state->node[event->from].live) remark = "sent before it died";
+    if (remark == NULL && !state->node[event->from].live)
+        remark = "sent before it died";
+
     const bool dotted = !names_messages && event->message == MESSAGE_PRE_VOTE;
     const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");
     draw_arrow(self, event->from, shape, event->to, words.data, remark);
@@ -298,7 +338,8 @@ static void draw_run_event(struct chart *self, size_t number, const struct event
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
     event_describe(event, &note);
-    if (note.length > 0) draw_note(self, SET_EMPTY, event->t_us, note.data);
+    if (note.length > 0)
+        draw_note(self, SET_EMPTY, event->t_us, note.data);
 }
 
 /* A message is an arrow only if both of its ends are logged. */
@@ -310,11 +351,14 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
         const char *label = event->topic[0] != '\0' ? event->topic : "message";
         draw_arrow(self, event->from, "->>", event->node, text_temp("%s", label), NULL);
     }
-    if (logged_weight(event) < WEIGHT_STORY) return;
+
+    if (logged_weight(event) < WEIGHT_STORY)
+        return;
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
     logged_describe(header, &names, event, false, &note);
-    if (is_line && event->logged.inferred) text_add(&note, " (inferred)");
+    if (is_line && event->logged.inferred)
+        text_add(&note, " (inferred)");
     if (note.length > 0)
         draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.data);
 }
@@ -357,14 +401,18 @@ static void draw_participants(struct text *out) {
     chart_style()->add_title(&title);
     text_add(out, "sequenceDiagram\n    title ");
     add_label(out, title.data);
+
     for (const uint8_t *node = header->ring; node < header->ring + header->elect.nodes; node++) {
         struct text name = text_local(200);
         add_node(*node, &name);
         text_addf(out, "\n    participant %s", id_of(*node).data);
-        if (!subject->has_member_names && header->programs.names[0] == '\0') continue;
+        if (!subject->has_member_names && header->programs.names[0] == '\0')
+            continue;
+
         text_add(out, " as ");
         add_label(out, name.data);
     }
+
     text_add(out, "\n");
 }
 
@@ -402,14 +450,18 @@ static void draw_events(struct chart *self) {
         for (int i = 0; i < story->count; i++)
             window.to_us = time_max(window.to_us, story->step[i].last_us);
     }
+
     const size_t end = history_until(&input->history, window.to_us);
     for (; number < end && !self->full; number++) {
         const struct event *event = history_get(&input->history, number, &input->event);
         draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
         chart_style()->draw_event(self, number, event);
     }
-    if (self->full) end_full_chart(self, input->event.t_us);
-    else draw_notes(self, number, window.to_us, false);
+
+    if (self->full)
+        end_full_chart(self, input->event.t_us);
+    else
+        draw_notes(self, number, window.to_us, false);
 }
 
 static void export_mermaid(void) {
@@ -418,15 +470,21 @@ static void export_mermaid(void) {
     self.current.over = true;
     self.reserve_bytes = ENDING_BYTES;
     self.out = text_in(self.buffer, CHART_BYTES_MAX);
+
     while (trace_input_keep_next(input)) {
-        if (chart_style()->shows_one_incident) track_incidents(&self, &input->event);
+        if (chart_style()->shows_one_incident)
+            track_incidents(&self, &input->event);
     }
-    if (!self.current.over) end_incident(&self);
-    if (trace_input_failed(input)) return;
+
+    if (!self.current.over)
+        end_incident(&self);
+    if (trace_input_failed(input))
+        return;
     if (window.from_us > input->recording.t_us) {
         refuse_late_window();
         return;
     }
+
     draw_participants(&self.out);
     draw_events(&self);
     fputs("```mermaid\n", stdout);
@@ -480,7 +538,9 @@ static void begin_record(struct writer *out, const char *phase, int track, const
     writer_put(out, "ph", phase);
     writer_put(out, "pid", 1);
     writer_put(out, "tid", track + 1); /* Perfetto puts 1 first, and then sorts by number */
-    if (category == NULL) return;
+    if (category == NULL)
+        return;
+
     writer_put(out, "cat", category);
     writer_put(out, "ts", t_us);
 }
@@ -490,8 +550,11 @@ static void put_metadata(struct writer *out, const char *what, int track, const 
     begin_record(out, "M", track, NULL, 0);
     writer_put(out, "name", what);
     writer_begin(out, "args", '{');
-    if (name != NULL) writer_put(out, "name", name);
-    else writer_put(out, "sort_index", track);
+    if (name != NULL)
+        writer_put(out, "name", name);
+    else
+        writer_put(out, "sort_index", track);
+
     writer_end(out);
     writer_end(out);
 }
@@ -521,10 +584,14 @@ static void begin_timeline(struct timeline *self) {
     writer_begin(out, "traceEvents", '[');
     put_metadata(out, "process_name", 0,
                  header->scenario[0] != '\0' ? header->scenario : "ringleader");
+
     for (int track = 0; track <= header->elect.nodes; track++) {
         struct text name = text_local(NAME_BYTES);
-        if (track > 0) add_node(header->ring[track - 1], &name);
-        else text_add(&name, self->style->first_track);
+        if (track > 0)
+            add_node(header->ring[track - 1], &name);
+        else
+            text_add(&name, self->style->first_track);
+
         put_metadata(out, "thread_name", track, name.data);
         put_metadata(out, "thread_sort_index", track, NULL);
     }
@@ -536,14 +603,19 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     const struct state_node *node = &state->node[id];
     enum node_status status = state_status(state, id, t_us);
     const char *reported = view->reported[id].role;
-    if (status == STATUS_DOWN) return; /* a gap */
-    if (status == STATUS_LAPSED) status = STATUS_LEADER;
+    if (status == STATUS_DOWN)
+        return; /* a gap */
+    if (status == STATUS_LAPSED)
+        status = STATUS_LEADER;
+
     text_addf(&out[0], "%s",
               status == STATUS_STALLED || reported[0] == '\0' ? status_word(status) : reported);
     if (status == STATUS_LEADER || status == STATUS_CANDIDATE)
         term_describe(", ", node->term, &out[0]);
-    if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER) text_add(&out[1], "lease");
-    if (node->role != ROLE_FOLLOWER) return;
+    if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER)
+        text_add(&out[1], "lease");
+    if (node->role != ROLE_FOLLOWER)
+        return;
     if (t_us < node->promise_us && node->voted != NODE_NONE)
         text_addf(&out[1], "vote promised to %s", node_name(node->voted));
     else if (!subject->has_promises && node->follows != NODE_NONE)
@@ -572,7 +644,9 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     const uint8_t member = (uint8_t)(track - 1);
     const uint32_t term = view->state->node[member].term;
     text_add(&out[0], member_status_info[view->state->logs.member[member].status].word);
-    if (term != TERM_NONE) text_addf(&out[0], ", %s %u", view->header.logs.term, term);
+    if (term != TERM_NONE)
+        text_addf(&out[0], ", %s %u", view->header.logs.term, term);
+
     logs_remark(view, &names, member, &out[1]);
 }
 
@@ -583,17 +657,22 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
         struct text name[SLICE_DEPTH] = { text_local(SLICE_NAME_BYTES),
                                           text_local(SLICE_NAME_BYTES) };
         bool ends = false; /* an inner slice ends with the outer one */
-        if (!is_end) self->style->name_slices(self, track, name);
+        if (!is_end)
+            self->style->name_slices(self, track, name);
+
         for (int i = 0; i < SLICE_DEPTH; i++) {
             struct open_slice *slice = &self->slice[track][i];
             ends |= !text_equal(slice->name, name[i].data);
-            if (!ends) continue;
+            if (!ends)
+                continue;
+
             if (slice->name[0] != '\0') {
                 begin_record(&self->out, "X", track, "state", slice->from_us);
                 writer_put(&self->out, "dur", t_us - slice->from_us);
                 writer_put(&self->out, "name", slice->name);
                 writer_end(&self->out);
             }
+
             text_copy(slice->name, sizeof slice->name, name[i].data);
             slice->from_us = t_us;
         }
@@ -608,6 +687,7 @@ static void pass_time(struct timeline *self, int64_t until_us) {
         self->begun = true;
         update_slices(self, window.from_us, false);
     }
+
     for (int64_t next_us;
          self->begun && (next_us = state_next_change(&self->state, self->now_us)) < until_us;)
         update_slices(self, next_us, false);
@@ -621,13 +701,17 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
     const int track = node < self->view.nodes ? self->view.place[node] + 1 : 0;
     begin_record(out, flow != NULL ? "X" : "i", track, flow != NULL ? "message" : "event",
                  self->now_us);
-    if (flow != NULL) writer_put(out, "dur", 0);
-    else writer_put(out, "s", "t");
+    if (flow != NULL)
+        writer_put(out, "dur", 0);
+    else
+        writer_put(out, "s", "t");
+
     writer_put(out, "name", name);
     if (flow != NULL) {
         writer_seed(out, "bind_id", event->id, NULL); /* any string of digits */
         writer_bool(out, flow, true, NULL);
     }
+
     writer_begin(out, "args", '{');
     writer_put(out, "seq", event->seq); /* for `why --seq` */
 }
@@ -638,24 +722,33 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
     struct text name = text_local(SLICE_NAME_BYTES);
     struct writer *out = &self->out;
-    if (event->message == MESSAGE_HOPACK) return;
+    if (event->message == MESSAGE_HOPACK)
+        return;
+
     if (sends || event->kind == EVENT_DELIVER || (drop && flight != NULL)) {
         /* an arrow that began before the window has no other end */
         const char *flow = flight != NULL && flight->sent_us >= window.from_us ? "flow_in" : NULL;
-        if (drop) text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
+        if (drop)
+            text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
+
         add_message(event, &name);
         begin_instant(self, event, sends ? event->from : event->to, name.data,
                       sends ? "flow_out" : flow);
         if (sends && event->message == MESSAGE_HEARTBEAT && !set_is_empty(event->votes))
             writer_put(out, "votes", short_set(event->votes).data);
-        if (sends && event->why != WHY_NONE) writer_put(out, "why", reason_table[event->why].words);
-        if (drop) writer_put(out, "why", drop_table[event->reason].words);
+        if (sends && event->why != WHY_NONE)
+            writer_put(out, "why", reason_table[event->why].words);
+        if (drop)
+            writer_put(out, "why", drop_table[event->reason].words);
     } else {
-        if (history_kind(event) == HISTORY_ROUTINE) return;
-        if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE) return;
+        if (history_kind(event) == HISTORY_ROUTINE)
+            return;
+        if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE)
+            return;
         event_describe_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.data, NULL);
     }
+
     writer_end(out);
     writer_end(out);
 }
@@ -666,18 +759,23 @@ static void put_source(struct writer *out, const struct event *event) {
     logs_add_moment(&header->logs, event->t_us, &time);
     writer_put(out, "time", time.data);
     writer_bool(out, "inferred", event->logged.inferred, NULL);
-    if (event->logged.text[0] == '\0') return;
+    if (event->logged.text[0] == '\0')
+        return;
+
     writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->log_line));
     writer_put(out, "line", event->logged.text);
 }
 
 static void put_logged_instant(struct timeline *self, const struct event *event) {
-    if (history_kind(event) == HISTORY_ROUTINE) return;
+    if (history_kind(event) == HISTORY_ROUTINE)
+        return;
 
     struct text name = text_local(SLICE_NAME_BYTES);
     logged_describe(header, &names, event, false, &name);
     begin_instant(self, event, event->node, name.data, NULL);
-    if (event->kind == EVENT_LOG) put_source(&self->out, event);
+    if (event->kind == EVENT_LOG)
+        put_source(&self->out, event);
+
     writer_end(&self->out);
     writer_end(&self->out);
 }
@@ -706,21 +804,27 @@ static void export_perfetto(void) {
     state_init(&self.state, header);
     view_init(&self.view, header, &self.state);
     begin_timeline(&self);
+
     while (trace_input_next(input) && event->t_us <= window.to_us) {
-        if (event->t_us > self.now_us) pass_time(&self, event->t_us);
+        if (event->t_us > self.now_us)
+            pass_time(&self, event->t_us);
         self.now_us = event->t_us;
         self.begun |= event->t_us >= window.from_us;
-        if (self.begun) self.style->put_instant(&self, event);
+        if (self.begun)
+            self.style->put_instant(&self, event);
+
         view_event(&self.view, event);
         state_event(&self.state, event);
         output_note(stdout);
     }
+
     pass_time(&self, input->recording.t_us > window.to_us ? window.to_us + 1 : self.now_us);
     update_slices(&self, self.now_us + 1, true);
     fputc('\n', stdout);
     writer_end(&self.out);
     writer_end(&self.out);
-    if (input->err == ERR_NONE && !self.begun) refuse_late_window();
+    if (input->err == ERR_NONE && !self.begun)
+        refuse_late_window();
 }
 
 /* ==== The command */
@@ -729,8 +833,11 @@ static enum err read_window(const struct options *options, struct err_info *info
     window = (struct window){ 0, TIME_NEVER,
                               options_has(options, "from") || options_has(options, "to") };
     enum err err = options_moment(options, "from", header, &window.from_us, info);
-    if (err == ERR_NONE) err = options_moment(options, "to", header, &window.to_us, info);
-    if (err != ERR_NONE || window.from_us <= window.to_us) return err;
+    if (err == ERR_NONE)
+        err = options_moment(options, "to", header, &window.to_us, info);
+    if (err != ERR_NONE || window.from_us <= window.to_us)
+        return err;
+
     return err_describe(info, ERR_USAGE, "export: --from %s is later than --to %s",
                         options_text(options, "from"), options_text(options, "to"));
 }
@@ -739,12 +846,19 @@ static int export_main(const struct options *options) {
     const bool is_mermaid = options_word_index(options, "format", 0) == 0;
     input = trace_input_open(options);
     header = &input->recording.header;
-    if (!trace_input_failed(input)) input->err = read_window(options, &input->info);
-    if (trace_input_failed(input)) return trace_input_close(input);
+    if (!trace_input_failed(input))
+        input->err = read_window(options, &input->info);
+    if (trace_input_failed(input))
+        return trace_input_close(input);
+
     subject = &subject_info[header->subject];
-    if (subject->has_member_names) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
-    if (is_mermaid) export_mermaid();
-    else export_perfetto();
+    if (subject->has_member_names)
+        names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
+    if (is_mermaid)
+        export_mermaid();
+    else
+        export_perfetto();
+
     return trace_input_close(input);
 }
 

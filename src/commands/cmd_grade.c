@@ -184,12 +184,16 @@ static const struct options *begin_line(const struct grading *self, const char *
     struct err_info info;
     int count = 0;
     *out = (struct finding){ .broken = PROPERTY_COUNT };
-    if (self->exit != EXIT_HOLDS) return NULL;
+    if (self->exit != EXIT_HOLDS)
+        return NULL;
+
     char *rest =
         text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
-    while ((argv[count] = strsep(&rest, " ")) != NULL) ENSURE(++count < (int)COUNT_OF(argv));
+    while ((argv[count] = strsep(&rest, " ")) != NULL)
+        ENSURE(++count < (int)COUNT_OF(argv));
     ENSURE(options_parse(&options, count, argv, &info) == ERR_NONE);
     settings_override(&options.settings, &self->options->settings);
+
     const uint64_t jobs =
         options_number(&options, "jobs", (uint64_t)options_jobs(self->options, JOBS_MAX));
     options_set(&options, (struct option_value){ "jobs", .number = jobs });
@@ -200,19 +204,22 @@ static const struct options *begin_line(const struct grading *self, const char *
         text_add_char(&command, ' ');
         text_add_shell_word(&command, operand);
     }
+
     settings_print_program(&self->options->settings, &command);
     return &options;
 }
 
 /* What a clock or a signal has decided must not cost a point: it ends the grading instead. */
 static void end_line(struct grading *self, const struct finding *found) {
-    if (self->exit != EXIT_HOLDS) return;
+    if (self->exit != EXIT_HOLDS)
+        return;
     if (signals_pending() != 0) {
         self->exit = EXIT_SIGNAL_BASE + signals_pending();
     } else if (programs_launcher.timed_out || signals_interrupt()) {
         self->exit = EXIT_INCONCLUSIVE;
         self->too_slow = signals_interrupt();
-        if (!self->too_slow && found->broken == PROPERTY_N1) self->silent = *found;
+        if (!self->too_slow && found->broken == PROPERTY_N1)
+            self->silent = *found;
     }
 }
 
@@ -221,12 +228,17 @@ static bool try_run(struct grading *self, const char *words, const struct scenar
                     const char *source, struct finding *out) {
     static struct outcome outcome; /* large */
     const struct options *options = begin_line(self, words, source, out);
-    if (options == NULL) return false;
+    if (options == NULL)
+        return false;
+
     const int code = scenario_job_run_silently(options, scenario, source, &outcome);
     out->holds = code == EXIT_HOLDS;
-    if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT) self->exit = code;
+    if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT)
+        self->exit = code;
+
     /* a program that misbehaves explains whatever else has failed */
-    if (outcome.misbehaviour[0] != '\0') out->broken = PROPERTY_N1;
+    if (outcome.misbehaviour[0] != '\0')
+        out->broken = PROPERTY_N1;
     out->unexpected = !outcome.violated_first;
     text_copy(out->seen, sizeof out->seen,
               out->broken == PROPERTY_N1 ? outcome.misbehaviour : outcome.failure[0].text);
@@ -243,6 +255,7 @@ static void try_failover(struct grading *self, struct finding *out) {
     struct statement_error error;
     const char *text = text_temp("%s\n%s\n%s\n", lines[0], lines[1], lines[2]);
     ENSURE(scenario_parse(text, strlen(text), "stdin", &scenario, &error, 1) == 0);
+
     const bool met = try_run(self, "run -q --engine sim --seed 1 -n 3", &scenario, "-", out);
     out->holds = met && out->broken != PROPERTY_N1;
     struct text piped = text_local(sizeof out->command);
@@ -261,8 +274,11 @@ static void try_sweep(struct grading *self, struct finding *out) {
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
     text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
     settings_print_options(&settings, &words);
+
     const struct options *options = begin_line(self, words.data, NULL, out);
-    if (options == NULL) return;
+    if (options == NULL)
+        return;
+
     sweep_request_read(&sum.request, options);
     const struct sweep_options how = options_sweep(options);
     self->exit = setup_fail(sweep_run(&sum, &how, &info), &info);
@@ -273,6 +289,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
         out->broken = property_by_name(sum.failures->property);
         text_copy(out->command, sizeof out->command, sum.failures->replay);
     }
+
     free(sum.failures);
     end_line(self, out);
 }
@@ -283,8 +300,10 @@ static enum err check_silently(const struct options *options, struct finding *ou
     static struct check check; /* large */
     struct check_request request;
     enum err err = check_request_read(&request, options, info);
-    if (err == ERR_NONE) err = check_run(&check, &request, NULL, info);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = check_run(&check, &request, NULL, info);
+    if (err != ERR_NONE)
+        return err;
 
     const uint32_t first_term = check.program.first_term;
     out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
@@ -299,10 +318,15 @@ static enum err check_silently(const struct options *options, struct finding *ou
 static void try_check(struct grading *self, const char *words, struct finding *out) {
     struct err_info info = { "" };
     const struct options *options = begin_line(self, words, NULL, out);
-    if (options == NULL) return;
+    if (options == NULL)
+        return;
+
     const enum err err = check_silently(options, out, &info);
-    if (err == ERR_USAGE || err == ERR_BUDGET) text_copy(out->seen, sizeof out->seen, info.text);
-    else self->exit = setup_fail(err, &info);
+    if (err == ERR_USAGE || err == ERR_BUDGET)
+        text_copy(out->seen, sizeof out->seen, info.text);
+    else
+        self->exit = setup_fail(err, &info);
+
     end_line(self, out);
 }
 
@@ -315,19 +339,28 @@ static void search_once(struct grading *self, enum grade_search search) {
     struct finding *of = self->searched[search];
     struct text words = text_local(200);
     uint32_t open = 0;
+
     /* with more jobs the limit on states would not end the search at the same place every time */
     text_addf(&words, "check -j 1%s", searches[search].options);
-    if (searches[search].first_election) text_addf(&words, " --terms %d", self->first_term);
+    if (searches[search].first_election)
+        text_addf(&words, " --terms %d", self->first_term);
+
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        if ((searches[search].properties >> i & 1) == 0 || of[i].command[0] != '\0') continue;
+        if ((searches[search].properties >> i & 1) == 0 || of[i].command[0] != '\0')
+            continue;
         text_addf(&words, " --property %s", property_name(i));
         open |= 1u << i;
     }
+
     try_check(self, words.data, &found);
-    if (found.first_term > 0 && search == SEARCH_CALM) self->first_term = found.first_term;
-    if ((open >> found.broken & 1) != 0) open = 1u << found.broken;
+    if (found.first_term > 0 && search == SEARCH_CALM)
+        self->first_term = found.first_term;
+    if ((open >> found.broken & 1) != 0)
+        open = 1u << found.broken;
+
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if ((open >> i & 1) != 0) of[i] = found;
+        if ((open >> i & 1) != 0)
+            of[i] = found;
     }
 }
 
@@ -337,9 +370,12 @@ static const struct finding *search_for(struct grading *self, enum grade_search 
     const enum grade_search deeper = searches[search].deeper;
     if (search == SEARCH_CRASH) { /* all its behaviours are among those of the other one */
         const struct finding *wider = search_for(self, SEARCH_MID_ANSWER, property);
-        if (wider->holds) return wider;
+        if (wider->holds)
+            return wider;
     }
-    while (found->command[0] == '\0' && self->exit == EXIT_HOLDS) search_once(self, search);
+
+    while (found->command[0] == '\0' && self->exit == EXIT_HOLDS)
+        search_once(self, search);
     const bool goes_deeper = found->holds && !found->complete && deeper != SEARCH_COUNT &&
                              (searches[deeper].properties >> property & 1) != 0;
     return goes_deeper ? search_for(self, deeper, property) : found;
@@ -370,35 +406,46 @@ static void mark_by_check(struct grading *self, struct mark *mark, enum grade_se
 
 /* False: `mark` gets no points, because `other` has none. */
 static bool depend_on(struct mark *mark, const struct mark *other) {
-    if (other->result == MARK_HOLDS) return true;
+    if (other->result == MARK_HOLDS)
+        return true;
     mark->result = MARK_BLOCKED;
     mark->cause = other->result == MARK_BLOCKED ? other->cause : other;
     return false;
 }
 
 static void show_progress(const char *title) {
-    if (isatty(STDERR_FILENO) != 0) print(stderr, "\r%s\033[K", title);
+    if (isatty(STDERR_FILENO) != 0)
+        print(stderr, "\r%s\033[K", title);
 }
 
 /* Regardless of the step that it belongs to. */
 static const struct mark *mark_criterion(struct grading *self, enum criterion criterion) {
     const struct grading_rule *rule = &rules[criterion];
     struct mark *mark = &self->mark[criterion];
-    if (mark->result != MARK_OPEN) return mark;
+    if (mark->result != MARK_OPEN)
+        return mark;
     if (rule->depends_on != CRITERION_COUNT &&
         !depend_on(mark, mark_criterion(self, rule->depends_on)))
         return mark;
+
     show_progress(mark->title);
     if (rule->search == SEARCH_COUNT) {
-        if (criterion == CRITERION_FAILOVER) try_failover(self, &mark->finding);
-        else try_sweep(self, &mark->finding);
+        if (criterion == CRITERION_FAILOVER)
+            try_failover(self, &mark->finding);
+        else
+            try_sweep(self, &mark->finding);
+
         mark->result = mark->finding.holds ? MARK_HOLDS : MARK_FAILS;
         mark->missing = mark->finding.broken == PROPERTY_N1 ? misbehaves : rule->missing;
         return mark;
     }
+
     mark_by_check(self, mark, rule->search, rule);
-    if (mark->result != MARK_HOLDS) return mark;
-    if (criterion == CRITERION_MAJORITY) mark_by_check(self, mark, SEARCH_FIVE, rule);
+    if (mark->result != MARK_HOLDS)
+        return mark;
+    if (criterion == CRITERION_MAJORITY)
+        mark_by_check(self, mark, SEARCH_FIVE, rule);
+
     /* if `check` cannot judge recovery, the sweep has to: it waits for a leader, too */
     if (criterion == CRITERION_RECOVERY && mark->finding.unjudged.why[PROPERTY_L1] != UNJUDGED_NOT)
         (void)depend_on(mark, mark_criterion(self, CRITERION_SWEEP));
@@ -410,23 +457,33 @@ static const struct mark *mark_step(struct grading *self, int step) {
     const bool seeded = settings_have(&scenario->header, SETTING_SEED);
     struct mark *mark = &self->mark[MARK_OF_STEP + step];
     struct finding *found = &mark->finding;
-    if (mark->result != MARK_OPEN) return mark;
+    if (mark->result != MARK_OPEN)
+        return mark;
+
     show_progress(mark->title);
     for (uint64_t i = 1; i <= (seeded ? 1 : STEP_SEEDS); i++) {
         struct text words = text_local(100);
         text_addf(&words, "run -q --engine sim --seed %" PRIu64,
                   seeded ? scenario->header.seed : i);
-        if (step > 0) text_addf(&words, " --step %d", step);
+        if (step > 0)
+            text_addf(&words, " --step %d", step);
+
         (void)try_run(self, words.data, scenario, self->options->operands[0], found);
         end_line(self, found);
-        if (found->holds) continue;
+        if (found->holds)
+            continue;
+
         mark->result = MARK_FAILS;
-        if (found->broken == PROPERTY_N1) mark->missing = misbehaves;
+        if (found->broken == PROPERTY_N1)
+            mark->missing = misbehaves;
         else if (found->unexpected)
             mark->missing = "The nodes do not do what the scenario expects.";
-        else mark->missing = "The scenario shows something that must never happen.";
+        else
+            mark->missing = "The scenario shows something that must never happen.";
+
         return mark;
     }
+
     mark->result = MARK_HOLDS;
     for (int i = 0; i < scenario->count; i++) {
         const struct scenario_line *line = &scenario->line[i];
@@ -434,6 +491,7 @@ static const struct mark *mark_step(struct grading *self, int step) {
             line->statement.kind == STATEMENT_EXPECT)
             return mark;
     }
+
     /* a program that does nothing would pass a step that expects nothing */
     (void)depend_on(mark, mark_criterion(self, CRITERION_FAILOVER));
     return mark;
@@ -453,23 +511,30 @@ static void mark_all(struct grading *self) {
                                      step, .points = points_count(&exercise->step[step].points) };
 
     const struct mark *first = mark_step(self, first_step);
+
     /* If the program does not repeat itself, any points would be luck. */
     for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT; i++) {
-        if (self->mark[i].result == MARK_OPEN) (void)depend_on(&self->mark[i], first);
+        if (self->mark[i].result == MARK_OPEN)
+            (void)depend_on(&self->mark[i], first);
     }
-    for (int step = 2; step <= exercise->step_count; step++) (void)mark_step(self, step);
+
+    for (int step = 2; step <= exercise->step_count; step++)
+        (void)mark_step(self, step);
+
     /* A step whose own scenario fails gives no points at all.  Its criteria are blocked in a second
      * pass, when no other one depends on them any more. */
     for (int pass = 0; pass < 2; pass++) {
         for (enum criterion i = 0; i < CRITERION_COUNT; i++) {
             struct mark *mark = &self->mark[i];
-            if (mark->points == 0) continue;
+            if (mark->points == 0)
+                continue;
             if (mark->step == 0 || steps[mark->step].result != MARK_FAILS)
                 (void)mark_criterion(self, i);
             else if (pass == 1 && (mark->result == MARK_OPEN || mark->result == MARK_HOLDS))
                 (void)depend_on(mark, &steps[mark->step]);
         }
     }
+
     show_progress("");
 }
 
@@ -480,8 +545,11 @@ enum { COLUMNS = 80, INDENT = 9 };
 static void put_wrapped(struct writer *out, const char *words) {
     for (size_t length; *words != '\0'; words += length + strspn(words + length, " ")) {
         length = text_fit(words, COLUMNS - INDENT);
-        while (length > 0 && words[length] != ' ' && words[length] != '\0') length--;
-        if (length == 0) length = strcspn(words, " ");
+        while (length > 0 && words[length] != ' ' && words[length] != '\0')
+            length--;
+        if (length == 0)
+            length = strcspn(words, " ");
+
         struct text line = text_local(700);
         text_add_n(&line, words, length);
         writer_text(out, "%*s%s\n", INDENT, "", line.data);
@@ -494,11 +562,14 @@ static void put_finding(struct writer *out, const char *missing, const struct fi
     char seen[sizeof "seen: " + sizeof finding->seen];
     writer_put(out, "missing", missing);
     put_wrapped(out, missing);
-    if (!in_text && !out->json) return;
+    if (!in_text && !out->json)
+        return;
+
     if (finding->seen[0] != '\0') {
         writer_put(out, "seen", finding->seen);
         put_wrapped(out, text_format(seen, sizeof seen, "seen: %s", finding->seen));
     }
+
     if (finding->command[0] != '\0')
         writer_show(out, "command", finding->command, "         look: %s\n");
 }
@@ -514,9 +585,11 @@ static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat
     writer_show(out, "title", mark->title, "%s\n");
     writer_put(out, "step", mark->step);
     writer_put(out, "result", result_names[mark->result]);
+
     if (mark->result == MARK_BLOCKED) {
         text_addf(&missing, "No points without `%s`", mark->cause->name);
-        if (mark->cause->step > 0) text_addf(&missing, " of step %d", mark->cause->step);
+        if (mark->cause->step > 0)
+            text_addf(&missing, " of step %d", mark->cause->step);
         text_add(&missing, ".");
         put_finding(out, missing.data, &mark->cause->finding, false);
     } else if (mark->result != MARK_HOLDS) {
@@ -524,6 +597,7 @@ static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat
                   mark->missing);
         put_finding(out, missing.data, &mark->finding, !is_repeat);
     }
+
     writer_end(out);
 }
 
@@ -538,9 +612,11 @@ static int sort_marks(const struct grading *self, const struct mark *out[MARK_CO
             bool matters = mark->points > 0;
             for (int k = 0; k < MARK_COUNT; k++)
                 matters |= self->mark[k].points > 0 && self->mark[k].cause == mark;
-            if (matters && mark->step == step % steps) out[count++] = mark;
+            if (matters && mark->step == step % steps)
+                out[count++] = mark;
         }
     }
+
     return count;
 }
 
@@ -551,7 +627,9 @@ static int put_points(struct writer *out, const struct grading *self) {
     const int count = sort_marks(self, marks);
     int points = 0, most = 0;
     writer_begin(out, "steps", '[');
-    for (int i = 1; i <= exercise->step_count; i++) writer_put(out, NULL, exercise->step[i].title);
+    for (int i = 1; i <= exercise->step_count; i++)
+        writer_put(out, NULL, exercise->step[i].title);
+
     writer_end(out);
     writer_begin(out, "properties", '[');
     for (int i = 0; i < count; i++) {
@@ -563,11 +641,15 @@ static int put_points(struct writer *out, const struct grading *self) {
                          text_equal(marks[k]->finding.seen, mark->finding.seen);
         if (begins_step && mark->step > 0)
             writer_text(out, "Step %d: %s\n", mark->step, exercise->step[mark->step].title);
-        else if (begins_step && i > 0) writer_text(out, "Outside the steps\n");
+        else if (begins_step && i > 0)
+            writer_text(out, "Outside the steps\n");
+
         put_mark(out, mark, is_repeat);
-        if (mark->result == MARK_HOLDS) points += mark->points;
+        if (mark->result == MARK_HOLDS)
+            points += mark->points;
         most += mark->points;
     }
+
     writer_end(out);
     writer_text(out, "%s  %s: ", points == most ? "PASS" : "FAIL", self->scenario->header.name);
     writer_show(out, "points", points, "%s of ");
@@ -578,7 +660,9 @@ static int put_points(struct writer *out, const struct grading *self) {
 static int put_report(const struct grading *self) {
     struct writer out = { .out = stdout, .json = options_json(self->options) };
     int code = self->exit;
-    if (code != EXIT_HOLDS && code != EXIT_INCONCLUSIVE) return code;
+    if (code != EXIT_HOLDS && code != EXIT_INCONCLUSIVE)
+        return code;
+
     writer_begin(&out, NULL, '{');
     writer_put(&out, "exercise", self->scenario->header.name);
     writer_put(&out, "program", self->options->settings.programs.command);
@@ -596,6 +680,7 @@ static int put_report(const struct grading *self) {
                   "or taken: fix a program that hangs, and grade a slow one on a faster machine.",
             &self->silent, true);
     }
+
     writer_put(&out, "exit", code);
     writer_put(&out, "version", program_version);
     writer_end(&out);
@@ -611,8 +696,10 @@ static int grade_main(const struct options *options) {
         return setup_refuse("grade: which program? ringleader grade SCENARIO -- python3 node.py");
     if (text_equal(source, "-"))
         return setup_refuse("grade: the commands that it prints need a file, not stdin");
+
     struct scenario *scenario = setup_load(source, &wrong);
-    if (scenario != NULL) (void)setup_header(&options->settings, scenario, source, &header, &wrong);
+    if (scenario != NULL)
+        (void)setup_header(&options->settings, scenario, source, &header, &wrong);
     int code = diagnostics_print(&wrong);
     if (scenario != NULL && code == EXIT_HOLDS) {
         self.options = options;
@@ -624,6 +711,7 @@ static int grade_main(const struct options *options) {
         mark_all(&self);
         code = put_report(&self);
     }
+
     free(scenario);
     return code;
 }

@@ -17,8 +17,11 @@ static bool topic(int nth, const char **word, const char **help) {
         *help = manual_pages[nth].title;
         return true;
     }
+
     const struct subcommand *command = subcommands[nth - manual_page_count];
-    if (command == NULL) return false;
+    if (command == NULL)
+        return false;
+
     *word = command->name;
     *help = command->summary;
     return true;
@@ -32,8 +35,11 @@ static int help_main(const struct options *options) {
         return setup_refuse(
             "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", name,
             subcommand_suggest(&cmd_help, name));
-    if (page != NULL) print_lines(stdout, page->bytes); /* laid out by assets/embed.sh */
-    else help_print(command);
+    if (page != NULL)
+        print_lines(stdout, page->bytes); /* laid out by assets/embed.sh */
+    else
+        help_print(command);
+
     return EXIT_HOLDS;
 }
 

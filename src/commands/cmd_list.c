@@ -30,6 +30,7 @@ static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
     struct statement_error error;
+
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
                          scenario_suits(&scenario, &programs, &error, 1) == 0;
@@ -142,16 +143,22 @@ static bool list_name(int nth, const char **word, const char **help) {
 static int list_main(const struct options *options) {
     const struct list *list = lists;
     if (options->operand_count == 0) {
-        for (; list->name != NULL; list++) print(stdout, "%-26s %s\n", list->name, list->help);
+        for (; list->name != NULL; list++)
+            print(stdout, "%-26s %s\n", list->name, list->help);
         return EXIT_HOLDS;
     }
+
     const char *name = options->operands[0];
-    while (list->name != NULL && !text_equal(list->name, name)) list++;
+    while (list->name != NULL && !text_equal(list->name, name))
+        list++;
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
                             name, subcommand_suggest(&cmd_list, name));
-    if (list->print == NULL) print_lines(stdout, help_text(name));
-    else list->print(&(struct manual){ .out = stdout, .width = list->width });
+    if (list->print == NULL)
+        print_lines(stdout, help_text(name));
+    else
+        list->print(&(struct manual){ .out = stdout, .width = list->width });
+
     return EXIT_HOLDS;
 }
 

@@ -22,6 +22,7 @@ static void print_template(FILE *out, const char *path) {
         text_add_n(&whole, at, (size_t)(next - at));
         text_add_argument(&whole, path);
     }
+
     text_add(&whole, at);
     print_lines(out, whole.data);
 }
@@ -35,6 +36,7 @@ static int new_main(const struct options *options) {
     struct err_info info;
     if (options->program != NULL && original == NULL)
         return setup_refuse("new: after -- comes the system to copy (ringleader list systems)");
+
     if (is_scenario) {
         text_add_n(&name, base, (size_t)(dot - base));
         original = builtin_find(name.data);
@@ -49,11 +51,16 @@ static int new_main(const struct options *options) {
     }
 
     FILE *out = output_new(path, false, &info);
-    if (out == NULL) return setup_fail(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
-    if (original != NULL) print_lines(out, original->bytes);
-    else print_template(out, path);
+    if (out == NULL)
+        return setup_fail(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
+    if (original != NULL)
+        print_lines(out, original->bytes);
+    else
+        print_template(out, path);
+
     const enum err err = output_close(out, path, &info);
-    if (err != ERR_NONE || is_scenario) return setup_fail(err, &info);
+    if (err != ERR_NONE || is_scenario)
+        return setup_fail(err, &info);
 
     (void)chmod(path, 0755);
     text_add_shell_word(&quoted, path);
@@ -64,6 +71,7 @@ static int new_main(const struct options *options) {
               "watch it: ringleader -n 3 -- python3 %s\n"
               "test it:  ringleader run leader-dies --engine sim -- python3 %s\n",
               quoted.data, quoted.data);
+
     return EXIT_HOLDS;
 }
 

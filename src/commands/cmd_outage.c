@@ -23,7 +23,8 @@
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
     enum err err = logs_load(&reader, options_text(options, "rules"), NULL, 0, info);
-    if (err == ERR_NONE) err = explain_log_line(reader, options_text(options, "explain"), info);
+    if (err == ERR_NONE)
+        err = explain_log_line(reader, options_text(options, "explain"), info);
     log_reader_close(reader);
     return err;
 }
@@ -34,10 +35,15 @@ static enum err write_trace(struct trace_source *recording, const struct options
     const char *path = options_text(options, "trace");
     struct trace_file trace;
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (err == ERR_NONE) err = trace_source_make_events(recording);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = trace_source_make_events(recording);
+    if (err != ERR_NONE)
+        return err;
+
     FILE *file = output_open(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (file == NULL) return ERR_WRITE;
+    if (file == NULL)
+        return ERR_WRITE;
+
     trace_file_begin(&trace, &recording->header, file);
     while (trace.file != NULL && trace_source_next(recording, &event, &err, info) == ENGINE_EVENT)
         trace_file_event(&trace, &event);
@@ -52,16 +58,19 @@ static int outage_main(const struct options *options) {
     const char *trace = options_text(options, "trace");
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info info = { "" };
-    if (options_has(options, "explain")) return setup_fail(explain(options, &info), &info);
+    if (options_has(options, "explain"))
+        return setup_fail(explain(options, &info), &info);
     if (options->operand_count == 0)
         return setup_refuse(
             "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
 
     const struct recording_source source = options_recording_source(options);
     enum err err = trace_source_take_logs(&recording, &source, &info);
-    if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
+    if (err == ERR_NONE && trace != NULL)
+        err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
         outage_json_write(recording.analysis, options_has(options, "all"), &out);
+
     trace_source_close(&recording);
     return setup_fail(err, &info);
 }

@@ -25,12 +25,15 @@ static int print_events(const struct options *options) {
     struct trace_input *input = trace_input_open(options);
     struct narrator narrator;
     bool violated = false;
-    if (trace_input_failed(input)) return trace_input_close(input);
+    if (trace_input_failed(input))
+        return trace_input_close(input);
+
     narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &input->recording.header);
     while (trace_input_next(input)) {
         narrator_event(&narrator, &input->event);
         violated |= input->event.kind == EVENT_VIOLATION && !input->event.expected;
     }
+
     const int code = trace_input_close(input);
     return code == EXIT_INCONCLUSIVE && violated ? EXIT_VIOLATED : code;
 }
@@ -43,13 +46,17 @@ static int check_follow(const struct options *options) {
             "meant, and --headless cannot take back what it has printed");
     if (options_has(options, "at"))
         return setup_refuse("--follow starts in the present and cannot be used with --at");
+
     return EXIT_HOLDS;
 }
 
 static int replay_main(const struct options *options) {
-    if (options_has(options, "follow") && check_follow(options) != EXIT_HOLDS) return EXIT_USAGE;
+    if (options_has(options, "follow") && check_follow(options) != EXIT_HOLDS)
+        return EXIT_USAGE;
+
     programs_instead(options->settings.programs.command);
-    if (options_has(options, "headless")) return print_events(options);
+    if (options_has(options, "headless"))
+        return print_events(options);
 
     const struct tui_options asked = options_tui(options);
     return tui_main(&asked);

@@ -37,22 +37,28 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
     const bool traces = options_has(options, "trace");
     struct err_info info;
     enum err err = ERR_NONE;
-    if (!traces && !options_has(options, "logs")) return EXIT_HOLDS;
+    if (!traces && !options_has(options, "logs"))
+        return EXIT_HOLDS;
+
     for (struct scenario_job *job = jobs; err == ERR_NONE && job < jobs + count; job++) {
         for (const struct scenario_job *other = jobs; other < job; other++) {
-            if (!text_equal(job->header.scenario, other->header.scenario)) continue;
+            if (!text_equal(job->header.scenario, other->header.scenario))
+                continue;
+
             return setup_refuse(
                 "--%s: %s and %s are both named `%s`: one %s would replace the other; "
                 "give one a `name`",
                 traces ? "trace" : "logs", other->shown, job->shown, job->header.scenario,
                 traces ? "trace" : "folder");
         }
+
         if (traces)
             err = output_check(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &info);
         if (err == ERR_NONE)
             err = log_folder_check(options_log_folder(options),
                                    count > 1 ? job->header.scenario : NULL, &job->header, &info);
     }
+
     for (struct scenario_job *job = jobs; err == ERR_NONE && job < jobs + count; job++)
         err = log_folder_open(options_log_folder(options), count > 1 ? job->header.scenario : NULL,
                               &job->header, &info);
@@ -65,21 +71,29 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     struct narrator narrator;
     FILE *out = text_equal(jobs[0].trace, "-") ? stderr : stdout;
     enum narration level = options_has(options, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
-    if (options_has(options, "quiet")) level = NARRATE_SILENT;
+    if (options_has(options, "quiet"))
+        level = NARRATE_SILENT;
+
     int code = EXIT_HOLDS;
 
     signals_install();
     report_begin(&report, out, options, count);
     const bool is_text = report.format == REPORT_TEXT;
-    if (!is_text) level = NARRATE_QUIET;
+    if (!is_text)
+        level = NARRATE_QUIET;
+
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
         narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
         scenario_job_play(options, &jobs[i], &narrator, &outcome);
         code = exit_code_worse(code, outcome.verdict.exit);
+
         /* our reader has gone, so the run was stopped: it has neither passed nor failed */
-        if (ferror(stdout) && outcome.verdict.exit == EXIT_HOLDS) break;
+        if (ferror(stdout) && outcome.verdict.exit == EXIT_HOLDS)
+            break;
+
         report_outcome(&report, &outcome);
     }
+
     report_end(&report);
     return code;
 }
@@ -88,15 +102,19 @@ static int play_all(const struct options *options, const struct scenario_job *jo
 static int run_main(const struct options *options) {
     const int count = options->operand_count;
     int code = EXIT_HOLDS, from_stdin = 0;
-    for (int i = 0; i < count; i++) from_stdin += text_equal(options->operands[i], "-");
-    if (from_stdin > 1) return setup_refuse("run: - is stdin, and that can be read only once");
+    for (int i = 0; i < count; i++)
+        from_stdin += text_equal(options->operands[i], "-");
+    if (from_stdin > 1)
+        return setup_refuse("run: - is stdin, and that can be read only once");
     if (count > 1 && options_has(options, "trace") &&
         strchr(options_text(options, "trace"), '%') == NULL)
         return setup_refuse("--trace: with several scenarios FILE must contain %%, which becomes "
                             "the scenario's name");
+
     REQUIRE(count > 0);
     struct scenario_job *jobs = calloc((size_t)count, sizeof *jobs);
-    if (jobs == NULL) return setup_fail(ERR_NO_MEMORY, NULL);
+    if (jobs == NULL)
+        return setup_fail(ERR_NO_MEMORY, NULL);
 
     for (int i = 0; i < count; i++) {
         struct diagnostics wrong;
@@ -105,12 +123,18 @@ static int run_main(const struct options *options) {
         const int prepared = jobs[i].scenario != NULL
                                  ? scenario_job_prepare(options, &jobs[i], &wrong)
                                  : diagnostics_print(&wrong);
-        if (prepared == EXIT_HOLDS) (void)diagnostics_print(&wrong); /* warnings */
+        if (prepared == EXIT_HOLDS)
+            (void)diagnostics_print(&wrong); /* warnings */
         code = exit_code_worse(code, prepared);
     }
-    if (code == EXIT_HOLDS) code = prepare_outputs(options, jobs, count);
-    if (code == EXIT_HOLDS) code = play_all(options, jobs, count);
-    for (int i = 0; i < count; i++) free(jobs[i].scenario);
+
+    if (code == EXIT_HOLDS)
+        code = prepare_outputs(options, jobs, count);
+    if (code == EXIT_HOLDS)
+        code = play_all(options, jobs, count);
+    for (int i = 0; i < count; i++)
+        free(jobs[i].scenario);
+
     free(jobs);
     return code;
 }

@@ -102,12 +102,16 @@ static void take(struct row *row, const struct session *session, const struct ev
         text_copy(row->remark, sizeof row->remark,
                   event->kind == EVENT_ERROR ? event->detail : event->statement);
     }
+
     row->elections += event->kind == EVENT_LEASE && row->phase != BEFORE;
     if (event->kind == EVENT_LEASE && row->phase == DURING && event->node != row->old) {
-        if (row->next == NODE_NONE) row->next_us = event->t_us - row->mark[DURING].t_us;
+        if (row->next == NODE_NONE)
+            row->next_us = event->t_us - row->mark[DURING].t_us;
         row->next = event->node;
     }
-    if (event->kind != EVENT_COMMAND) return;
+
+    if (event->kind != EVENT_COMMAND)
+        return;
     if (!command_disturbs(command->kind)) {
         row->disk_unused &= strstr(command->note, MEMBER_WAITS) == NULL;
     } else if (row->phase == BEFORE) {
@@ -126,7 +130,9 @@ static void measure(struct row *row, const struct session *session) {
     const struct write_cost *all = &row->mark[OVER].cost;
     bool named = false;
     begin_phase(row, OVER, session);
-    for (int i = 0; i < writes->span_count; i++) named |= writes->span[i].by_leader;
+    for (int i = 0; i < writes->span_count; i++)
+        named |= writes->span[i].by_leader;
+
     for (int phase = DURING; phase < OVER; phase++) {
         const struct mark *from = &row->mark[phase], *to = from + 1;
         struct write_cost cost = writes_cost(writes, from->t_us, to->t_us);
@@ -134,28 +140,33 @@ static void measure(struct row *row, const struct session *session) {
             cost.paused_us = to->cost.paused_us - from->cost.paused_us;
             cost.two_us = to->cost.two_us - from->cost.two_us;
         }
+
         int64_t *figure_us = row->figure_us[phase];
         figure_us[NO_LEADER] = to->spent.leaderless_us - from->spent.leaderless_us;
         figure_us[NO_WRITES] = clients ? cost.paused_us : TIME_NEVER;
         figure_us[TWO_LEAD] = to->spent.split_us - from->spent.split_us;
         figure_us[TWO_WRITE] = named ? cost.two_us : TIME_NEVER;
     }
+
     row->acknowledged = writes->acknowledged;
     row->gone = writes->gone;
     row->read_back = writes_read_back(writes);
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",
                   short_seconds(session->now_us - row->mark[AFTER].t_us).data);
-    else if (session->monitor.warning[0] != '\0') text_add(&remark, session->monitor.warning);
+    else if (session->monitor.warning[0] != '\0')
+        text_add(&remark, session->monitor.warning);
     else if (row->mark[DURING].cost.paused_us > BEFORE_US / 2)
         text_add(&remark, "writes took more than half a second before the fault, too");
-    else if (row->disk_unused) text_add(&remark, "the leader did not use its disk");
+    else if (row->disk_unused)
+        text_add(&remark, "the leader did not use its disk");
     else if (row->elections > 2)
         text_addf(&remark, "a leader was elected %d times", (int)row->elections);
     else if (all->paused_us > all->pause_us + 5 * US_PER_S)
         text_addf(&remark, "writes stopped more than once, for %s at most",
                   short_seconds(all->pause_us).data);
-    if (row->remark[0] == '\0') text_copy(row->remark, sizeof row->remark, remark.data);
+    if (row->remark[0] == '\0')
+        text_copy(row->remark, sizeof row->remark, remark.data);
 }
 
 /* Returns the exit code of its run; row->phase is OVER if it was measured. */
@@ -172,26 +183,39 @@ static int play(const struct options *options, struct trace_header *header,
     ENSURE(scenario_parse(text.data, text.length, fault->name, &scenario, &error, 1) == 0);
     text_copy(header->scenario, sizeof header->scenario, fault->name);
     *row = (struct row){ .next = NODE_NONE, .next_us = TIME_NEVER };
+
     const enum err err =
         log_folder_open(options_log_folder(options), fault->name, header, &session.info);
-    if (err != ERR_NONE) return setup_fail(err, &session.info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &session.info);
+
     const struct session_options opening = { .header = header, .scenario = &scenario };
     if (session_open(&session, &opening) == ERR_NONE && trace != NULL) {
         output_trace_name(trace, fault->name, &path);
         FILE *file =
             output_open(options_overwrite_policy(options), path.data, OUTPUT_TRACE, &session.info);
-        if (file != NULL) session_write(&session, file);
-        else session.err = ERR_WRITE;
+        if (file != NULL)
+            session_write(&session, file);
+        else
+            session.err = ERR_WRITE;
     }
+
     while (!session.ended) {
-        if (session_next(&session, true, &event) == ENGINE_EVENT) take(row, &session, &event);
+        if (session_next(&session, true, &event) == ENGINE_EVENT)
+            take(row, &session, &event);
     }
-    if (session_close(&session) != ERR_NONE) return setup_fail(session.err, &session.info);
-    if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
-    if (row->phase != AFTER) return setup_refuse("survey: %s: %s", fault->name, row->remark);
+
+    if (session_close(&session) != ERR_NONE)
+        return setup_fail(session.err, &session.info);
+    if (signals_pending() != 0)
+        return EXIT_SIGNAL_BASE + signals_pending();
+    if (row->phase != AFTER)
+        return setup_refuse("survey: %s: %s", fault->name, row->remark);
+
     measure(row, &session);
     if (options_has(options, "strict") && session.monitor.verdict.exit != EXIT_HOLDS)
         return EXIT_VIOLATED;
+
     return header->has_clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
@@ -199,24 +223,30 @@ static int play(const struct options *options, struct trace_header *header,
 
 static const char *last_leader(const struct row *row) {
     const struct node_set leaders = row->mark[OVER].spent.leaders;
-    if (set_count(leaders) != 1) return set_is_empty(leaders) ? "none" : "two";
+    if (set_count(leaders) != 1)
+        return set_is_empty(leaders) ? "none" : "two";
     return set_has(leaders, row->old) ? "old" : set_has(leaders, row->next) ? "next" : "other";
 }
 
 /* In the text it is a column of seconds, or is left out. */
 static void put_duration(struct writer *out, const char *key, int64_t us, bool in_text) {
-    if (us == TIME_NEVER) writer_string(out, key, NULL, NULL);
-    else writer_put(out, key, us);
-    if (!in_text) return;
+    if (us == TIME_NEVER)
+        writer_string(out, key, NULL, NULL);
+    else
+        writer_put(out, key, us);
+    if (!in_text)
+        return;
     if (us == TIME_NEVER || us < 50 * US_PER_MS)
         writer_text(out, "%7s", us == TIME_NEVER ? "-" : "0");
-    else writer_text(out, "%7.1f", (double)us / US_PER_S);
+    else
+        writer_text(out, "%7.1f", (double)us / US_PER_S);
 }
 
 static void put_row(struct writer *out, const char *name, const struct row *row, bool clients) {
     writer_begin(out, NULL, '{');
     writer_show(out, "fault", name, "%-12s");
     put_duration(out, "next_leader_us", row->next_us, true);
+
     for (int phase = DURING; phase < OVER; phase++) {
         const int64_t *figure_us = row->figure_us[phase];
         writer_begin(out, phase == DURING ? "during" : "after", '{');
@@ -226,6 +256,7 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
         put_duration(out, "two_writers_us", figure_us[TWO_WRITE], true);
         writer_end(out);
     }
+
     writer_show(out, "leader", last_leader(row), "%7s");
     writer_put(out, "confirmed", row->acknowledged);
     writer_put(out, "gone", row->gone);
@@ -245,7 +276,9 @@ static void begin_table(struct writer *out, const struct trace_header *header, i
     writer_show(out, "program", header->programs.command, "%s");
     writer_put(out, "system", header->programs.system);
     writer_put(out, "timeouts", header->programs.timeouts);
-    if (system.length > 0) writer_text(out, ": %s", system.data);
+    if (system.length > 0)
+        writer_text(out, ": %s", system.data);
+
     writer_show(out, "nodes", header->elect.nodes, "\n%s nodes, ");
     writer_show(out, "date", date.data, "%s; ");
     writer_put(out, "fault_us", lasts_us);
@@ -278,6 +311,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
         return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
     if (!settings_have(&settings, SETTING_TIMEOUTS))
         (void)settings_set(&settings, SETTING_TIMEOUTS, "shipped", &error);
+
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
     return diagnostics_print(&wrong);
 }
@@ -295,17 +329,24 @@ static int survey_main(const struct options *options) {
                 log_folder_check(options_log_folder(options), faults[i].name, &header, &info),
                 &info);
     }
-    if (code != EXIT_HOLDS) return code;
+
+    if (code != EXIT_HOLDS)
+        return code;
+
     const int64_t lasts_us =
         options_us(options, "for", header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
     signals_install();
     begin_table(&out, &header, lasts_us);
+
     for (int i = 0; i < FAULT_COUNT && fflush(stdout) == 0; i++) {
-        if ((chosen >> i & 1) == 0) continue;
+        if ((chosen >> i & 1) == 0)
+            continue;
         code = exit_code_worse(code, play(options, &header, &faults[i], lasts_us, &row));
-        if (row.phase != OVER) break;
+        if (row.phase != OVER)
+            break;
         put_row(&out, faults[i].name, &row, header.has_clients);
     }
+
     output_note(stdout);
     writer_end(&out);
     writer_end(&out);

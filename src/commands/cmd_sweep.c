@@ -105,14 +105,18 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
 static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     const bool as_text = sum->counts.runs > 0 && sum->request.plan.programs == NULL;
     const uint64_t *runs = sum->counts.sometimes;
-    if (as_text) writer_text(out, "sometimes (in how many runs):\n");
+    if (as_text)
+        writer_text(out, "sometimes (in how many runs):\n");
     writer_begin(out, "sometimes", '{');
+
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
-        if (!sometimes_applies(kind, sum->request.plan.policy)) continue;
+        if (!sometimes_applies(kind, sum->request.plan.policy))
+            continue;
         writer_put(out, sometimes_table[kind].name, runs[kind]);
         if (as_text && runs[kind] > 0)
             writer_text(out, "%10" PRIu64 "  %s\n", runs[kind], sometimes_table[kind].help);
     }
+
     writer_end(out);
     for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
         if (sometimes_applies(kind, sum->request.plan.policy) && runs[kind] == 0)
@@ -123,19 +127,24 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
 static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent) {
     uint64_t all = 0, so_far = 0;
     int bucket = 0;
-    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) all += runs[i];
-    while (all > 0 && (so_far += runs[bucket]) * 100 < all * percent) bucket++;
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
+        all += runs[i];
+    while (all > 0 && (so_far += runs[bucket]) * 100 < all * percent)
+        bucket++;
+
     return histogram_us(bucket);
 }
 
 static void put_histogram(struct writer *out, const char *key,
                           const uint64_t runs[HISTOGRAM_BUCKETS], struct sweep_worst worst) {
     const int64_t median_us = percentile_us(runs, 50), p99_us = percentile_us(runs, 99);
-    if (worst.value == 0) writer_text(out, "never");
+    if (worst.value == 0)
+        writer_text(out, "never");
     else
         writer_text(out, "median %s, 99 of 100 within %s, worst %s (seed %" PRIu64 ")",
                     short_time(median_us).data, short_time(p99_us).data,
                     short_time((int64_t)worst.value).data, worst.seed);
+
     writer_begin(out, key, '{');
     writer_put(out, "median", median_us);
     writer_put(out, "p99", p99_us);
@@ -143,12 +152,14 @@ static void put_histogram(struct writer *out, const char *key,
     writer_seed(out, "worst_seed", worst.seed, NULL);
     writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
-        if (runs[i] == 0) continue;
+        if (runs[i] == 0)
+            continue;
         writer_begin(out, NULL, '[');
         writer_put(out, NULL, histogram_us(i));
         writer_put(out, NULL, runs[i]);
         writer_end(out);
     }
+
     writer_end(out);
     writer_end(out);
 }
@@ -171,6 +182,7 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
                 sum->seconds);
     put_outages(out, sum);
     writer_text(out, "\n");
+
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
         writer_text(out, "once faults stopped, a node had to lead within %s (--recover)",
@@ -178,6 +190,7 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
         if (slowest_us > 0)
             writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).data,
                         counts->recovery.seed);
+
         writer_text(out, "\n");
     } else if (counts->recovery.value > 0) {
         writer_text(out,
@@ -192,17 +205,25 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct plan_options *plan = &request->plan;
     const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
     writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), plan->nodes_min);
-    if (plan->nodes_max > plan->nodes_min) writer_text(out, "..%d", plan->nodes_max);
-    if (plan->programs != NULL) writer_text(out, " nodes, each `%s`", plan->programs->command);
-    else writer_text(out, " nodes, quorum %s", quorum_table[plan->policy].name);
+    if (plan->nodes_max > plan->nodes_min)
+        writer_text(out, "..%d", plan->nodes_max);
+    if (plan->programs != NULL)
+        writer_text(out, " nodes, each `%s`", plan->programs->command);
+    else
+        writer_text(out, " nodes, quorum %s", quorum_table[plan->policy].name);
+
     writer_text(out, ", seeds %" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed);
     if (request->shards > 1)
         writer_text(out, ", shard %" PRIu64 "/%" PRIu64, request->shard, request->shards);
-    if (sum->counts.failed == 0) writer_text(out, ": no violation");
-    else writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
+    if (sum->counts.failed == 0)
+        writer_text(out, ": no violation");
+    else
+        writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
     if (runs < seeds)
         writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
-    if (sum->missing[0] != '\0') writer_text(out, "; run again: --shard %s", sum->missing);
+    if (sum->missing[0] != '\0')
+        writer_text(out, "; run again: --shard %s", sum->missing);
+
     writer_unjudged(out, "not_judged", &sum->counts.unjudged);
     writer_text(out, "\n");
 }
@@ -216,7 +237,9 @@ static void put_junit(struct writer *out, const struct sweep_totals *sum) {
         const bool failed = next < sum->described && sum->failures[next].seed == seed;
         writer_text(out, JUNIT_CASE "seed %" PRIu64 "\" time=\"0.000000\"%s>\n", seed,
                     failed ? "" : "/");
-        if (!failed) continue;
+        if (!failed)
+            continue;
+
         const struct sweep_failure *failure = &sum->failures[next++];
         junit_print(out->out, "    <failure message=\"", failure->detail);
         junit_print(out->out, "\">", failure->detail);
@@ -224,6 +247,7 @@ static void put_junit(struct writer *out, const struct sweep_totals *sum) {
         junit_print(out->out, "", text_temp(VERSION_COMMENT, sum->version));
         writer_text(out, "\n</failure>\n  </testcase>\n");
     }
+
     writer_text(out, "  <system-out>");
     put_outages(out, sum);
     writer_unjudged(out, NULL, &sum->counts.unjudged);
@@ -238,6 +262,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
         put_junit(out, sum);
         return;
     }
+
     writer_begin(out, NULL, '{');
     writer_put(out, "seeds",
                text_temp("%" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed));
@@ -247,7 +272,9 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     writer_rules(out, "broken", request->plan.broken);
     writer_put(out, "options", request->options + (request->options[0] == ' '));
     writer_bool(out, "complete", sum->counts.runs >= sweep_seed_count(request), NULL);
-    if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
+    if (sum->missing[0] != '\0')
+        writer_put(out, "missing", sum->missing);
+
     writer_put(out, "runs", counts->runs);
     writer_put(out, "failed", counts->failed);
     writer_put(out, "events", counts->events);
@@ -255,12 +282,16 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     writer_put(out, "faults", counts->faults);
     writer_put(out, "cluster_us", counts->cluster_us);
     writer_begin(out, "failures", '[');
-    for (size_t i = 0; i < sum->described; i++) put_failure(out, &sum->failures[i], sum);
+    for (size_t i = 0; i < sum->described; i++)
+        put_failure(out, &sum->failures[i], sum);
+
     writer_end(out);
     if (counts->failed > sum->described)
         writer_text(out, "... and %" PRIu64 " more failing seeds\n",
                     counts->failed - sum->described);
-    if (out->json || !options_has(options, "quiet")) put_statistics(out, sum);
+    if (out->json || !options_has(options, "quiet"))
+        put_statistics(out, sum);
+
     put_verdict(out, sum);
     writer_put(out, "recovery_permille_max", counts->recovery.value);
     writer_seed(out, "recovery_seed", counts->recovery.seed, NULL);
@@ -279,13 +310,15 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
 
 static const char *member(const char *object, const char *key, struct err_info *info) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
-    if (value == NULL) refuse(info, "`%s` is missing", key);
+    if (value == NULL)
+        refuse(info, "`%s` is missing", key);
     return value != NULL ? value : "null";
 }
 
 static const char *read_list(const char *object, const char *key, struct err_info *info) {
     const char *list = member(object, key, info);
-    if (json_type_of(list) == JSON_LIST) return list;
+    if (json_type_of(list) == JSON_LIST)
+        return list;
     refuse(info, "`%s`: expected a list", key);
     return "[]";
 }
@@ -306,9 +339,12 @@ static void read_text(const char *object, const char *key, char *out, size_t byt
                       struct err_info *info) {
     const char *value = member(object, key, info);
     struct text text = text_in(out, bytes);
-    if (json_type_of(value) == JSON_STRING) json_string(value, &text);
-    else if (json_type_of(value) != JSON_NULL) refuse(info, "`%s`: expected a string", key);
-    if (text.cut) refuse(info, "`%s` is too long", key);
+    if (json_type_of(value) == JSON_STRING)
+        json_string(value, &text);
+    else if (json_type_of(value) != JSON_NULL)
+        refuse(info, "`%s`: expected a string", key);
+    if (text.cut)
+        refuse(info, "`%s` is too long", key);
 }
 
 static uint64_t read_seed(const char *object, const char *key, struct err_info *info) {
@@ -328,16 +364,20 @@ static void read_request(const char *object, struct sweep_request *out, struct e
     struct json_member rule;
     struct options options;
     int count = 2;
+
     for (char value[64]; count < FIXED; count++) {
         read_text(object, keys[count - 2], value, sizeof value, info);
         argv[count] = text_format(words[count], sizeof words[0], "--%s=%s", keys[count - 2], value);
     }
+
     for (const char *list = read_list(object, "broken", info);
          count < WORDS && json_next(&list, &rule); count++) {
         struct text name = text_local(64);
-        if (json_type_of(rule.value) == JSON_STRING) json_string(rule.value, &name);
+        if (json_type_of(rule.value) == JSON_STRING)
+            json_string(rule.value, &name);
         argv[count] = text_format(words[count], sizeof words[0], "--break=%s", name.data);
     }
+
     if (info->text[0] == '\0' && options_parse(&options, count, argv, info) == ERR_NONE)
         sweep_request_read(out, &options);
     read_text(object, "options", out->options, sizeof out->options, info);
@@ -351,8 +391,10 @@ static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTO
             json_next(&pair.value, &count))
             runs[histogram_bucket((int64_t)count_in(us.value, "times", info))] +=
                 count_in(count.value, "times", info);
-        else refuse(info, "`times`: expected pairs of a time and a number of runs");
+        else
+            refuse(info, "`times`: expected pairs of a time and a number of runs");
     }
+
     const uint64_t worst_us = read_count(object, "worst", info);
     return (struct sweep_worst){ worst_us, read_seed(object, "worst_seed", info) };
 }
@@ -369,23 +411,32 @@ static void read_counts(const char *object, const struct sweep_request *request,
     out->cluster_us = read_count(object, "cluster_us", info);
     out->recovery.value = read_count(object, "recovery_permille_max", info);
     out->recovery.seed = read_seed(object, "recovery_seed", info);
-    if (out->runs > seeds) refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
-    if (out->failed > out->runs) refuse(info, "`failed` is more than `runs`");
+    if (out->runs > seeds)
+        refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
+    if (out->failed > out->runs)
+        refuse(info, "`failed` is more than `runs`");
+
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         const char *name = sometimes_table[kind].name;
-        if (!sometimes_applies(kind, request->plan.policy)) continue;
+        if (!sometimes_applies(kind, request->plan.policy))
+            continue;
         out->sometimes[kind] = read_count(member(object, "sometimes", info), name, info);
-        if (out->sometimes[kind] > out->runs) refuse(info, "`%s` is more than `runs`", name);
+        if (out->sometimes[kind] > out->runs)
+            refuse(info, "`%s` is more than `runs`", name);
     }
+
     for (const char *list = read_list(object, "not_judged", info); json_next(&list, &item);) {
         char name[8], words[64];
         read_text(item.value, "property", name, sizeof name, info);
         read_text(item.value, "why", words, sizeof words, info);
         const enum property property = property_by_name(name);
         enum unjudged_reason why = UNJUDGED_NOT + 1;
-        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words)) why++;
-        if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT) out->unjudged.why[property] = why;
-        else refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
+        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
+            why++;
+        if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
+            out->unjudged.why[property] = why;
+        else
+            refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
     }
 }
 
@@ -407,21 +458,29 @@ static enum err read_sum(const char *object, struct sweep_totals *out, struct er
     struct sweep_failure failure;
     char *end;
     read_request(object, &out->request, info);
-    if (info->text[0] != '\0') return ERR_USAGE;
+    if (info->text[0] != '\0')
+        return ERR_USAGE;
+
     read_counts(object, &out->request, &out->counts, info);
     const char *seconds = member(object, "seconds", info);
     out->seconds = strtod(seconds, &end); /* the object's brace ends it at the latest */
     if (end == seconds || !(out->seconds >= 0 && out->seconds < (double)COUNT_MAX))
         refuse(info, "`seconds`: expected a duration");
+
     read_text(object, "version", out->version, sizeof out->version, info);
     out->counts.outage = read_histogram(member(object, "outage_us", info), out->outages, info);
     out->counts.split = read_histogram(member(object, "two_leaders_us", info), out->splits, info);
+
     for (const char *list = read_list(object, "failures", info); json_next(&list, &item);) {
         read_failure(item.value, &failure, info);
-        if (out->described == out->counts.failed) refuse(info, "`failures`: more than `failed`");
-        if (info->text[0] != '\0') break;
-        if (!sweep_add_failure(out, &failure)) return ERR_NO_MEMORY;
+        if (out->described == out->counts.failed)
+            refuse(info, "`failures`: more than `failed`");
+        if (info->text[0] != '\0')
+            break;
+        if (!sweep_add_failure(out, &failure))
+            return ERR_NO_MEMORY;
     }
+
     return info->text[0] != '\0' ? ERR_USAGE : ERR_NONE;
 }
 
@@ -435,11 +494,14 @@ struct shards {
 /* ERR_USAGE also if it does not belong to the same sweep as the first one. */
 static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
     struct sweep_totals *all = realloc(self->sum, (self->count + 1) * sizeof *all);
-    if (all == NULL) return ERR_NO_MEMORY;
+    if (all == NULL)
+        return ERR_NO_MEMORY;
+
     self->sum = all;
     struct sweep_totals *sum = memset(&all[self->count++], 0, sizeof *all);
     const enum err err = read_sum(object, sum, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
 
     const struct sweep_request *a = &sum->request, *b = &all->request;
     if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
@@ -448,7 +510,9 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
         !text_equal(a->options, b->options))
         return err_describe(info, ERR_USAGE,
                             "this is the sum of another sweep: seeds or options differ");
-    if (text_equal(sum->version, all->version)) return ERR_NONE;
+    if (text_equal(sum->version, all->version))
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE,
                         "this is a sum of %s, the first one is of %s; a seed is the same run "
                         "only in the same version",
@@ -470,11 +534,14 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
                                "expected one object per line, as `sweep --format json` prints it");
         }
     }
+
     if (err == ERR_NONE && self->count == 0) {
         in.line_no = 1;
         err = err_describe(info, ERR_USAGE, "there is no sum of a sweep");
     }
-    if (err == ERR_USAGE) (void)lines_refuse(&in, (int)column + 1, info->text, info);
+
+    if (err == ERR_USAGE)
+        (void)lines_refuse(&in, (int)column + 1, info->text, info);
     lines_close(&in);
     return err;
 }
@@ -484,11 +551,13 @@ static const struct sweep_totals *find_shard(const struct shards *self, uint64_t
     const struct sweep_totals *best = NULL;
     for (size_t i = 0; i < self->count; i++) {
         const struct sweep_counts *counts = &self->sum[i].counts;
-        if (self->sum[i].request.shard != shard) continue;
+        if (self->sum[i].request.shard != shard)
+            continue;
         if (best == NULL || counts->failed > best->counts.failed ||
             (counts->failed == best->counts.failed && counts->runs >= best->counts.runs))
             best = &self->sum[i];
     }
+
     return best;
 }
 
@@ -499,9 +568,12 @@ static void name_missing(const struct shards *shards, struct text *out) {
          request.shard++) {
         const struct sweep_totals *sum = find_shard(shards, request.shard);
         const uint64_t seeds = sweep_seed_count(&request);
-        if (seeds == 0) return;
-        if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0)) continue;
-        if (out->length > 0) text_add_char(out, ' ');
+        if (seeds == 0)
+            return;
+        if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0))
+            continue;
+        if (out->length > 0)
+            text_add_char(out, ' ');
         if (out->bytes - out->length < 64) {
             text_add(out, "...");
             return;
@@ -521,12 +593,15 @@ static enum err merge(struct sweep_totals *sum, struct err_info *info) {
         text_copy(sum->version, sizeof sum->version, shards.sum->version);
         name_missing(&shards, &missing);
     }
+
     for (size_t i = 0; i < shards.count; i++) {
         const struct sweep_totals *part = &shards.sum[i];
         const bool counts = err == ERR_NONE && part == find_shard(&shards, part->request.shard);
-        if (counts && !sweep_add(sum, part)) err = ERR_NO_MEMORY;
+        if (counts && !sweep_add(sum, part))
+            err = ERR_NO_MEMORY;
         free(part->failures);
     }
+
     free(shards.sum);
     return err;
 }
@@ -542,6 +617,7 @@ static int prepare(const struct options *options) {
     struct stat status;
     if (options->repeated_count > 0 && !settings_run_program(&settings))
         return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
+
     for (int i = 0; i < options->repeated_count; i++) {
         struct reader reader;
         char body[NOTE_BYTES];
@@ -554,18 +630,23 @@ static int prepare(const struct options *options) {
     const struct option_range nodes =
         options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
     settings.nodes = (uint8_t)nodes.first;
+
     for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
-        if (diagnostics_print(&wrong) != EXIT_HOLDS) return EXIT_USAGE;
+        if (diagnostics_print(&wrong) != EXIT_HOLDS)
+            return EXIT_USAGE;
     }
 
-    if (folder == NULL) return EXIT_HOLDS;
+    if (folder == NULL)
+        return EXIT_HOLDS;
     if (strlen(folder) + sizeof "/sweep-18446744073709551615.jsonl" > SWEEP_PATH_BYTES) {
         errno = ENAMETOOLONG;
     } else if (mkdir(folder, 0777) == 0 || errno == EEXIST) {
-        if (stat(folder, &status) == 0 && S_ISDIR(status.st_mode)) return EXIT_HOLDS;
+        if (stat(folder, &status) == 0 && S_ISDIR(status.st_mode))
+            return EXIT_HOLDS;
         errno = ENOTDIR;
     }
+
     print(stderr, "ringleader: sweep: --out: cannot make %s: %s\n", folder, strerror(errno));
     return EXIT_ENVIRONMENT;
 }
@@ -575,22 +656,29 @@ static int sweep_main(const struct options *options) {
     struct err_info info = { "" };
     const bool merges = options_has(options, "merge");
     int code = merges ? EXIT_HOLDS : prepare(options);
-    if (code != EXIT_HOLDS) return code;
+    if (code != EXIT_HOLDS)
+        return code;
+
     memset(&sum, 0, sizeof sum);
     if (!merges) {
         signals_install();
         sweep_request_read(&sum.request, options);
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
+
     const struct sweep_options how = options_sweep(options);
     const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
-    if (has_result) put_sum(&sum, options);
+    if (has_result)
+        put_sum(&sum, options);
     free(sum.failures);
     code = setup_fail(err, &info);
-    if (has_result && sum.counts.failed > 0) return EXIT_VIOLATED;
-    if (code != EXIT_HOLDS) return code;
+    if (has_result && sum.counts.failed > 0)
+        return EXIT_VIOLATED;
+    if (code != EXIT_HOLDS)
+        return code;
+
     const bool is_open = sum.counts.runs < sweep_seed_count(&sum.request) ||
                          unjudged_any(&sum.counts.unjudged, options_word_bits(options, "judge", 0));
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;

@@ -42,7 +42,9 @@ static int refuse_logs_as_scenario(const struct options *options) {
     struct stat about;
     const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
                         strstr(name, ".log") != NULL || options->operand_count > 1;
-    if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
+    if (!is_log || strstr(name, ".ring") != NULL)
+        return EXIT_HOLDS;
+
     return setup_refuse("logs need a command: `ringleader outage %.100s%s` reports what happened, "
                         "`ringleader replay %.100s%s` shows it",
                         word, more, word, more);
@@ -51,13 +53,16 @@ static int refuse_logs_as_scenario(const struct options *options) {
 /* Without a command the first operand is a scenario.  Catches logs and misspelt commands. */
 static int check_first_operand(const struct options *options) {
     const char *word = options->operands[0];
-    if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD)) return EXIT_HOLDS;
-    if (access(word, F_OK) == 0) return refuse_logs_as_scenario(options);
+    if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD))
+        return EXIT_HOLDS;
+    if (access(word, F_OK) == 0)
+        return refuse_logs_as_scenario(options);
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
     const char *nearest = text_nearest(word, names, COUNT_OF(names));
-    if (nearest == NULL) return EXIT_HOLDS;
+    if (nearest == NULL)
+        return EXIT_HOLDS;
     return setup_refuse("there is no scenario `%.60s`; a command comes first: ringleader %s", word,
                         nearest);
 }
@@ -65,9 +70,11 @@ static int check_first_operand(const struct options *options) {
 /* What a plain `ringleader` does without a terminal. */
 static int run_demo(const struct options *options) {
     static char demo[] = "demo", other_ring[] = "first-election", programs[] = "leader-dies";
+
     /* the demo names the five nodes of the built-in election, and knows which one leads */
     char *scenario = options->settings.nodes == 5 ? demo : other_ring;
-    if (settings_run_program(&options->settings)) scenario = programs;
+    if (settings_run_program(&options->settings))
+        scenario = programs;
     struct options run = *options;
     run.operands = &scenario;
     run.operand_count = 1;
@@ -76,7 +83,8 @@ static int run_demo(const struct options *options) {
 
 static int dashboard_main(const struct options *options) {
     const struct tui_options asked = options_tui(options);
-    if (options->command_given) return tui_main(&asked);
+    if (options->command_given)
+        return tui_main(&asked);
     if (options->operand_count > 0)
         return check_first_operand(options) != EXIT_HOLDS ? EXIT_USAGE : tui_main(&asked);
 

@@ -54,16 +54,22 @@ static void add_logged_violation(const struct logs_header *logs, const struct ev
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
     const bool violated = event->kind == EVENT_VIOLATION;
-    if (event->kind == EVENT_LOG) self->cause = *event;
-    if (!violated && (event->kind != EVENT_EXPECT || event->met)) return;
+    if (event->kind == EVENT_LOG)
+        self->cause = *event;
+    if (!violated && (event->kind != EVENT_EXPECT || event->met))
+        return;
+
     struct text text = text_local(OUTCOME_LINE_BYTES);
     if (subject_info[self->recording.header.subject].has_log_events) {
         add_logged_violation(&self->recording.header.logs, &self->cause, &text);
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
-        if (violated) text_addf(&text, "violated at %" PRId64 " us", event->t_us);
-        else text_add(&text, "failed in the run");
+        if (violated)
+            text_addf(&text, "violated at %" PRId64 " us", event->t_us);
+        else
+            text_add(&text, "failed in the run");
     }
+
     text_add(&text, ": ");
     text_add(&text, violated ? event->detail : event->statement);
     if (!violated || monitor_fails(&self->monitor, event))
@@ -79,6 +85,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
     struct monitor *monitor = &self->monitor;
     enum err err;
     enum engine_answer answer = trace_source_next(&self->recording, &event, &err, info);
+
     for (; answer == ENGINE_EVENT; event = next) {
         last = event;
         self->line_no = self->recording.lines.line_no;
@@ -87,12 +94,16 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
                next.kind == EVENT_VIOLATION) {
             last = next;
             self->events++;
-            if (!next.expected) continue;
+            if (!next.expected)
+                continue;
             if (next.property == PROPERTY_N1 && event.kind == EVENT_ERROR && event.ended)
                 monitor->may_end = set_with(monitor->may_end, event.node); /* only this program */
-            else monitor->expected |= UINT32_C(1) << next.property;
+            else
+                monitor->expected |= UINT32_C(1) << next.property;
         }
-        if (event.kind != EVENT_VIOLATION) monitor_event(monitor, &event);
+
+        if (event.kind != EVENT_VIOLATION)
+            monitor_event(monitor, &event);
         monitor_time(monitor, last.t_us);
 
         /* A livelock shows only on the graph of all states, not on one path: trust the explorer. */
@@ -105,6 +116,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
             monitor_violation(monitor, &livelock);
         }
     }
+
     return err;
 }
 
@@ -127,7 +139,8 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
 #undef X
     };
     for (size_t i = 0; self->recording.has_verdict && i < COUNT_OF(counts); i++) {
-        if (counts[i].stated == counts[i].counted) continue;
+        if (counts[i].stated == counts[i].counted)
+            continue;
         return err_describe(info, ERR_TRACE,
                             "%.120s:%" PRIu64 ":1: the verdict counts %" PRIu64
                             " %s, but the trace has %" PRIu64,
@@ -147,7 +160,9 @@ static enum err judge_recording(struct verifier *self, const struct options *opt
     enum err err = judge_events(self, info);
     outcome_end(&self->outcome, &self->monitor, self->recording.t_us, options);
     self->outcome.verdict.events = self->events;
-    if (err == ERR_NONE) err = check_counts(self, info);
+    if (err == ERR_NONE)
+        err = check_counts(self, info);
+
     self->outcome.cut_short = err == ERR_CUT_SHORT;
     trace_source_close(&self->recording);
     return err;
@@ -157,25 +172,35 @@ static enum err judge_recording(struct verifier *self, const struct options *opt
 static enum err refuse_trace_with_logs(const struct options *options, struct err_info *info) {
     const int count = options->operand_count;
     int trace = 0;
-    if (count == 1) return ERR_NONE;
-    while (trace < count && !trace_or_logs_is_trace(options->operands[trace])) trace++;
+    if (count == 1)
+        return ERR_NONE;
+
+    while (trace < count && !trace_or_logs_is_trace(options->operands[trace]))
+        trace++;
     for (int i = 0; trace < count && i < count; i++) {
         const char *path = options->operands[i];
         struct log_reader *reader;
         struct stat about;
+
         /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
         if (text_equal(path, "-") || stat(path, &about) != 0 || trace_or_logs_is_trace(path))
             continue;
-        if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
+        if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
+            continue;
+
         const enum err err =
             logs_load(&reader, options_text(options, "rules"), &path, 1, &(struct err_info){ "" });
         log_reader_close(reader);
-        if (err == ERR_NO_MEMORY) return err;
-        if (err != ERR_NONE) continue;
+        if (err == ERR_NO_MEMORY)
+            return err;
+        if (err != ERR_NONE)
+            continue;
+
         return err_describe(info, ERR_USAGE,
                             "%.150s is a trace and %.150s is not: name either a trace or logs",
                             options->operands[trace], path);
     }
+
     return ERR_NONE;
 }
 
@@ -187,9 +212,12 @@ static int verify_main(const struct options *options) {
     memset(&self, 0, sizeof self);
     enum err err = refuse_trace_with_logs(options, &info);
     const struct recording_source source = options_recording_source(options);
-    if (err == ERR_NONE) err = trace_source_take(&self.recording, &source, &info);
+    if (err == ERR_NONE)
+        err = trace_source_take(&self.recording, &source, &info);
+
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
-    if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
+    if (err == ERR_USAGE || (err != ERR_NONE && !traces))
+        return setup_fail(err, &info);
 
     report_begin(&report, stdout, options, traces ? options->operand_count : 1);
     for (int i = 0; i < report.total; i++) {
@@ -199,13 +227,16 @@ static int verify_main(const struct options *options) {
             info.text[0] = '\0';
             err = trace_source_open(&self.recording, path, &info);
         }
+
         self.prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
         self.outcome.name = self.outcome.source = text_equal(path, "-") ? "stdin" : path;
-        if (err == ERR_NONE) err = judge_recording(&self, options, &info);
+        if (err == ERR_NONE)
+            err = judge_recording(&self, options, &info);
         outcome_error(&self.outcome, err, &info);
         code = exit_code_worse(code, self.outcome.verdict.exit);
         report_outcome(&report, &self.outcome);
     }
+
     report_end(&report);
     return code;
 }

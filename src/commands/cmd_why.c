@@ -48,20 +48,25 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
     writer_text(out, "%s  ", time.data);
     writer_put(out, "t_us", t_us);
     writer_show(out, "says", why->line[0].text, "%s\n");
-    if (why->rule >= 0) writer_put(out, "rule_number", why->rule);
+    if (why->rule >= 0)
+        writer_put(out, "rule_number", why->rule);
+
     /* The text has the lines in their order, the JSON has a list for each kind. */
     for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++)
         writer_text(out, "  %-8s %s\n",
                     line->label != NULL ? line->label : why_kind_info[line->kind].label,
                     line->text);
+
     for (enum why_kind kind = WHY_IS_RULE; kind < WHY_IS_COUNT; kind++) {
         writer_begin(out, why_kind_info[kind].name, '[');
         for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
-            if (line->kind != kind) continue;
+            if (line->kind != kind)
+                continue;
             writer_put(out, NULL,
                        line->label != NULL ? text_temp("%s: %s", line->label, line->text)
                                            : line->text);
         }
+
         writer_end(out);
     }
 }
@@ -74,7 +79,9 @@ static void put_event(struct writer *out, const char *key, size_t number) {
     writer_begin(out, key, '{');
     writer_show(out, "seq", event.seq, "#%s  ");
     writer_put(out, "event", event_name(event.kind));
-    if (event.node < NODES_MAX) writer_put(out, "node", name_of(event.node));
+    if (event.node < NODES_MAX)
+        writer_put(out, "node", name_of(event.node));
+
     put_answer(out, &why, event.t_us);
     writer_end(out);
 }
@@ -86,36 +93,48 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     static struct why why;
     const size_t end = history_until(history, at_us);
     const struct view *view = history_view(history, &moment, end);
-    if (at_us == TIME_NEVER) at_us = view->state->now_us;
+    if (at_us == TIME_NEVER)
+        at_us = view->state->now_us;
     if (end == history->count)
         at_us = trace_source_until(header, view->state->now_us, at_us, "why", stderr);
-    if (only == NODE_NONE) writer_begin(out, NULL, '[');
+    if (only == NODE_NONE)
+        writer_begin(out, NULL, '[');
+
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (only != NODE_NONE && node != only) continue;
-        if (only == NODE_NONE && node > 0) writer_text(out, "\n");
+        if (only != NODE_NONE && node != only)
+            continue;
+        if (only == NODE_NONE && node > 0)
+            writer_text(out, "\n");
+
         writer_begin(out, NULL, '{');
         writer_put(out, "node", name_of(node));
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
         const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
+
         if (last != end) {
             writer_text(out, "last, ");
             put_event(out, "last", last);
         }
+
         writer_end(out);
     }
-    if (only == NODE_NONE) writer_end(out);
+
+    if (only == NODE_NONE)
+        writer_end(out);
 }
 
 /* By its name, or by a part that only one name has.  NODE_NONE: there is no such node. */
 static uint8_t find_node(const char *word) {
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (text_equal(name_of(node), word)) return node;
+        if (text_equal(name_of(node), word))
+            return node;
         if (word[0] != '\0' && strcasestr(name_of(node), word) != NULL)
             found = set_with(found, node);
     }
+
     return set_count(found) == 1 ? set_first(found) : NODE_NONE;
 }
 
@@ -135,35 +154,46 @@ static enum err answer(const struct options *options, struct err_info *info) {
     struct writer out = { .out = stdout, .json = options_json(options) };
     if (options_has(options, "seq")) {
         const uint64_t seq = options_number(options, "seq", 0);
+
         for (size_t number = 0; number < history->count; number++) {
-            if (history_get(history, number, &event)->seq != seq) continue;
+            if (history_get(history, number, &event)->seq != seq)
+                continue;
             put_event(&out, NULL, number);
             return ERR_NONE;
         }
+
         return err_describe(info, ERR_USAGE,
                             "why: --seq %" PRIu64
                             ": the trace has %zu events and none with that number",
                             seq, history->count);
     }
+
     const char *word = options_text(options, "node");
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
-        if (subject_info[header->subject].has_member_names) return refuse_member(word, info);
+        if (subject_info[header->subject].has_member_names)
+            return refuse_member(word, info);
         return err_describe(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
                             node_name((uint8_t)(header->elect.nodes - 1)));
     }
+
     const enum err err = options_moment(options, "at", header, &at_us, info);
-    if (err == ERR_NONE) put_nodes(&out, node, at_us);
+    if (err == ERR_NONE)
+        put_nodes(&out, node, at_us);
     return err;
 }
 
 static int why_main(const struct options *options) {
     if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
+
     struct trace_input *input = trace_input_open(options);
-    while (trace_input_keep_next(input)) continue;
-    if (trace_input_failed(input)) return trace_input_close(input);
+    while (trace_input_keep_next(input))
+        continue;
+    if (trace_input_failed(input))
+        return trace_input_close(input);
+
     (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
     header = &input->recording.header;
     history = &input->history;

@@ -18,11 +18,13 @@
 static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
     char whole[400];
     snprintf(whole, sizeof whole, "%s%s", prefix, word);
-    if (text_starts(whole, typed)) print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", whole, help);
+    if (text_starts(whole, typed))
+        print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", whole, help);
 }
 
 static void offer_builtins(const char *typed, const struct builtin *rows, int count) {
-    for (int i = 0; i < count; i++) offer(typed, "", rows[i].name, rows[i].title);
+    for (int i = 0; i < count; i++)
+        offer(typed, "", rows[i].name, rows[i].title);
 }
 
 /* The option that `word` names, up to any "=", if it takes a value; else NULL. */
@@ -46,8 +48,10 @@ static enum completion offer_values(const struct option_row *row, const char *ty
         candidates_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
                         &found);
         snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
-        for (int i = 0; i < found.count; i++) offer(typed, prefix, found.word[i], NULL);
+        for (int i = 0; i < found.count; i++)
+            offer(typed, prefix, found.word[i], NULL);
     }
+
     const bool is_path = text_equal(row->argument, "FILE") || text_equal(row->argument, "DIR");
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
@@ -58,11 +62,15 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     const char *word, *help, *syntax = command->operands;
     for (int i = 0; is_first && subcommands[i] != NULL; i++)
         offer(typed, "", subcommands[i]->name, subcommands[i]->summary);
-    if (is_first && typed[0] == '\0') return COMPLETE_NOTHING; /* these are enough for one screen */
+    if (is_first && typed[0] == '\0')
+        return COMPLETE_NOTHING; /* these are enough for one screen */
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++)
         offer(typed, "", word, help);
-    if (strstr(syntax, "SCENARIO") != NULL) offer_builtins(typed, builtins, builtin_count);
-    if (command == &cmd_tui) offer(typed, "", COURSE_WORD, "the next lesson of the course");
+    if (strstr(syntax, "SCENARIO") != NULL)
+        offer_builtins(typed, builtins, builtin_count);
+    if (command == &cmd_tui)
+        offer(typed, "", COURSE_WORD, "the next lesson of the course");
+
     const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
                          strstr(syntax, "FILE") != NULL || strstr(syntax, "LOG") != NULL;
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
@@ -75,8 +83,10 @@ enum completion completion_answer(const char *line) {
     bool in_program = false;
     int count = 0;
     text_copy(buffer, sizeof buffer, line);
+
     for (char *word; (word = strsep(&rest, " ")) != NULL;) {
-        if (*word == '\0' && rest != NULL) continue; /* two blanks */
+        if (*word == '\0' && rest != NULL)
+            continue; /* two blanks */
         in_program |= command->takes_program && text_equal(previous, "--");
         previous = typed;
         typed = word;
@@ -84,20 +94,27 @@ enum completion completion_answer(const char *line) {
             command = subcommand_find(word);
     }
 
-    if (in_program) return COMPLETE_FILES;
+    if (in_program)
+        return COMPLETE_FILES;
     if (command->takes_program && text_equal(previous, "--")) {
         offer_builtins(typed, gallery, gallery_count - GALLERY_HIDDEN);
         offer_builtins(typed, systems, system_count);
         return typed[0] != '\0' ? COMPLETE_COMMANDS : COMPLETE_FILES;
     }
+
     const struct option_row *row = option_with_value(command, previous);
-    if (row != NULL) return offer_values(row, typed, 0);
+    if (row != NULL)
+        return offer_values(row, typed, 0);
+
     row = strchr(typed, '=') != NULL ? option_with_value(command, typed) : NULL;
-    if (row != NULL) return offer_values(row, typed, strcspn(typed, "=") + 1);
-    if (typed[0] != '-') return offer_operands(command, typed, count == 2);
+    if (row != NULL)
+        return offer_values(row, typed, strcspn(typed, "=") + 1);
+    if (typed[0] != '-')
+        return offer_operands(command, typed, count == 2);
 
     const struct option_row *rows[OPTIONS_MAX];
     count = subcommand_options(command, rows);
-    for (int i = 0; i < count; i++) offer(typed, "--", rows[i]->name, rows[i]->help);
+    for (int i = 0; i < count; i++)
+        offer(typed, "--", rows[i]->name, rows[i]->help);
     return COMPLETE_NOTHING;
 }

@@ -34,19 +34,25 @@ static void put_option(struct manual *out, const struct option_row *row) {
     struct text name = text_local(60), words = text_local(80);
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
-    if (row->help == NULL) option_row_join_words(row, &words);
+    if (row->help == NULL)
+        option_row_join_words(row, &words);
     manual_row(out, name.data, row->help != NULL ? row->help : words.data);
 }
 
 /* What follows a command's options, in --help and in the man page. */
 static void put_notes(struct manual *out, const struct subcommand *command) {
     const char *word, *help;
-    if (help_text(command->name) != NULL) manual_lines(out, help_text(command->name));
+    if (help_text(command->name) != NULL)
+        manual_lines(out, help_text(command->name));
+
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++) {
-        if (i == 0) manual_lines(out, "The operand is one of these:\n");
+        if (i == 0)
+            manual_lines(out, "The operand is one of these:\n");
         manual_row(out, word, help);
     }
-    if (command->more_help != NULL) command->more_help(out);
+
+    if (command->more_help != NULL)
+        command->more_help(out);
 }
 
 static void put_exit_codes(struct manual *out) {
@@ -62,6 +68,7 @@ static void put_overview(struct manual *out) {
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         manual_row(out, text_temp("%-8s %s", (*command)->name, (*command)->operands),
                    (*command)->summary);
+
     manual_head(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
         manual_row(out, manual_pages[i].name, manual_pages[i].title);
@@ -75,18 +82,23 @@ void help_print(const struct subcommand *command) {
         put_overview(&out);
         return;
     }
+
     print(stdout, "Usage: ringleader %s [OPTIONS]%s%s\n\n  %s\n", command->name,
           command->operands[0] != '\0' ? " " : "", command->operands, command->summary);
     manual_head(&out, "Options");
+
     for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
         put_option(&out, rows[i]);
         has_durations |= text_equal(rows[i]->argument, "DUR");
     }
-    if (has_durations) manual_lines(&out, "DUR is " DURATION_SYNTAX ".\n");
+
+    if (has_durations)
+        manual_lines(&out, "DUR is " DURATION_SYNTAX ".\n");
     if ((command->settings & SETTING_BIT(QUORUM)) != 0) {
         manual_head(&out, "POLICY, whose votes a leader needs");
         help_policies(&out);
     }
+
     if (strstr(command->operands, "SCENARIO") != NULL)
         manual_lines(&out, "SCENARIO is a file, or a built-in one: ringleader list scenarios.\n");
     put_notes(&out, command);
@@ -103,11 +115,16 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
     struct text settings = text_local(600);
     print(out->out, "\n## ringleader %s %s\n\n%s\n", command->name, command->operands,
           command->summary);
+
     for (int i = 0; i < count; i++) {
-        if (rows[i]->type == TAKES_SETTING) text_addf(&settings, " `--%s`", rows[i]->name);
-        else put_option(out, rows[i]);
+        if (rows[i]->type == TAKES_SETTING)
+            text_addf(&settings, " `--%s`", rows[i]->name);
+        else
+            put_option(out, rows[i]);
     }
-    if (settings.length > 0) print(out->out, "\nSettings, see SCENARIOS:%s\n", settings.data);
+
+    if (settings.length > 0)
+        print(out->out, "\nSettings, see SCENARIOS:%s\n", settings.data);
     put_notes(out, command);
 }
 
@@ -117,6 +134,7 @@ void help_reference(struct manual *out) {
     manual_lines(out, "Each takes --help and --version. DUR is " DURATION_SYNTAX ".\n");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         put_reference(out, *command);
+
     fputs("\n# SCENARIOS\n", out->out);
     manual_lines(out, help_text("statements"));
     help_statements(out);

@@ -45,7 +45,8 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
 
     struct text system = text_local(NAME_BYTES + 200);
     header_add_system(header, &system);
-    if (system.length > 0) print(out, "%s\n", system.data);
+    if (system.length > 0)
+        print(out, "%s\n", system.data);
 }
 
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
@@ -74,7 +75,8 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
 
     *self = (struct narrator){ .out = out, .level = level, .header = header };
     memset(self->follows, NODE_NONE, sizeof self->follows);
-    if (level <= NARRATE_QUIET) return;
+    if (level <= NARRATE_QUIET)
+        return;
 
     narrate_header[header->subject](out, header);
     fflush(out);
@@ -84,7 +86,8 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
 static void quote_role(const struct narrator *self, const struct event *event, struct text *out) {
     const bool led = self->leads[event->node];
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
-    if (event->role == ROLE_LEADER) return;
+    if (event->role == ROLE_LEADER)
+        return;
     if (!subject_info[self->header->subject].reports_roles) {
         if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
@@ -92,12 +95,16 @@ static void quote_role(const struct narrator *self, const struct event *event, s
             text_addf(out, "%s: %s.", giving_up, reason_table[event->why].words);
         return;
     }
+
     /* A program has words of its own.  That it begins as a follower is not news. */
     const bool follower = text_equal(event->role_name, "follower");
-    if (follower && !led && !self->is_candidate[event->node]) return;
-    if (led || follower) text_add(out, giving_up);
+    if (follower && !led && !self->is_candidate[event->node])
+        return;
+    if (led || follower)
+        text_add(out, giving_up);
     else
         text_addf(out, "I am %s", event->role == ROLE_CANDIDATE ? "a candidate" : event->role_name);
+
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
@@ -105,10 +112,15 @@ static void quote_role(const struct narrator *self, const struct event *event, s
 static bool is_routine(const struct event *event) {
     const enum event_kind kind = event->kind;
     uint32_t count = event->write_number;
-    while (count > 3 && count % 10 == 0) count /= 10;
-    if (kind == EVENT_LEADER_WRITE) return count > 3;
-    if (kind == EVENT_ERROR) return true; /* its violation is printed */
-    if (kind == EVENT_RELEASE || kind == EVENT_STORE) return true;
+    while (count > 3 && count % 10 == 0)
+        count /= 10;
+    if (kind == EVENT_LEADER_WRITE)
+        return count > 3;
+    if (kind == EVENT_ERROR)
+        return true; /* its violation is printed */
+    if (kind == EVENT_RELEASE || kind == EVENT_STORE)
+        return true;
+
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
@@ -118,13 +130,15 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
     const bool reports_roles = subject_info[self->header->subject].reports_roles;
     const bool is_polled = subject_info[self->header->subject].is_polled;
+
     switch (event->kind) {
     case EVENT_START:
     case EVENT_STOP:
     case EVENT_PRE_VOTE:
         self->leads[node] = false;
         self->follows[node] = NODE_NONE;
-        if (event->kind != EVENT_PRE_VOTE) break;
+        if (event->kind != EVENT_PRE_VOTE)
+            break;
         if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
             text_add(quote, "I stand for election.");
         self->is_candidate[node] = true;
@@ -135,11 +149,14 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
-        if (event->role == ROLE_CANDIDATE) self->follows[node] = NODE_NONE;
-        if (reports_roles) self->is_candidate[node] = event->role == ROLE_CANDIDATE;
+        if (event->role == ROLE_CANDIDATE)
+            self->follows[node] = NODE_NONE;
+        if (reports_roles)
+            self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
-        if (!self->leads[node]) text_add(quote, "I am the leader!");
+        if (!self->leads[node])
+            text_add(quote, "I am the leader!");
         self->leads[node] = true;
         self->is_candidate[node] = false;
         return;
@@ -154,10 +171,16 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->write_number,
                   event->term);
         return;
-    case EVENT_COMMAND: text_add(line, "--- "); break;
-    case EVENT_EXPECT: text_add(line, event->met ? "ok      " : "FAILED  "); break;
-    default: break;
+    case EVENT_COMMAND:
+        text_add(line, "--- ");
+        break;
+    case EVENT_EXPECT:
+        text_add(line, event->met ? "ok      " : "FAILED  ");
+        break;
+    default:
+        break;
     }
+
     event_describe_broken(event, self->header->elect.broken, line);
 }
 
@@ -166,12 +189,15 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     const struct logs_header *logs = &self->header->logs;
     struct text date = text_local(32), time = text_local(32), words = text_local(600);
     struct names names;
-    if (logged_weight(event) == WEIGHT_NONE) return;
+    if (logged_weight(event) == WEIGHT_NONE)
+        return;
+
     if (!logs_same_day(logs, self->dated_us, event->t_us)) {
         logs_add_date(logs, event->t_us, &date);
         print(self->out, "%s\n", date.data);
         self->dated_us = event->t_us;
     }
+
     names_fit(&names, self->header, NAME_BYTES);
     logged_describe(self->header, &names, event, false, &words);
     if (event->kind == EVENT_LOG) {
@@ -179,27 +205,36 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
         if (event->logged.file[0] != '\0')
             text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
                       event->logged.file, event->log_line);
-        else if (event->logged.inferred) text_add(&words, "  (inferred)");
+        else if (event->logged.inferred)
+            text_add(&words, "  (inferred)");
     }
+
     print(self->out, "%-13s  %s\n", time.data, words.data);
 }
 
 void narrator_event(struct narrator *self, const struct event *event) {
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
-    if (self->level == NARRATE_SILENT) return;
+    if (self->level == NARRATE_SILENT)
+        return;
     if (subject_info[self->header->subject].has_log_events) {
         narrate_logged(self, event);
     } else {
-        if (self->level == NARRATE_QUIET && !failed) return;
-        if (self->level != NARRATE_VERBOSE && is_routine(event)) return;
+        if (self->level == NARRATE_QUIET && !failed)
+            return;
+        if (self->level != NARRATE_VERBOSE && is_routine(event))
+            return;
+
         struct text quote = text_local(1000), line = text_local(1000);
         put_into_words(self, event, &quote, &line);
         if (quote.length > 0)
             text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);
-        if (line.length == 0) return;
+        if (line.length == 0)
+            return;
+
         print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
     }
+
     fflush(self->out);
     output_note(self->out);
 }

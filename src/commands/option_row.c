@@ -47,20 +47,24 @@ const struct option_row dashboard_options[] = {
 };
 
 const char *option_row_word(const struct option_row *row, int i) {
-    if (row->word != NULL) return row->word(i);
+    if (row->word != NULL)
+        return row->word(i);
     return row->words != NULL ? row->words[i] : NULL;
 }
 
 int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
     int count = 0;
-    if (row->type == TAKES_SETTING) return setting_words((enum setting)row->min, words);
-    for (; option_row_word(row, count) != NULL; count++) words[count] = option_row_word(row, count);
+    if (row->type == TAKES_SETTING)
+        return setting_words((enum setting)row->min, words);
+    for (; option_row_word(row, count) != NULL; count++)
+        words[count] = option_row_word(row, count);
     return count;
 }
 
 void option_row_join_words(const struct option_row *row, struct text *out) {
     for (int i = 0; option_row_word(row, i) != NULL; i++) {
-        if (i > 0) text_add(out, option_row_word(row, i + 1) == NULL ? " or " : ", ");
+        if (i > 0)
+            text_add(out, option_row_word(row, i + 1) == NULL ? " or " : ", ");
         text_add(out, option_row_word(row, i));
     }
 }

@@ -20,14 +20,16 @@
 /* value_count if it was not given. */
 static int find(const struct options *self, const char *name) {
     int i = 0;
-    while (i < self->value_count && !text_equal(self->value[i].name, name)) i++;
+    while (i < self->value_count && !text_equal(self->value[i].name, name))
+        i++;
     return i;
 }
 
 void options_set(struct options *self, struct option_value value) {
     const int i = find(self, value.name);
     REQUIRE(i < OPTIONS_MAX);
-    if (i == self->value_count) self->value_count++;
+    if (i == self->value_count)
+        self->value_count++;
     self->value[i] = value;
 }
 
@@ -92,7 +94,8 @@ int options_jobs(const struct options *self, int max) {
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
 #ifdef CPU_COUNT
     cpu_set_t allowed; /* Slurm, cpusets and taskset may give us only a part of the machine */
-    if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) cores = CPU_COUNT(&allowed);
+    if (sched_getaffinity(0, sizeof allowed, &allowed) == 0)
+        cores = CPU_COUNT(&allowed);
 #endif
     const uint64_t jobs = options_number(self, "jobs", cores < 1 ? 1 : (uint64_t)cores);
     return jobs > (uint64_t)max ? max : (int)jobs;

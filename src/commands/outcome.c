@@ -13,13 +13,16 @@
 
 void outcome_fail(struct outcome *self, const char *text, const struct story *incident) {
     const int i = self->failure_count++;
-    if (i >= OUTCOME_FAILURES_MAX) return;
+    if (i >= OUTCOME_FAILURES_MAX)
+        return;
     text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
-    if (incident != NULL) self->failure[i].incident = *incident;
+    if (incident != NULL)
+        self->failure[i].incident = *incident;
 }
 
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
-    if (err == ERR_NONE || err == ERR_PIPE_CLOSED) return;
+    if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
+        return;
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
     outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
 }

@@ -32,7 +32,8 @@
 static bool read_pair(const char *text, const char *between, uint64_t min, uint64_t max,
                       uint64_t *left, uint64_t *right) {
     const char *end = strstr(text, between);
-    if (end == NULL) return false;
+    if (end == NULL)
+        return false;
 
     const char *rest = end + strlen(between);
     return text_parse_uint(text, (size_t)(end - text), left) &&
@@ -48,7 +49,9 @@ static bool read_range(const struct option_row *row, const char *text, struct op
     if (read_pair(text, "..", row->min, row->max, &out->first, &out->last))
         return out->first <= out->last;
 
-    if (!read_number(row, text, &out->first)) return false;
+    if (!read_number(row, text, &out->first))
+        return false;
+
     out->last = out->first;
     return true;
 }
@@ -58,10 +61,15 @@ static bool read_bytes(struct option_value *value) {
     const size_t digits = strspn(value->text, "0123456789");
     const char letter = (char)(value->text[digits] & ~32);
     const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
-    if (unit == NULL || value->text[digits + 1] != '\0') return false;
+    if (unit == NULL || value->text[digits + 1] != '\0')
+        return false;
+
     const int shift = 10 * (int)(unit - units + 1);
-    if (!text_parse_uint(value->text, digits, &value->bytes)) return false;
-    if (value->bytes == 0 || value->bytes > UINT64_MAX >> shift) return false;
+    if (!text_parse_uint(value->text, digits, &value->bytes))
+        return false;
+    if (value->bytes == 0 || value->bytes > UINT64_MAX >> shift)
+        return false;
+
     value->bytes <<= shift;
     return true;
 }
@@ -72,18 +80,30 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     int64_t us = 0;
     int word = 0;
     char *end;
+
     while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
-        if (option_row_word(row, ++word) == NULL) return false;
+        if (option_row_word(row, ++word) == NULL)
+            return false;
     }
+
     switch (row->type) {
     case TAKES_TEXT:
     case TAKES_TEXTS:
-    case TAKES_SETTING: return true;
-    case TAKES_WORD: value->word_index = (uint64_t)word; return true;
-    case TAKES_WORDS: value->word_bits |= UINT64_C(1) << word; return true;
-    case TAKES_PROPERTIES: value->word_bits |= UINT64_C(1) << property_by_name(text); return true;
-    case TAKES_NUMBER: return read_number(row, text, &value->number);
-    case TAKES_RANGE: return read_range(row, text, &value->range);
+    case TAKES_SETTING:
+        return true;
+    case TAKES_WORD:
+        value->word_index = (uint64_t)word;
+        return true;
+    case TAKES_WORDS:
+        value->word_bits |= UINT64_C(1) << word;
+        return true;
+    case TAKES_PROPERTIES:
+        value->word_bits |= UINT64_C(1) << property_by_name(text);
+        return true;
+    case TAKES_NUMBER:
+        return read_number(row, text, &value->number);
+    case TAKES_RANGE:
+        return read_range(row, text, &value->range);
     case TAKES_PART:
         return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
                value->part.index <= value->part.count;
@@ -99,12 +119,15 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
         const double speed = strtod(text, &end);
-        if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0)) return false;
+        if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0))
+            return false;
         value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
         return true;
     }
-    case TAKES_BYTES: return read_bytes(value);
+    case TAKES_BYTES:
+        return read_bytes(value);
     }
+
     UNREACHABLE();
 }
 
@@ -128,6 +151,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     } else {
         text_addf(&expected, "%s: %s", row->argument, row->help);
     }
+
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
                         expected.data, did_you_mean(text, words, count));
 }
@@ -140,16 +164,21 @@ static enum err take_option(struct options *self, const struct option_row *row, 
 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
-        if (settings_set(&self->settings, (enum setting)row->min, text, &error)) return ERR_NONE;
+        if (settings_set(&self->settings, (enum setting)row->min, text, &error))
+            return ERR_NONE;
         return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
     }
+
     if (row->type == TAKES_TEXTS) {
         if (self->repeated_count == OPTIONS_REPEATED_MAX)
             return err_describe(info, ERR_USAGE, "--%s: at most %d of them", row->name,
                                 OPTIONS_REPEATED_MAX);
         self->repeated[self->repeated_count++] = text;
     }
-    if (!read_value(row, &value)) return refuse_value(row, text, info);
+
+    if (!read_value(row, &value))
+        return refuse_value(row, text, info);
+
     options_set(self, value);
     return ERR_NONE;
 }
@@ -161,7 +190,8 @@ enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 /* Is it a long option of other commands only?  getopt may have taken it for an abbreviation. */
 static bool is_foreign(const struct subcommand *command, const char *word) {
     const struct subcommand *const *other = subcommands;
-    while (*other != NULL && subcommand_option(*other, word) == NULL) other++;
+    while (*other != NULL && subcommand_option(*other, word) == NULL)
+        other++;
     return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
 }
 
@@ -189,26 +219,32 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         const int code = bad ? optopt : answer;
         const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
         struct text typed = text_local(64);
-        if (code > 0 && code < LONG_OPTION) text_addf(&typed, "-%c", code);
-        else text_add_n(&typed, word, strcspn(word, "="));
+        if (code > 0 && code < LONG_OPTION)
+            text_addf(&typed, "-%c", code);
+        else
+            text_add_n(&typed, word, strcspn(word, "="));
 
         if (is_foreign(command, typed.data))
             return err_describe(info, ERR_USAGE,
                                 "%s does not belong to `%s` (ringleader %s --help)", typed.data,
                                 command->name, command->name);
-        if (answer == ':') return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
+        if (answer == ':')
+            return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
         if (bad && subcommand_option(command, typed.data) != NULL)
             return err_describe(info, ERR_USAGE, "`%s` takes no value", typed.data);
         if (bad)
             return err_describe(
                 info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
                 did_you_mean(typed.data, names, typed.length > 2 ? count : 0), command->name);
+
         const struct option_row *row = answer >= LONG_OPTION
                                            ? rows[answer - LONG_OPTION]
                                            : subcommand_option(command, typed.data);
         const enum err err = take_option(self, row, optarg != NULL ? optarg : "", info);
-        if (err != ERR_NONE) return err;
+        if (err != ERR_NONE)
+            return err;
     }
+
     self->operands = argv + optind;
     self->operand_count = argc - optind;
     return ERR_NONE;
@@ -219,15 +255,22 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     struct text command = text_local(PROGRAM_BYTES + 1);
     struct statement_error error;
     int dashes = 1;
-    while (dashes < *argc && !text_equal(argv[dashes], "--")) dashes++;
-    if (dashes >= *argc) return ERR_NONE;
+    while (dashes < *argc && !text_equal(argv[dashes], "--"))
+        dashes++;
+    if (dashes >= *argc)
+        return ERR_NONE;
+
     self->program = argv + dashes + 1;
     for (int i = dashes + 1; i < *argc; i++) {
-        if (i > dashes + 1) text_add_char(&command, ' ');
+        if (i > dashes + 1)
+            text_add_char(&command, ' ');
         text_add_argument(&command, argv[i]);
     }
+
     *argc = dashes;
-    if (settings_set(&self->settings, SETTING_PROGRAM, command.data, &error)) return ERR_NONE;
+    if (settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE, "--: %s", error.message);
 }
 
@@ -242,6 +285,7 @@ static enum err check_program(const struct options *self, const struct subcomman
     if (!subject_info[subject].can_be_simulated &&
         (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);
+
     for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
             continue;
@@ -250,6 +294,7 @@ static enum err check_program(const struct options *self, const struct subcomman
                                       : "--judge %s is about the built-in election, not programs",
                             property_name(i));
     }
+
     return ERR_NONE;
 }
 
@@ -259,17 +304,21 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
     const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
     struct stat input;
+
     /* `journalctl | ringleader replay` */
     if (self->operand_count == 0 && strstr(syntax, "LOG") != NULL &&
         fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
         self->operands = only_stdin;
         self->operand_count = 1;
     }
+
     if (self->operand_count > most)
         return err_describe(info, ERR_USAGE,
                             "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
                             self->operands[most], command->name, blank, syntax);
-    if (self->operand_count > 0 || most == 0 || syntax[0] == '[') return ERR_NONE;
+    if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE,
                         "an argument is missing; usage: ringleader %s [OPTIONS] %s (see --help)",
                         command->name, syntax);
@@ -280,6 +329,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     const struct subcommand *command = named != NULL ? named : subcommands[0];
     *self = (struct options){ .command = command->name, .command_given = named != NULL };
     settings_init(&self->settings);
+
     /* One of our own lines, pasted with its VERSION_COMMENT: zsh's prompt has no comments. */
     if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
         argc -= 3;
@@ -287,8 +337,11 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     argv += self->command_given;
 
     enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
-    if (err == ERR_NONE) err = take_options(self, command, argc, argv, info);
-    if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version")) return err;
+    if (err == ERR_NONE)
+        err = take_options(self, command, argc, argv, info);
+    if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
+        return err;
+
     err = check_program(self, command, info);
     return err != ERR_NONE ? err : check_operands(self, command, info);
 }

@@ -37,9 +37,13 @@ const struct option_row report_options[] = {
 /* Why it did not pass, in one line; valid until the next call. */
 static const char *main_reason(const struct outcome *self) {
     static char text[64];
-    if (self->failure_count > 0) return self->failure[0].text;
-    if (self->verdict.exit == EXIT_INCONCLUSIVE) return "not everything could be judged";
-    if (self->verdict.exit <= EXIT_SIGNAL_BASE) return "failed";
+    if (self->failure_count > 0)
+        return self->failure[0].text;
+    if (self->verdict.exit == EXIT_INCONCLUSIVE)
+        return "not everything could be judged";
+    if (self->verdict.exit <= EXIT_SIGNAL_BASE)
+        return "failed";
+
     return text_format(text, sizeof text, "ended by signal %d",
                        self->verdict.exit - EXIT_SIGNAL_BASE);
 }
@@ -47,8 +51,10 @@ static const char *main_reason(const struct outcome *self) {
 /* ---- parts of several formats ---------------------------------------------------------------- */
 
 static void put_line(const struct report *self, const char *line) {
-    if (self->format == REPORT_JUNIT) junit_print(self->out.out, "", line);
-    else print(self->out.out, "      %s", line);
+    if (self->format == REPORT_JUNIT)
+        junit_print(self->out.out, "", line);
+    else
+        print(self->out.out, "      %s", line);
     fputc('\n', self->out.out);
 }
 
@@ -61,6 +67,7 @@ static void put_failures(const struct report *self, const struct outcome *o) {
         if (i + 1 < count && o->failure[i + 1].incident.count > 0 &&
             o->failure[i + 1].incident.began_us == story->began_us)
             continue;
+
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
             text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).data);
@@ -68,19 +75,23 @@ static void put_failures(const struct report *self, const struct outcome *o) {
             put_line(self, line.data);
         }
     }
+
     if (o->failure_count > count)
         put_line(self, text_temp("... and %d more", o->failure_count - count));
-    if (o->look[0] != '\0') put_line(self, o->look);
+    if (o->look[0] != '\0')
+        put_line(self, o->look);
 }
 
 /* Logs give only a range, and may not show every outage. */
 static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
     struct text range = text_local(64);
     duration_range_describe(logs->longest, &range);
-    if (logs->longest.most_us == 0) writer_text(out, "no outage is logged");
+    if (logs->longest.most_us == 0)
+        writer_text(out, "no outage is logged");
     else
         writer_text(out, "longest outage %s%s", range.data,
                     logs->longest.assumed ? " if the clocks agree" : "");
+
     writer_put(out, "outage_least_us", logs->longest.least_us);
     if (logs->longest.most_us != TIME_NEVER)
         writer_put(out, "outage_most_us", logs->longest.most_us);
@@ -94,12 +105,16 @@ static void put_writes(struct writer *out, const struct outcome *outcome, bool o
         writes_describe(&outcome->writes, &writes);
         writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ",
                     writes.data);
-        if (cost.pause_us == 0) writer_text(out, "longest outage 0");
+        if (cost.pause_us == 0)
+            writer_text(out, "longest outage 0");
         else
             writer_text(out, "longest outage %s (no durable write)",
                         short_seconds(cost.pause_us).data);
     }
-    if (!outcome->header.has_clients) return;
+
+    if (!outcome->header.has_clients)
+        return;
+
     writer_begin(out, "writes", '{');
     writer_put(out, "confirmed", outcome->writes.acknowledged);
     writer_put(out, "gone", outcome->writes.gone);
@@ -123,6 +138,7 @@ static void put_outages(struct writer *out, const struct outcome *o, bool on_ter
         writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).data : "0");
         put_writes(out, o, on_terminal);
     }
+
     writer_unjudged(out, "not_judged", &o->unjudged);
 }
 
@@ -131,10 +147,14 @@ static void put_outages(struct writer *out, const struct outcome *o, bool on_ter
 /* NULL: the run did not get to its end, and nothing was found before that. */
 static const char *verdict_word(const struct outcome *o) {
     switch (o->verdict.exit) {
-    case EXIT_HOLDS: return "PASS";
-    case EXIT_VIOLATED: return "FAIL";
-    case EXIT_INCONCLUSIVE: return o->cut_short ? "CUT" : "OPEN";
-    default: return NULL;
+    case EXIT_HOLDS:
+        return "PASS";
+    case EXIT_VIOLATED:
+        return "FAIL";
+    case EXIT_INCONCLUSIVE:
+        return o->cut_short ? "CUT" : "OPEN";
+    default:
+        return NULL;
     }
 }
 
@@ -147,20 +167,25 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
         writer_text(out, "ERROR %s: %s\n", o->name, main_reason(o));
         return;
     }
+
     writer_new_line(out);
     writer_begin(out, NULL, '{');
     writer_text(out, "%-5s ", verdict_word(o));
     writer_show(out, "name", o->name, "%s: ");
     writer_put(out, "file", o->source);
     writer_put(out, "exit", verdict->exit);
-    if (o->cut_short) writer_bool(out, "complete", false, NULL);
+    if (o->cut_short)
+        writer_bool(out, "complete", false, NULL);
 
     writer_put(out, "engine", logs ? "logs" : engine_name(header->engine));
     writer_put(out, "nodes", header->elect.nodes);
-    if (logs) writer_show(out, "system", header->logs.system, "logs of %s");
-    else writer_put(out, "quorum", quorum_table[header->elect.policy].name);
+    if (logs)
+        writer_show(out, "system", header->logs.system, "logs of %s");
+    else
+        writer_put(out, "quorum", quorum_table[header->elect.policy].name);
     if (subject_info[header->subject].runs_command)
         writer_put(out, "program", header->programs.command);
+
     if (header->subject == SUBJECT_SYSTEM) {
         writer_put(out, "system", header->programs.system);
         writer_put(out, "timeouts", header->programs.timeouts);
@@ -174,21 +199,27 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
     if (!logs)
         writer_text(out, "%" PRIu64 " of %" PRIu64 " expectations met", verdict->expectations_met,
                     verdict->expectations_met + verdict->expectations_failed);
+
     writer_show(out, "violations", verdict->violations, ", %s violation%s");
     writer_show(out, "elections", verdict->elections, ", %s election%s");
     writer_show(out, "events", verdict->events, ", %s event%s");
-    if (!logs) writer_seed(out, "seed", header->seed, ", seed %s");
+    if (!logs)
+        writer_seed(out, "seed", header->seed, ", seed %s");
 
     const bool on_terminal = isatty(fileno(out->out)) != 0; /* scripts get one line */
     writer_text(out, on_terminal ? "\n      " : "; ");
     put_outages(out, o, on_terminal);
     writer_text(out, "\n");
-    if (o->hint[0] != '\0') writer_show(out, "hint", o->hint, "      %s\n");
+    if (o->hint[0] != '\0')
+        writer_show(out, "hint", o->hint, "      %s\n");
+
     writer_begin(out, "failures", '[');
-    for (int i = 0; i < outcome_failures_kept(o); i++) writer_put(out, NULL, o->failure[i].text);
+    for (int i = 0; i < outcome_failures_kept(o); i++)
+        writer_put(out, NULL, o->failure[i].text);
     writer_end(out);
     writer_end(out);
-    if (!out->json && verdict->exit != EXIT_HOLDS) put_failures(self, o);
+    if (!out->json && verdict->exit != EXIT_HOLDS)
+        put_failures(self, o);
 }
 
 /* A JSON string is a YAML string, too. */
@@ -204,16 +235,22 @@ static void put_tap(struct report *self, const struct outcome *o) {
     print(out, "%s %d - ", holds ? "ok" : "not ok", self->passed + self->failed + 1);
     print_escaped(out, o->name, "#\\"); /* "x # TODO" would be a directive */
     fputc('\n', out);
+
     if (!holds) {
         fputs("  ---\n", out);
         put_yaml(out, "file:", o->source);
         if (subject_info[o->header.subject].takes_faults)
             print(out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
+
         put_yaml(out, "message:", main_reason(o));
-        if (o->failure_count > 0) fputs("  failures:\n", out);
-        for (int i = 0; i < outcome_failures_kept(o); i++) put_yaml(out, "  -", o->failure[i].text);
+        if (o->failure_count > 0)
+            fputs("  failures:\n", out);
+        for (int i = 0; i < outcome_failures_kept(o); i++)
+            put_yaml(out, "  -", o->failure[i].text);
+
         fputs("  ...\n", out);
     }
+
     fputs("# ", out);
     put_outages(&self->out, o, false);
     fputc('\n', out);
@@ -230,6 +267,7 @@ static void put_junit(struct report *self, const struct outcome *o) {
         put_failures(self, o);
         print(out, "</%s>\n", kind);
     }
+
     fputs("    <system-out>", out);
     put_outages(&self->out, o, false);
     fputs("</system-out>\n  </testcase>\n", out);
@@ -240,23 +278,33 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
                              .format = (enum report_format)options_word_index(options, "format",
                                                                               REPORT_TEXT),
                              .total = total };
-    if (self->format == REPORT_TAP) print(out, "TAP version 13\n1..%d\n", total);
-    if (self->format == REPORT_JUNIT) print(out, JUNIT_HEAD, total);
+    if (self->format == REPORT_TAP)
+        print(out, "TAP version 13\n1..%d\n", total);
+    if (self->format == REPORT_JUNIT)
+        print(out, JUNIT_HEAD, total);
+
     writer_begin(&self->out, NULL, '{');
     writer_put(&self->out, "program", program_version);
     writer_begin(&self->out, "runs", '[');
 }
 
 void report_outcome(struct report *self, const struct outcome *outcome) {
-    if (self->format == REPORT_TAP) put_tap(self, outcome);
-    else if (self->format == REPORT_JUNIT) put_junit(self, outcome);
-    else put_text_or_json(self, outcome);
-    if (outcome->verdict.exit == EXIT_HOLDS) self->passed++;
-    else self->failed++;
+    if (self->format == REPORT_TAP)
+        put_tap(self, outcome);
+    else if (self->format == REPORT_JUNIT)
+        put_junit(self, outcome);
+    else
+        put_text_or_json(self, outcome);
+    if (outcome->verdict.exit == EXIT_HOLDS)
+        self->passed++;
+    else
+        self->failed++;
+
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (outcome->unjudged.why[i] != UNJUDGED_NOT)
             self->unjudged.why[i] = outcome->unjudged.why[i];
     }
+
     fflush(self->out.out);
     output_note(self->out.out);
 }
@@ -267,15 +315,21 @@ void report_end(struct report *self) {
     if (self->format == REPORT_JUNIT) {
         writer_text(out, "</testsuite>\n");
     } else if (self->format == REPORT_TAP) {
-        if (count < self->total) writer_text(out, "Bail out! ended before all were played\n");
+        if (count < self->total)
+            writer_text(out, "Bail out! ended before all were played\n");
     } else if (out->json || count > 1) {
-        if (out->json) fputc('\n', out->out);
+        if (out->json)
+            fputc('\n', out->out);
+
         writer_end(out);
         writer_show(out, "passed", self->passed, "%s passed, ");
         writer_show(out, "failed", self->failed, "%s failed");
-        if (!out->json) writer_unjudged(out, NULL, &self->unjudged);
+        if (!out->json)
+            writer_unjudged(out, NULL, &self->unjudged);
+
         writer_text(out, "\n");
         writer_end(out);
     }
+
     fflush(out->out);
 }

@@ -48,12 +48,14 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     story_event(&self->story, &self->monitor->state, event);
     if (outcome->failure_count > 0) { /* its incident may go on */
         struct story *last = &outcome->failure[outcome_failures_kept(outcome) - 1].incident;
-        if (last->began_us == self->story.began_us) *last = self->story;
+        if (last->began_us == self->story.began_us)
+            *last = self->story;
     }
 
     if (event->kind == EVENT_EXPECT && !event->met) {
         int i = 0;
-        while (i < scenario->count && scenario->line[i].line != event->scenario_line) i++;
+        while (i < scenario->count && scenario->line[i].line != event->scenario_line)
+            i++;
         text_format(failure, sizeof failure,
                     "%.100s:%" PRIu32 ":%" PRIu32 ": failed at %" PRId64 " ms: %.200s",
                     self->job->shown, event->scenario_line,
@@ -69,8 +71,10 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     } else {
         return;
     }
+
     outcome_fail(outcome, failure, &self->story);
-    if (self->failed_us == 0) self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
+    if (self->failed_us == 0)
+        self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
 /* The command that shows the moment at_us: in the trace, or in one made by running it again. */
@@ -90,18 +94,22 @@ static void write_look(const struct options *options, const struct scenario_job 
         trace = "look.jsonl";
         text_addf(out, "look: ringleader run -q --trace %s", trace);
         settings_print_options(&settings, out);
-        if (options_has(options, "for")) text_addf(out, " --for %s", options_text(options, "for"));
+        if (options_has(options, "for"))
+            text_addf(out, " --for %s", options_text(options, "for"));
         if (options_has(options, "step"))
             text_addf(out, " --step %s", options_text(options, "step"));
+
         text_add_char(out, ' ');
         text_add_shell_word(out, job->source);
         settings_print_program(&settings, out);
         text_add(out, "; ");
     }
+
     text_add(out, "ringleader replay ");
     text_add_shell_word(out, trace);
     text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
-    if (out->cut) out->data[0] = '\0';
+    if (out->cut)
+        out->data[0] = '\0';
 }
 
 static void narrate_to_end(struct session *session, const struct scenario_job *job,
@@ -111,15 +119,21 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
     const bool is_misleading =
         !subject_info[job->header.subject].has_known_rules && builtin_find(job->source) != NULL &&
         access(job->source, F_OK) != 0 && !settings_run_program(&job->scenario->header);
+
     while (!session->ended) {
-        if (ferror(narrator->out)) session_end(session, 0);
+        if (ferror(narrator->out))
+            session_end(session, 0);
         const enum engine_answer answer = session_next(session, true, &event);
+
         for (const char *text; (text = player_next_text(&session->player)) != NULL;) {
-            if (is_misleading || narrator->level <= NARRATE_QUIET) continue;
+            if (is_misleading || narrator->level <= NARRATE_QUIET)
+                continue;
             print(narrator->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
             fflush(narrator->out);
         }
-        if (answer == ENGINE_EVENT) narrator_event(narrator, &event);
+
+        if (answer == ENGINE_EVENT)
+            narrator_event(narrator, &event);
     }
 }
 
@@ -139,13 +153,17 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     if (session_open(&session, &opening) == ERR_NONE && job->trace[0] != '\0') {
         FILE *trace =
             output_open(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &session.info);
-        if (trace != NULL) session_write(&session, trace);
-        else session.err = ERR_WRITE;
+        if (trace != NULL)
+            session_write(&session, trace);
+        else
+            session.err = ERR_WRITE;
     }
+
     if (session.err != ERR_NONE) {
         outcome_error(outcome, session_close(&session), &session.info);
         return;
     }
+
     if (options_has(options, "speed"))
         engine_speed(&session.engine, (uint32_t)options_speed_permille(options, "speed", 1000),
                      TIME_NEVER, 0);
@@ -159,7 +177,9 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
         job->scenario->suits[0] != '\0')
         outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
     struct text look = text_in(outcome->look, sizeof outcome->look);
-    if (collector.failed_us > 0) write_look(options, job, collector.failed_us, &look);
+    if (collector.failed_us > 0)
+        write_look(options, job, collector.failed_us, &look);
+
     outcome_error(outcome, session.err, &session.info);
 }
 
@@ -173,14 +193,17 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
         return diagnostics_print(wrong);
     if (options_has(options, "trace"))
         output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
-    if (step == 0) return EXIT_HOLDS;
+    if (step == 0)
+        return EXIT_HOLDS;
     if (step > scenario->exercise.step_count)
         return setup_refuse("--step: %s has no step %d", job->shown, step);
+
     int kept = 0;
     for (int i = 0; i < scenario->count; i++) {
         if (exercise_plays(&scenario->exercise, step, i))
             scenario->line[kept++] = scenario->line[i];
     }
+
     scenario->count = kept;
     return EXIT_HOLDS;
 }
@@ -193,7 +216,9 @@ int scenario_job_run_silently(const struct options *options, const struct scenar
     copy = *scenario;
     job = (struct scenario_job){ .source = source, .scenario = &copy };
     const int code = scenario_job_prepare(options, &job, &wrong);
-    if (code != EXIT_HOLDS) return code;
+    if (code != EXIT_HOLDS)
+        return code;
+
     scenario_job_play(options, &job, &(struct narrator){ .out = stderr, .level = NARRATE_SILENT },
                       out);
     return out->verdict.exit;

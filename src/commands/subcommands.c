@@ -40,15 +40,18 @@ static const struct option_row version_option = { "version", "", "the version", 
 
 const struct subcommand *subcommand_find(const char *name) {
     const struct subcommand *const *command = subcommands;
-    while (*command != NULL && !text_equal((*command)->name, name)) command++;
+    while (*command != NULL && !text_equal((*command)->name, name))
+        command++;
     return *command;
 }
 
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
     int count = 0;
     for (int i = 0; i < SETTING_COUNT; i++) {
-        if ((self->settings >> i & 1) != 0) rows[count++] = &setting_options[i];
+        if ((self->settings >> i & 1) != 0)
+            rows[count++] = &setting_options[i];
     }
+
     for (size_t i = 0; i < COUNT_OF(self->options); i++) {
         for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
              row++) {
@@ -56,6 +59,7 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
             rows[count++] = row;
         }
     }
+
     rows[count++] = &help_option;
     rows[count++] = &version_option;
     return count;
@@ -64,10 +68,12 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
-        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name)) return rows[i];
+        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
+            return rows[i];
         if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
             return rows[i];
     }
+
     return NULL;
 }
 
@@ -81,18 +87,24 @@ static void advise_to_flush(void) {
 int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_HOLDS;
+
     /* Only for a person who is waiting, and not across the dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
-    if (options_has(options, "help")) help_print(options->command_given ? command : NULL);
-    else if (options_has(options, "version")) print(stdout, "%s\n", program_version);
-    else code = command->main(options);
+    if (options_has(options, "help"))
+        help_print(options->command_given ? command : NULL);
+    else if (options_has(options, "version"))
+        print(stdout, "%s\n", program_version);
+    else
+        code = command->main(options);
+
     return output_end(code);
 }
 
 const char *subcommand_suggest(const struct subcommand *self, const char *word) {
     const char *words[100], *help;
     int count = 0;
-    while (count < 100 && self->operand_word(count, &words[count], &help)) count++;
+    while (count < 100 && self->operand_word(count, &words[count], &help))
+        count++;
     return did_you_mean(word, words, count);
 }

@@ -35,25 +35,34 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         .shards = shard.count,
         .as_found = options_has(options, "no-shorten"),
     };
+
     if (settings_run_program(settings)) {
         plan->programs = &self->programs;
         plan->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
         /* A program's answer takes thousands of times as long as a step of ours: fewer faults. */
-        if (plan->faults_us == 0) plan->faults_us = DEFAULT_PROGRAM_FAULTS_S * US_PER_S;
-        if (plan->timers.hop_us == 0) plan->timers.hop_us = 5 * US_PER_MS;
+        if (plan->faults_us == 0)
+            plan->faults_us = DEFAULT_PROGRAM_FAULTS_S * US_PER_S;
+        if (plan->timers.hop_us == 0)
+            plan->timers.hop_us = 5 * US_PER_MS;
+
         /* Ten elections of a program whose timeout is two or three seconds. */
-        if (self->programs.recover_us == 0) self->programs.recover_us = 30 * US_PER_S;
+        if (self->programs.recover_us == 0)
+            self->programs.recover_us = 30 * US_PER_S;
     }
 
     struct text again = text_in(self->options, sizeof self->options);
     settings_print_options(settings, &again);
     if (options_has(options, "nodes"))
         text_addf(&again, " --nodes %s", options_text(options, "nodes"));
-    if (options_has(options, "for")) text_addf(&again, " --for %s", options_text(options, "for"));
-    if (self->as_found) text_add(&again, " --no-shorten");
+    if (options_has(options, "for"))
+        text_addf(&again, " --for %s", options_text(options, "for"));
+    if (self->as_found)
+        text_add(&again, " --no-shorten");
+
     for (int i = 0; i < options->repeated_count; i++) {
         text_add(&again, " --tell ");
         text_add_shell_word(&again, options->repeated[i]);
     }
+
     settings_print_program(settings, &again);
 }

@@ -20,7 +20,8 @@ struct trace_input *trace_input_open(const struct options *options) {
 }
 
 bool trace_input_next(struct trace_input *self) {
-    if (self->err != ERR_NONE || ferror(stdout)) return false; /* our reader may have gone */
+    if (self->err != ERR_NONE || ferror(stdout))
+        return false; /* our reader may have gone */
     return trace_source_next(&self->recording, &self->event, &self->err, &self->info) ==
            ENGINE_EVENT;
 }
@@ -31,9 +32,12 @@ bool trace_input_keep_next(struct trace_input *self) {
         !history_open(history, &self->recording.header))
         self->err = ERR_NO_MEMORY;
     history->bytes_max = SIZE_MAX;
-    if (!trace_input_next(self)) return false;
+    if (!trace_input_next(self))
+        return false;
+
     history_add(history, &self->event);
-    if (history->first > 0) self->err = ERR_NO_MEMORY; /* it has dropped events */
+    if (history->first > 0)
+        self->err = ERR_NO_MEMORY; /* it has dropped events */
     return true;
 }
 

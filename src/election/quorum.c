@@ -14,7 +14,8 @@ static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct n
 
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes) {
-    if (policy == QUORUM_NONE) return true;
+    if (policy == QUORUM_NONE)
+        return true;
     const struct node_set entitled = voters(policy, nodes, members);
     return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
 }
@@ -23,27 +24,34 @@ bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set memb
  * complete a quorum of `entitled`?  Tries with and without the first one. */
 static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
-    if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others))) return false;
-    if (set_is_empty(others)) return true;
+    if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others)))
+        return false;
+    if (set_is_empty(others))
+        return true;
+
     const uint8_t first = set_first(others);
     const struct node_set rest = set_without(others, first);
     struct node_set mutual = set_minus(rest, blocked[first]);
+
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         if (set_has(mutual, other) && set_has(blocked[other], first))
             mutual = set_without(mutual, other);
     }
+
     return can_become_quorum(entitled, blocked, set_with(chosen, first), mutual) ||
            can_become_quorum(entitled, blocked, chosen, rest);
 }
 
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set awake, const struct node_set blocked[]) {
-    if (policy == QUORUM_NONE) return !set_is_empty(awake);
+    if (policy == QUORUM_NONE)
+        return !set_is_empty(awake);
     return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, awake);
 }
 
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
-    if (policy == QUORUM_NONE) return 1;
+    if (policy == QUORUM_NONE)
+        return 1;
     return (uint8_t)(set_count(voters(policy, nodes, members)) / 2 + 1);
 }
 
@@ -63,7 +71,8 @@ void active_init(struct active *self, uint8_t nodes, const struct timers *timers
 }
 
 static void pending_remove(struct active *self, int at) {
-    for (int i = at; i + 1 < self->pending_count; i++) self->pending[i] = self->pending[i + 1];
+    for (int i = at; i + 1 < self->pending_count; i++)
+        self->pending[i] = self->pending[i + 1];
     self->pending_count--;
     self->pending[self->pending_count] = (struct active_change){ 0 };
 }
@@ -71,11 +80,16 @@ static void pending_remove(struct active *self, int at) {
 /* Queues a change if it is one, or cancels the opposite change that is still queued. */
 static void request(struct active *self, struct active_change change) {
     for (int i = 0; i < self->pending_count; i++) {
-        if (self->pending[i].node != change.node) continue;
-        if (self->pending[i].join != change.join) pending_remove(self, i);
+        if (self->pending[i].node != change.node)
+            continue;
+        if (self->pending[i].join != change.join)
+            pending_remove(self, i);
         return;
     }
-    if (set_has(self->members, change.node) == change.join) return;
+
+    if (set_has(self->members, change.node) == change.join)
+        return;
+
     REQUIRE(self->pending_count < NODES_MAX);
     self->pending[self->pending_count++] = change;
 }
@@ -93,10 +107,14 @@ static int64_t hold_off_end(const struct active *self) {
 }
 
 bool active_advance(struct active *self, int64_t now_us) {
-    if (now_us < hold_off_end(self)) return false;
+    if (now_us < hold_off_end(self))
+        return false;
+
     for (int i = 0; i < self->pending_count; i++) {
         const struct active_change change = self->pending[i];
-        if (now_us < change.ready_us) continue;
+        if (now_us < change.ready_us)
+            continue;
+
         self->members = change.join ? set_with(self->members, change.node)
                                     : set_without(self->members, change.node);
         self->version++;
@@ -104,11 +122,13 @@ bool active_advance(struct active *self, int64_t now_us) {
         pending_remove(self, i);
         return true;
     }
+
     return false;
 }
 
 void active_granted(struct active *self, uint32_t term) {
-    if (term > self->granted) self->granted = term;
+    if (term > self->granted)
+        self->granted = term;
 }
 
 int64_t active_next_us(const struct active *self) {
@@ -121,7 +141,8 @@ int64_t active_next_us(const struct active *self) {
 static struct node_set pending_set(const struct active *self, bool join) {
     struct node_set set = SET_EMPTY;
     for (int i = 0; i < self->pending_count; i++) {
-        if (self->pending[i].join == join) set = set_with(set, self->pending[i].node);
+        if (self->pending[i].join == join)
+            set = set_with(set, self->pending[i].node);
     }
     return set;
 }

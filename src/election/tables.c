@@ -35,6 +35,7 @@ const char *const role_names[ROLE_COUNT] = { "follower", "elected", "leader" };
 
 enum rule rule_by_name(const char *name) {
     unsigned rule = 0;
-    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name)) rule++;
+    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name))
+        rule++;
     return (enum rule)rule;
 }

@@ -19,15 +19,20 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
 #undef X
     const int64_t rho = wanted->drift_ppm;
     struct timers t = *wanted;
-    if (t.hop_us == 0) t.hop_us = US_PER_MS;
-    if (t.hop_timeout_us == 0) t.hop_timeout_us = time_max(t.hop_us * 5 / 2, 25 * US_PER_MS);
+    if (t.hop_us == 0)
+        t.hop_us = US_PER_MS;
+    if (t.hop_timeout_us == 0)
+        t.hop_timeout_us = time_max(t.hop_us * 5 / 2, 25 * US_PER_MS);
     const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
     t.ring_us = nodes * t.hop_us + skipped * t.hop_timeout_us;
-    if (t.heartbeat_us == 0) t.heartbeat_us = time_max(2 * t.ring_us, 100 * US_PER_MS);
-    if (t.lease_us == 0) t.lease_us = 2 * t.heartbeat_us + t.ring_us;
+    if (t.heartbeat_us == 0)
+        t.heartbeat_us = time_max(2 * t.ring_us, 100 * US_PER_MS);
+    if (t.lease_us == 0)
+        t.lease_us = 2 * t.heartbeat_us + t.ring_us;
     if (t.promise_us == 0)
         t.promise_us = scale_up(t.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
-    if (t.pre_vote_interval_us == 0) t.pre_vote_interval_us = 2 * t.ring_us;
+    if (t.pre_vote_interval_us == 0)
+        t.pre_vote_interval_us = 2 * t.ring_us;
     t.stagger_us = 2 * US_PER_MS;
     t.leader_write_us = t.heartbeat_us;
     return t;
@@ -38,19 +43,25 @@ bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     switch (inequality) {
     case INEQUALITY_PROMISE_COVERS_LEASE:
         return self->promise_us >= scale_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
-    case INEQUALITY_TIMEOUT_COVERS_HOP: return self->hop_timeout_us > 2 * self->hop_us;
+    case INEQUALITY_TIMEOUT_COVERS_HOP:
+        return self->hop_timeout_us > 2 * self->hop_us;
     case INEQUALITY_LEASE_COVERS_HEARTBEAT:
         return self->lease_us > self->heartbeat_us + self->ring_us;
-    case INEQUALITY_PRE_VOTE_COVERS_RING: return self->pre_vote_interval_us > self->ring_us;
-    case INEQUALITY_HEARTBEAT_COVERS_RING: return self->heartbeat_us >= self->ring_us;
-    case INEQUALITY_COUNT: break;
+    case INEQUALITY_PRE_VOTE_COVERS_RING:
+        return self->pre_vote_interval_us > self->ring_us;
+    case INEQUALITY_HEARTBEAT_COVERS_RING:
+        return self->heartbeat_us >= self->ring_us;
+    case INEQUALITY_COUNT:
+        break;
     }
+
     UNREACHABLE();
 }
 
 enum timer_inequality timers_broken(const struct timers *self) {
     unsigned i = 0;
-    while (i < INEQUALITY_COUNT && timers_hold(self, (enum timer_inequality)i)) i++;
+    while (i < INEQUALITY_COUNT && timers_hold(self, (enum timer_inequality)i))
+        i++;
     return (enum timer_inequality)i;
 }
 
@@ -59,7 +70,9 @@ bool timers_outlast_a_loss(const struct timers *self) {
 }
 
 int64_t timers_duration_us(const struct timers *self, struct duration duration) {
-    if (duration.unit == DURATION_US) return duration.amount;
+    if (duration.unit == DURATION_US)
+        return duration.amount;
+
     const int64_t of[DURATION_UNIT_COUNT] = {
         [DURATION_HOP] = self->hop_us,
         [DURATION_HOP_TIMEOUT] = self->hop_timeout_us,
@@ -70,6 +83,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_RING] = self->ring_us,
     };
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
+
     const int64_t us = of[duration.unit];
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }

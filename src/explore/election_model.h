@@ -198,9 +198,12 @@ static inline bool faults_are_spent(const struct explore_state *self) {
 /* The faults that may still begin while a message is under way: a bit per enum bound. */
 static inline unsigned interruptions(const struct explore_state *self) {
     unsigned bits = 0;
-    if (faults_are_spent(self)) return 0;
-    for (int i = 0; i < BOUND_COUNT; i++) bits |= (unsigned)(self->left[i] > 0) << i;
-    if (!self->config->between_ticks || self->config->ticks.hop > 0) return bits;
+    if (faults_are_spent(self))
+        return 0;
+    for (int i = 0; i < BOUND_COUNT; i++)
+        bits |= (unsigned)(self->left[i] > 0) << i;
+    if (!self->config->between_ticks || self->config->ticks.hop > 0)
+        return bits;
     return bits & (1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES | 1u << BOUND_LATE);
 }
 
@@ -212,7 +215,8 @@ static inline bool has_one_cut_left(const struct explore_state *self) {
 
 static inline bool has_flight(const struct explore_state *self, uint8_t from, uint8_t to) {
     for (int i = 0; i < self->flight_count; i++) {
-        if (self->flight[i].message.from == from && self->flight[i].to == to) return true;
+        if (self->flight[i].message.from == from && self->flight[i].to == to)
+            return true;
     }
     return false;
 }

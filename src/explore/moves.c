@@ -35,8 +35,11 @@ static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) 
 /* Only the first message of a link can arrive.  Any late one can, but of equal ones one will do. */
 static bool can_arrive(const struct explore_state *self, int at) {
     const struct flight *flight = &self->flight[at];
-    if (self->node[flight->to].life != LIFE_UP) return false;
-    if (at == 0) return true;
+    if (self->node[flight->to].life != LIFE_UP)
+        return false;
+    if (at == 0)
+        return true;
+
     const struct flight *before = flight - 1;
     if (!flight->late)
         return before->message.from != flight->message.from || before->to != flight->to;
@@ -51,16 +54,24 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     const bool token = message->kind != MESSAGE_HOPACK;
     const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
+
     /* an acknowledgement that is taken at once is never in flight, so its fate is chosen here */
     if (token && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
-        if (loses) add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
-        if (holds) add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
+        if (loses)
+            add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
+        if (holds)
+            add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
     }
-    if (flight->late) return; /* held back for ever is as good as lost */
-    if (loses) add(moves, MOVE_LOSE, at, 0);
-    if (holds) add(moves, MOVE_HOLD, at, 0);
-    if (token && self->left[BOUND_DUPLICATES] > 0) add(moves, MOVE_DOUBLE, at, 0);
+
+    if (flight->late)
+        return; /* held back for ever is as good as lost */
+    if (loses)
+        add(moves, MOVE_LOSE, at, 0);
+    if (holds)
+        add(moves, MOVE_HOLD, at, 0);
+    if (token && self->left[BOUND_DUPLICATES] > 0)
+        add(moves, MOVE_DOUBLE, at, 0);
 }
 
 /* `idle cuts`: within a tick, a link is cut only when that loses a message, or the acknowledgement
@@ -77,10 +88,13 @@ static void add_cuts(struct moves *moves, bool due) {
         if (message->kind != MESSAGE_HOPACK && !message->direct)
             busy[to] = set_with(busy[to], from);
     }
+
     for (uint8_t from = 0; from < nodes; from++) {
         for (uint8_t to = 0; to < nodes; to++) {
-            if (from == to || set_has(self->blocked[from], to)) continue;
-            if (every || set_has(busy[from], to)) add(moves, MOVE_CUT, from, to);
+            if (from == to || set_has(self->blocked[from], to))
+                continue;
+            if (every || set_has(busy[from], to))
+                add(moves, MOVE_CUT, from, to);
         }
     }
 }
@@ -89,42 +103,60 @@ static void add_faults(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes, *left = self->left;
     bool cut = false;
+
     for (uint8_t i = 0; i < nodes; i++) {
         const struct explore_node *node = &self->node[i];
         cut |= !set_is_empty(self->blocked[i]);
-        if (node->life == LIFE_DOWN) add(moves, MOVE_REVIVE, i, 0);
-        else if (left[BOUND_KILLS] > 0) add(moves, MOVE_KILL, i, 0);
-        if (node->life == LIFE_STALLED) add(moves, MOVE_WAKE, i, 0);
-        if (node->life != LIFE_UP) continue;
+        if (node->life == LIFE_DOWN)
+            add(moves, MOVE_REVIVE, i, 0);
+        else if (left[BOUND_KILLS] > 0)
+            add(moves, MOVE_KILL, i, 0);
+        if (node->life == LIFE_STALLED)
+            add(moves, MOVE_WAKE, i, 0);
+        if (node->life != LIFE_UP)
+            continue;
+
         const bool leads = elect_leads(&node->elect, local_us(self, i));
-        if (left[BOUND_RESIGNS] > 0 && leads) add(moves, MOVE_RESIGN, i, 0);
-        if (left[BOUND_STALLS] > 0) add(moves, MOVE_STALL, i, 0);
-        if (left[BOUND_STALLS] > 0 && leads) add(moves, MOVE_STALL_MID_WRITE, i, 0);
+        if (left[BOUND_RESIGNS] > 0 && leads)
+            add(moves, MOVE_RESIGN, i, 0);
+        if (left[BOUND_STALLS] > 0)
+            add(moves, MOVE_STALL, i, 0);
+        if (left[BOUND_STALLS] > 0 && leads)
+            add(moves, MOVE_STALL_MID_WRITE, i, 0);
     }
 
-    if (cut) add(moves, MOVE_HEAL, 0, 0);
+    if (cut)
+        add(moves, MOVE_HEAL, 0, 0);
     if (!cut && left[BOUND_PARTITIONS] > 0) {
         /* every group with node 0, except the whole ring */
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
             add(moves, MOVE_PARTITION, group, 0);
     }
-    if (left[BOUND_CUTS] > 0) add_cuts(moves, due);
+
+    if (left[BOUND_CUTS] > 0)
+        add_cuts(moves, due);
 }
 
 /* One, or with `time jump` all the ticks until something is due, if no fault can begin or end. */
 static uint8_t ticks_to_pass(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
-    if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0) return 1;
-    if (!faults_are_spent(self)) return 1;
+    if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0)
+        return 1;
+    if (!faults_are_spent(self))
+        return 1;
+
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
-        if (node->life != LIFE_UP || !set_is_empty(self->blocked[i])) return 1;
+        if (node->life != LIFE_UP || !set_is_empty(self->blocked[i]))
+            return 1;
         const int64_t due_us = elect_deadline(&node->elect, config);
         next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
     }
-    if (config->policy == QUORUM_ACTIVE) next_us = time_min(next_us, active_next_us(&self->active));
+
+    if (config->policy == QUORUM_ACTIVE)
+        next_us = time_min(next_us, active_next_us(&self->active));
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
 }
 
@@ -133,23 +165,34 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
     struct moves moves = { .state = self, .out = out };
     bool late = false, due = false; /* due: something must happen before time passes */
     for (uint8_t i = 0; i < self->flight_count; i++) {
-        if (!can_arrive(self, i)) continue;
+        if (!can_arrive(self, i))
+            continue;
+
         add_message_moves(&moves, i);
-        if (self->flight[i].late) late = true;
-        else if (self->flight[i].rest == 0) due = true;
+        if (self->flight[i].late)
+            late = true;
+        else if (self->flight[i].rest == 0)
+            due = true;
     }
+
     for (uint8_t i = 0; i < config->nodes; i++) {
-        if (self->node[i].life != LIFE_UP) continue;
-        if (elect_deadline(&self->node[i].elect, config) > local_us(self, i)) continue;
+        if (self->node[i].life != LIFE_UP)
+            continue;
+        if (elect_deadline(&self->node[i].elect, config) > local_us(self, i))
+            continue;
         add(&moves, MOVE_TIMER, i, 0);
         due = true;
     }
+
     if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) <= self->now_us) {
         add(&moves, MOVE_LIST, 0, 0);
         due = true;
     }
-    if (!due) add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
-    if (!due || !self->config->between_ticks) add_faults(&moves, due);
+
+    if (!due)
+        add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
+    if (!due || !self->config->between_ticks)
+        add_faults(&moves, due);
     return due ? order_reduce(self, out, moves.count) : moves.count;
 }
 
@@ -172,7 +215,9 @@ static struct event *next_event(const struct moving *m) {
 
 /* copy_of: the id of the message it duplicates, or 0. */
 static void log_send(const struct moving *m, const struct flight *flight, uint32_t copy_of) {
-    if (!m->log->complete) return;
+    if (!m->log->complete)
+        return;
+
     struct event *event = next_event(m);
     make_event_send(event, m->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to },
@@ -181,13 +226,15 @@ static void log_send(const struct moving *m, const struct flight *flight, uint32
 }
 
 static void log_deliver(const struct moving *m, const struct flight *flight) {
-    if (!m->log->complete) return;
+    if (!m->log->complete)
+        return;
     make_event_deliver(next_event(m), m->state->now_us, &flight->message,
                        (struct envelope){ flight->id, flight->to });
 }
 
 static void log_drop(const struct moving *m, const struct flight *flight, enum drop_reason why) {
-    if (!m->log->complete) return;
+    if (!m->log->complete)
+        return;
     make_event_drop(next_event(m), m->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to }, flight->to, why);
 }
@@ -197,13 +244,16 @@ static void insert_flight(struct explore_state *self, int at, const struct fligh
         self->overflow = true;
         return;
     }
-    for (int i = self->flight_count++; i > at; i--) self->flight[i] = self->flight[i - 1];
+
+    for (int i = self->flight_count++; i > at; i--)
+        self->flight[i] = self->flight[i - 1];
     self->flight[at] = *flight;
 }
 
 static void remove_flight(struct explore_state *self, int at) {
     self->flight_count--;
-    for (int i = at; i < self->flight_count; i++) self->flight[i] = self->flight[i + 1];
+    for (int i = at; i < self->flight_count; i++)
+        self->flight[i] = self->flight[i + 1];
 }
 
 /* Drops what can no longer arrive: on a cut link, or at a dead node unless it is held back. */
@@ -211,7 +261,8 @@ static void drop_flights(const struct moving *m, uint8_t from, uint8_t to, enum 
     for (int i = 0; i < m->state->flight_count; i++) {
         const struct flight *flight = &m->state->flight[i];
         const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
-        if (flight->to != to || !hit) continue;
+        if (flight->to != to || !hit)
+            continue;
         log_drop(m, flight, why);
         remove_flight(m->state, i--);
     }
@@ -219,7 +270,8 @@ static void drop_flights(const struct moving *m, uint8_t from, uint8_t to, enum 
 
 /* Delivers an acknowledgement at once if a reduction allows that. */
 static bool take_ack(const struct moving *m, const struct flight *ack) {
-    if (ack->late || !reduce_ack_at_once(m->state, ack->to, &ack->message)) return false;
+    if (ack->late || !reduce_ack_at_once(m->state, ack->to, &ack->message))
+        return false;
     log_deliver(m, ack);
     elect_answered(&m->state->node[ack->to].elect, &m->state->config->elect.timers, &ack->message,
                    local_us(m->state, ack->to));
@@ -237,12 +289,18 @@ static void send(const struct moving *m, uint8_t from, uint8_t to, const struct 
     int queued = 0; /* only a stalled node's messages pile up */
     for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
+
     log_send(m, &flight, 0);
-    if (set_has(state->blocked[from], to)) log_drop(m, &flight, DROP_PARTITION);
-    else if (state->node[to].life == LIFE_DOWN) log_drop(m, &flight, DROP_DOWN);
-    else if (queued >= state->config->channel) log_drop(m, &flight, DROP_FULL);
-    else if (ack && m->kind == MOVE_DELIVER_LOST_ACK) log_drop(m, &flight, DROP_LOSS);
-    else if (!ack || !take_ack(m, &flight)) insert_flight(state, state->flight_count, &flight);
+    if (set_has(state->blocked[from], to))
+        log_drop(m, &flight, DROP_PARTITION);
+    else if (state->node[to].life == LIFE_DOWN)
+        log_drop(m, &flight, DROP_DOWN);
+    else if (queued >= state->config->channel)
+        log_drop(m, &flight, DROP_FULL);
+    else if (ack && m->kind == MOVE_DELIVER_LOST_ACK)
+        log_drop(m, &flight, DROP_LOSS);
+    else if (!ack || !take_ack(m, &flight))
+        insert_flight(state, state->flight_count, &flight);
 }
 
 /* ---- steps of a node ---- */
@@ -275,11 +333,16 @@ bool explore_forges(const struct effects *effects, uint8_t node, const struct me
                     const struct waiting *waited, int count) {
     for (int i = 0; i < effects->count; i++) {
         const struct message *sent = &effects->v[i].message;
-        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT) continue;
+        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT)
+            continue;
+
         bool known = sent->origin == node || (taken != NULL && is_same_token(sent, taken));
-        for (int k = 0; k < count && !known; k++) known = is_same_token(sent, &waited[k].message);
-        if (!known) return true;
+        for (int k = 0; k < count && !known; k++)
+            known = is_same_token(sent, &waited[k].message);
+        if (!known)
+            return true;
     }
+
     return false;
 }
 
@@ -295,7 +358,9 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
     struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
     const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
     memcpy(waited, elect->waiting, (size_t)waiting * sizeof waited[0]);
-    if (message != NULL) input.message = *message;
+    if (message != NULL)
+        input.message = *message;
+
     elect_step(elect, &state->config->elect, &input, &effects);
     m->log->forged |= explore_forges(&effects, node, message, waited, waiting);
 
@@ -305,21 +370,28 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
             send(m, node, effect->to, &effect->message);
             continue;
         }
+
         const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                             effect->kind == EFFECT_RELEASE;
-        if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete)) continue;
+        if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete))
+            continue;
+
         const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
         const bool own = effect->message.from == node; /* a replay finds the ids of these */
         (void)make_event_effect(next_event(m), state->now_us, effect, node,
                                 &state->node[node].clock, listed ? state->active.version : 0,
                                 (struct envelope){ own ? 0 : m->cause_id, node });
-        if (effect->kind != EFFECT_LEASE) continue;
+        if (effect->kind != EFFECT_LEASE)
+            continue;
+
         active_granted(&state->active, effect->term);
         leased = true;
     }
+
     /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
-    if (leased) finish_leader_write(m, begin_leader_write(m, node, 1));
+    if (leased)
+        finish_leader_write(m, begin_leader_write(m, node, 1));
 }
 
 static void deliver(struct moving *m, int at) {
@@ -346,7 +418,8 @@ static void update_list(const struct moving *m) {
     bool changed = false;
     for (; active_advance(&state->active, state->now_us); changed = true)
         make_event_membership(next_event(m), state->now_us, &state->active);
-    if (!changed) make_event_membership(next_event(m), state->now_us, &state->active);
+    if (!changed)
+        make_event_membership(next_event(m), state->now_us, &state->active);
 }
 
 /* ---- faults ---- */
@@ -362,6 +435,7 @@ static void apply_node_fault(const struct moving *m, uint8_t at) {
     const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
     const bool held_write = node->holds_write;
     node->holds_write = m->kind == MOVE_STALL_MID_WRITE;
+
     if (m->log->complete) {
         struct command command = command_for(commands[m->kind], set_of(at));
         command.mid_write = node->holds_write;
@@ -374,23 +448,30 @@ static void apply_node_fault(const struct moving *m, uint8_t at) {
         node->elect.role = ROLE_FOLLOWER;
         make_event(next_event(m), state->now_us, EVENT_STOP, at);
         drop_flights(m, NODE_NONE, at, DROP_DOWN);
-        if (listed) active_killed(&state->active, at, state->now_us);
-        if (listed) update_list(m);
+        if (listed)
+            active_killed(&state->active, at, state->now_us);
+        if (listed)
+            update_list(m);
     } else if (m->kind == MOVE_REVIVE) {
         start_node(m, at, true);
         make_event_start(next_event(m), state->now_us, &node->elect, &node->clock, true);
-        if (listed) active_revived(&state->active, at, state->now_us);
-        if (listed) update_list(m);
+        if (listed)
+            active_revived(&state->active, at, state->now_us);
+        if (listed)
+            update_list(m);
     } else if (m->kind == MOVE_RESIGN) {
         step(m, at, INPUT_RESIGN, NULL);
     } else if (m->kind == MOVE_WAKE) {
-        if (m->log->complete) make_event(next_event(m), state->now_us, EVENT_WAKE, at);
+        if (m->log->complete)
+            make_event(next_event(m), state->now_us, EVENT_WAKE, at);
         node->life = LIFE_UP;
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
-        if (held_write) finish_leader_write(m, write);
+        if (held_write)
+            finish_leader_write(m, write);
     } else {
         node->write_term = node->holds_write ? begin_leader_write(m, at, 2).term : 0;
-        if (m->log->complete) make_event(next_event(m), state->now_us, EVENT_STALL, at);
+        if (m->log->complete)
+            make_event(next_event(m), state->now_us, EVENT_STALL, at);
         node->life = LIFE_STALLED;
     }
 }
@@ -401,6 +482,7 @@ static void apply_link_fault(const struct moving *m, struct move move) {
     const struct node_set group = { move.a };
     if (m->log->complete) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
+
         if (move.kind == MOVE_CUT) {
             command = (struct command){
                 .kind = COMMAND_CUT, .from = move.a, .to = move.b, .one_way = true
@@ -411,6 +493,7 @@ static void apply_link_fault(const struct moving *m, struct move move) {
             command.group[0] = group;
             command.group[1] = set_minus(set_all(nodes), group);
         }
+
         make_event_command(next_event(m), state->now_us, &command);
     }
 
@@ -418,11 +501,13 @@ static void apply_link_fault(const struct moving *m, struct move move) {
         memset(state->blocked, 0, sizeof state->blocked);
         return;
     }
+
     for (uint8_t from = 0; from < nodes; from++) {
         for (uint8_t to = 0; to < nodes; to++) {
             const bool cut = move.kind == MOVE_CUT ? from == move.a && to == move.b
                                                    : set_has(group, from) != set_has(group, to);
-            if (!cut) continue;
+            if (!cut)
+                continue;
             state->blocked[from] = set_with(state->blocked[from], to);
             drop_flights(m, from, to, DROP_PARTITION);
         }
@@ -438,6 +523,7 @@ static void pass_time(struct explore_state *self, int ticks) {
         clock->local_us = node_clock_local(clock, self->now_us);
         clock->cluster_us = self->now_us;
     }
+
     for (int i = 0; i < self->flight_count; i++) {
         struct flight *flight = &self->flight[i];
         flight->rest = flight->rest > ticks ? (uint8_t)(flight->rest - ticks) : 0;
@@ -450,10 +536,15 @@ static void take_idle_messages(struct moving *m) {
     struct explore_state *state = m->state;
     m->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
     reduce_safe_hops(state);
+
     for (int i = 0; i < state->flight_count; i++) {
-        if (reduce_is_dead_token(state, &state->flight[i])) deliver(m, i--);
+        if (reduce_is_dead_token(state, &state->flight[i]))
+            deliver(m, i--);
     }
-    if (interruptions(state) != 0) return;
+
+    if (interruptions(state) != 0)
+        return;
+
     for (int i = 0; i < state->flight_count; i++) {
         const struct flight *flight = &state->flight[i];
         if (flight->message.kind == MESSAGE_HOPACK && take_ack(m, flight))
@@ -478,21 +569,35 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     };
     const struct elect_config *config = &self->config->elect;
     struct moving m = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
-    if (config->policy == QUORUM_ACTIVE) m.membership = active_membership(&self->active);
-    else m.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
+    if (config->policy == QUORUM_ACTIVE)
+        m.membership = active_membership(&self->active);
+    else
+        m.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
+
     log->count = 0;
     log->forged = false;
-    if (costs[move.kind] > 0) self->left[costs[move.kind] - 1]--;
+    if (costs[move.kind] > 0)
+        self->left[costs[move.kind] - 1]--;
 
     switch (move.kind) {
     case MOVE_DELIVER:
     case MOVE_DELIVER_LOST_ACK:
-    case MOVE_DELIVER_LATE_ACK: deliver(&m, move.a); break;
-    case MOVE_TIMER: step(&m, move.a, INPUT_TIME, NULL); break;
-    case MOVE_LIST: update_list(&m); break;
+    case MOVE_DELIVER_LATE_ACK:
+        deliver(&m, move.a);
+        break;
+    case MOVE_TIMER:
+        step(&m, move.a, INPUT_TIME, NULL);
+        break;
+    case MOVE_LIST:
+        update_list(&m);
+        break;
     case MOVE_TICK:
-    case MOVE_TICK_LATE: pass_time(self, move.a); break;
-    case MOVE_HOLD: self->flight[move.a].late = true; break;
+    case MOVE_TICK_LATE:
+        pass_time(self, move.a);
+        break;
+    case MOVE_HOLD:
+        self->flight[move.a].late = true;
+        break;
     case MOVE_LOSE:
         log_drop(&m, &self->flight[move.a], DROP_LOSS);
         remove_flight(self, move.a);
@@ -506,9 +611,14 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     }
     case MOVE_PARTITION:
     case MOVE_CUT:
-    case MOVE_HEAL: apply_link_fault(&m, move); break;
-    default: apply_node_fault(&m, move.a); break;
+    case MOVE_HEAL:
+        apply_link_fault(&m, move);
+        break;
+    default:
+        apply_node_fault(&m, move.a);
+        break;
     }
+
     take_idle_messages(&m);
 }
 
@@ -523,16 +633,21 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     active_init(&self->active, elect->nodes, &elect->timers, elect->broken);
     log->count = 0;
     log->forged = false;
-    if (log->complete && elect->policy == QUORUM_ACTIVE) update_list(&m);
+    if (log->complete && elect->policy == QUORUM_ACTIVE)
+        update_list(&m);
 
     for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&m, i, false);
+
         /* the first tick is empty, so that faults can come before the first election */
-        if (config->between_ticks) node->elect.promise_us += config->unit_us;
-        if (config->any) explore_any_state(config, &index, &node->elect);
+        if (config->between_ticks)
+            node->elect.promise_us += config->unit_us;
+        if (config->any)
+            explore_any_state(config, &index, &node->elect);
+
         make_event_start(next_event(&m), 0, &node->elect, &node->clock, false);
     }
 }

@@ -57,28 +57,39 @@ struct survey {
 
 static void note_judged(struct survey *self, bool first) {
     self->judged_later = set_with(self->judged_later, self->source);
-    if (first) self->judged_first = set_with(self->judged_first, self->source);
+    if (first)
+        self->judged_first = set_with(self->judged_first, self->source);
 }
 
 /* matters: the receiver may notice whether this message comes before another. */
 static void note_message(struct survey *self, uint8_t from, uint8_t to, bool matters, bool first) {
     const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
     struct node_set *mine = &self->needs[self->source];
-    if (!up || (matters && !full)) self->needs[to] = set_with(self->needs[to], self->source);
-    if (first && (!up || (full && self->cuts))) *mine = set_with(*mine, to);
-    if (!set_has(self->state->blocked[from], to) || self->state->config->between_ticks) return;
+    if (!up || (matters && !full))
+        self->needs[to] = set_with(self->needs[to], self->source);
+    if (first && (!up || (full && self->cuts)))
+        *mine = set_with(*mine, to);
+    if (!set_has(self->state->blocked[from], to) || self->state->config->between_ticks)
+        return;
+
     self->needs[HEALER] = set_with(self->needs[HEALER], self->source);
-    if (first) *mine = set_with(*mine, HEALER);
+    if (first)
+        *mine = set_with(*mine, HEALER);
 }
 
 static void take(struct survey *self, struct message token, uint8_t at, bool first);
 
 static void send(struct survey *self, struct message token, uint8_t from, uint8_t to, bool first) {
-    if (self->state->config->between_ticks && set_has(self->state->blocked[from], to)) return;
+    if (self->state->config->between_ticks && set_has(self->state->blocked[from], to))
+        return;
+
     const bool ends = reduce_token_ends(self->state, &token, to);
-    if (from != to) note_message(self, from, to, !ends || !token.direct, first);
-    if (from != to && !token.direct) note_message(self, to, from, false, false);
-    if (!ends) take(self, token, to, first && from == to);
+    if (from != to)
+        note_message(self, from, to, !ends || !token.direct, first);
+    if (from != to && !token.direct)
+        note_message(self, to, from, false, false);
+    if (!ends)
+        take(self, token, to, first && from == to);
 }
 
 /* A node sends a token of its own: round the ring, directly, or either way. */
@@ -87,8 +98,11 @@ static void originate(struct survey *self, struct message token, bool ring, bool
     const struct explore_config *config = self->state->config;
     const uint8_t at = token.origin;
     const bool leader = token.kind == MESSAGE_HEARTBEAT;
-    if (leader && !config->intact) note_judged(self, first);
-    if (ring) send(self, token, at, config->elect.next[at], first);
+    if (leader && !config->intact)
+        note_judged(self, first);
+    if (ring)
+        send(self, token, at, config->elect.next[at], first);
+
     token.direct = true;
     for (uint8_t to = leader ? 0 : at; direct && to < config->elect.nodes; to++) {
         /* it counts its own answer at once, but that seldom elects it */
@@ -105,9 +119,13 @@ static struct message heartbeat(uint8_t origin, uint32_t term) {
 static bool may_raise_term(const struct survey *self, const struct message *token) {
     const struct explore_state *state = self->state;
     const uint32_t granted = state->active.granted;
-    if (token->term == TERM_RAISED) return false; /* that one goes everywhere already */
-    if (token->need > token->term || !state->config->intact) return true;
-    if (state->config->elect.policy != QUORUM_ACTIVE) return false;
+    if (token->term == TERM_RAISED)
+        return false; /* that one goes everywhere already */
+    if (token->need > token->term || !state->config->intact)
+        return true;
+    if (state->config->elect.policy != QUORUM_ACTIVE)
+        return false;
+
     return !set_is_empty(set_without(self->contenders, token->origin)) ||
            (token->term <= granted && state->node[token->origin].elect.lease_term != granted);
 }
@@ -117,7 +135,9 @@ static void take(struct survey *self, struct message token, uint8_t at, bool fir
     const struct explore_config *config = self->state->config;
     const struct hard_state hard_state = self->state->node[at].elect.hard_state;
     const bool home = token.origin == at, leader = token.kind == MESSAGE_HEARTBEAT;
-    if (leader && (home || !config->intact)) note_judged(self, first);
+    if (leader && (home || !config->intact))
+        note_judged(self, first);
+
     if (!home) {
         const bool refuses = token.term < hard_state.term ||
                              (token.term == hard_state.term && token.origin != hard_state.voted);
@@ -142,8 +162,11 @@ static void survey_timers(struct survey *self) {
     const int64_t now_us = local_us(self->state, at);
     const struct message candidacy = { .kind = MESSAGE_PRE_VOTE, .origin = at };
     const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
-    if (!up && config->between_ticks) return;
-    if (!up && !config->intact) note_judged(self, true);
+    if (!up && config->between_ticks)
+        return;
+    if (!up && !config->intact)
+        note_judged(self, true);
+
     if (node->life == LIFE_DOWN) {
         originate(self, candidacy, elect->hard_state.voted == NODE_NONE || !config->intact, false,
                   up);
@@ -155,11 +178,14 @@ static void survey_timers(struct survey *self) {
         if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
             send(self, hop->message, at, config->elect.next[hop->to], up);
     }
-    if (elect_role_deadline(elect, &config->elect) > now_us) return;
+
+    if (elect_role_deadline(elect, &config->elect) > now_us)
+        return;
     if (elect->role != ROLE_FOLLOWER)
         originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
                   up);
-    if (elect_free(elect, now_us)) originate(self, candidacy, !retry || !config->intact, retry, up);
+    if (elect_free(elect, now_us))
+        originate(self, candidacy, !retry || !config->intact, retry, up);
 }
 
 /* Computes self->needs. */
@@ -169,34 +195,43 @@ static void survey(struct survey *self) {
     const uint8_t nodes = state->config->elect.nodes;
     for (const struct flight *flight = begin; flight < end; flight++)
         self->full[flight->to] = set_with(self->full[flight->to], flight->message.from);
+
     for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
         const struct message own = { .kind = MESSAGE_PRE_VOTE, .origin = i };
         if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_token_ends(state, &own, i))
             self->contenders = set_with(self->contenders, i);
     }
 
-    for (self->source = 0; self->source < nodes; self->source++) survey_timers(self);
+    for (self->source = 0; self->source < nodes; self->source++)
+        survey_timers(self);
     for (const struct flight *flight = begin; flight < end; flight++) {
         const struct message *token = &flight->message;
         const uint8_t from = token->from, at = self->source = flight->to;
-        if (token->kind == MESSAGE_HOPACK) continue;
-        if (state->node[at].life != LIFE_UP && state->config->between_ticks) continue;
+        if (token->kind == MESSAGE_HOPACK)
+            continue;
+        if (state->node[at].life != LIFE_UP && state->config->between_ticks)
+            continue;
+
         const bool behind =
             flight > begin && flight[-1].to == at && flight[-1].message.from == from;
         const bool first = state->node[at].life == LIFE_UP && !behind;
         if (!token->direct)
             note_message(self, at, from, !reduce_ack_at_once(state, from, token), first);
-        if (!reduce_token_ends(state, token, at)) take(self, *token, at, first);
+        if (!reduce_token_ends(state, token, at))
+            take(self, *token, at, first);
     }
 
     struct node_set *needs = self->needs;
     for (uint8_t i = 0; i < ACTORS; i++) {
         needs[i] = set_with(needs[i], i);
-        if (set_has(self->judged_first, i)) needs[i] = set_or(needs[i], self->judged_later);
+        if (set_has(self->judged_first, i))
+            needs[i] = set_or(needs[i], self->judged_later);
     }
+
     for (uint8_t via = 0; via < ACTORS; via++) {
         for (uint8_t i = 0; i < ACTORS; i++) {
-            if (set_has(needs[i], via)) needs[i] = set_or(needs[i], needs[via]);
+            if (set_has(needs[i], via))
+                needs[i] = set_or(needs[i], needs[via]);
         }
     }
 }
@@ -205,49 +240,73 @@ static void survey(struct survey *self) {
 static bool can_survey(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     unsigned unforeseen = interruptions(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
-    if (has_one_cut_left(self)) unforeseen &= ~(1u << BOUND_CUTS);
-    if (unforeseen != 0 || self->config->ticks.hop > 0) return false;
+    if (has_one_cut_left(self))
+        unforeseen &= ~(1u << BOUND_CUTS);
+    if (unforeseen != 0 || self->config->ticks.hop > 0)
+        return false;
+
     /* a node might become free to stand in any step */
-    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE)) return false;
-    if (self->flight_count > 0 && self->flight[self->flight_count - 1].late) return false;
-    if (config->policy != QUORUM_ACTIVE) return true;
+    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE))
+        return false;
+    if (self->flight_count > 0 && self->flight[self->flight_count - 1].late)
+        return false;
+    if (config->policy != QUORUM_ACTIVE)
+        return true;
+
     /* every step reads the active list, so it must not change */
     for (int i = 0; i < config->nodes; i++) {
-        if (self->node[i].life == LIFE_DOWN) return false;
+        if (self->node[i].life == LIFE_DOWN)
+            return false;
     }
+
     return active_next_us(&self->active) > self->now_us;
 }
 
 static uint8_t actor_of(const struct explore_state *state, struct move move) {
-    if (move.kind == MOVE_HEAL) return HEALER;
-    if (move.kind == MOVE_CUT) return has_flight(state, move.a, move.b) ? move.b : move.a;
+    if (move.kind == MOVE_HEAL)
+        return HEALER;
+    if (move.kind == MOVE_CUT)
+        return has_flight(state, move.a, move.b) ? move.b : move.a;
     const bool of_node = move.kind == MOVE_TIMER || move.kind >= MOVE_KILL;
     return of_node ? move.a : state->flight[move.a].to;
 }
 
 int order_reduce(const struct explore_state *state, struct move *moves, int count) {
-    if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state)) return count;
+    if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state))
+        return count;
+
     uint8_t actor[MOVES_MAX];
     struct node_set actors = SET_EMPTY;
     for (int i = 0; i < count; i++) {
         actor[i] = actor_of(state, moves[i]);
         actors = set_with(actors, actor[i]);
     }
-    if (set_count(actors) == 1) return count;
+
+    if (set_count(actors) == 1)
+        return count;
+
     struct survey self = { .state = state, .cuts = (interruptions(state) >> BOUND_CUTS & 1) != 0 };
     survey(&self);
 
     int fewest = count, kept = 0;
     for (int i = 0; i < count; i++) {
-        if (moves[i].kind >= MOVE_FIRST_FAULT) continue;
+        if (moves[i].kind >= MOVE_FIRST_FAULT)
+            continue;
+
         int size = 0;
-        for (int k = 0; k < count; k++) size += set_has(self.needs[actor[i]], actor[k]);
-        if (size >= fewest) continue;
+        for (int k = 0; k < count; k++)
+            size += set_has(self.needs[actor[i]], actor[k]);
+        if (size >= fewest)
+            continue;
+
         fewest = size;
         actors = self.needs[actor[i]];
     }
+
     for (int i = 0; i < count; i++) {
-        if (set_has(actors, actor[i])) moves[kept++] = moves[i];
+        if (set_has(actors, actor[i]))
+            moves[kept++] = moves[i];
     }
+
     return kept;
 }

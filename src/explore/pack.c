@@ -56,36 +56,50 @@ struct packer {
 };
 
 static void note_term(struct packer *p, uint32_t term) {
-    if (term < p->lowest) p->lowest = term;
-    if (term > p->highest) p->highest = term;
+    if (term < p->lowest)
+        p->lowest = term;
+    if (term > p->highest)
+        p->highest = term;
 }
 
 static void note_message(struct packer *p, const struct message *message) {
-    if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RELEASE) return;
+    if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RELEASE)
+        return;
     note_term(p, message->term);
-    if (message->need != 0) note_term(p, message->need - 1); /* no node has that term yet */
+    if (message->need != 0)
+        note_term(p, message->need - 1); /* no node has that term yet */
 }
 
 static void survey_terms(struct packer *p) {
     const struct explore_state *state = p->state;
     const int nodes = p->config->elect.nodes;
     p->lowest = UINT32_MAX;
+
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
         note_term(p, node->elect.hard_state.term);
-        if (node->holds_write) note_term(p, node->write_term);
-        if (node->elect.role == ROLE_LEADER) note_term(p, node->elect.lease_term);
+        if (node->holds_write)
+            note_term(p, node->write_term);
+        if (node->elect.role == ROLE_LEADER)
+            note_term(p, node->elect.lease_term);
     }
+
     p->fence_open = p->lowest < state->fence.highest || !terms_only_rise(p->config);
-    if (p->fence_open) note_term(p, state->fence.highest);
+    if (p->fence_open)
+        note_term(p, state->fence.highest);
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
         for (int i = 0; i < node->elect.waiting_count; i++)
             note_message(p, &node->elect.waiting[i].message);
     }
-    for (int i = 0; i < state->flight_count; i++) note_message(p, &state->flight[i].message);
-    for (int i = 0; i < state->grants.count; i++) note_term(p, state->grants.v[i].term);
-    if (state->grants.highest_node != NODE_NONE) note_term(p, state->grants.highest_term);
-    if (reduces(p->config, REDUCE_TERMS) && p->lowest > 1) p->shift = p->lowest - 1;
+
+    for (int i = 0; i < state->flight_count; i++)
+        note_message(p, &state->flight[i].message);
+    for (int i = 0; i < state->grants.count; i++)
+        note_term(p, state->grants.v[i].term);
+    if (state->grants.highest_node != NODE_NONE)
+        note_term(p, state->grants.highest_term);
+    if (reduces(p->config, REDUCE_TERMS) && p->lowest > 1)
+        p->shift = p->lowest - 1;
 }
 
 static unsigned term_of(const struct packer *p, uint32_t term) {
@@ -99,7 +113,8 @@ static uint8_t *put(uint8_t *at, unsigned byte) {
 
 /* Time left, in units; what is over is 0. */
 static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
-    if (left_us <= 0) return put(at, 0);
+    if (left_us <= 0)
+        return put(at, 0);
     REQUIRE(left_us <= UINT8_MAX * EXPLORE_UNIT_US);
     const unsigned left = (unsigned)left_us, units = left / EXPLORE_UNIT_US;
     REQUIRE(units * EXPLORE_UNIT_US == left);
@@ -108,9 +123,13 @@ static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
 
 static uint8_t *put_token(const struct packer *p, uint8_t *at, const struct message *message,
                           struct essence essence) {
-    if (message->kind == MESSAGE_RELEASE) return put(at, term_of(p, message->term));
+    if (message->kind == MESSAGE_RELEASE)
+        return put(at, term_of(p, message->term));
+
     at = put(at, essence.votes);
-    if (message->kind != MESSAGE_HEARTBEAT) return at;
+    if (message->kind != MESSAGE_HEARTBEAT)
+        return at;
+
     at = put(at, term_of(p, message->term) << 4 | term_of(p, message->need));
     return put(at, essence.left);
 }
@@ -127,7 +146,9 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
                      (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (stood ? HAS_PRE_VOTE : 0u));
     at = put(at, term_of(p, elect->hard_state.term) << 4 | (elect->hard_state.voted & NIBBLE_NONE));
     at = put_left(at, free ? 0 : elect->promise_us - now_us);
-    if (!up) return at;
+    if (!up)
+        return at;
+
     if (stood) {
         /* If a RELEASE may end its promise early, the wait must not include the promise. */
         const bool releases =
@@ -137,20 +158,24 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
                      : 0;
         at = put_left(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) - now_us);
     }
+
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
-    if (node->holds_write) at = put(at, term_of(p, node->write_term));
+    if (node->holds_write)
+        at = put(at, term_of(p, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
         at = put_left(at, elect->heartbeat_us + beat_memory_us(config) - now_us);
         at = put(at, node->voters.bits);
     }
+
     if (elect->role == ROLE_CANDIDATE) {
         at = put_left(at, elect->candidate_since_us + config->timers.lease_us - now_us);
     } else if (elect->role == ROLE_LEADER) {
         at = put_left(at, elect->lease_us - now_us);
         at = put(at, term_of(p, elect->lease_term));
-        if (config->policy == QUORUM_ACTIVE) at = put(at, node->members.bits);
+        if (config->policy == QUORUM_ACTIVE)
+            at = put(at, node->members.bits);
     }
 
     for (int i = 0; i < elect->waiting_count; i++) {
@@ -160,6 +185,7 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
         at = put_left(at, hop->deadline_us - now_us);
         at = put_token(p, at, message, essence_of_token(p->state, message));
     }
+
     return at;
 }
 
@@ -168,8 +194,11 @@ static uint8_t *put_flight(const struct packer *p, uint8_t *at, const struct fli
     const struct essence essence = essence_of_flight(p->state, flight);
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
     at = put(at, (unsigned)message->origin << 5 | essence.place);
-    if (has_travel(p->config)) at = put(at, flight->late ? LATE : flight->rest);
-    if (has_slow_hops(p->config)) at = put(at, essence.age);
+    if (has_travel(p->config))
+        at = put(at, flight->late ? LATE : flight->rest);
+    if (has_slow_hops(p->config))
+        at = put(at, essence.age);
+
     return message->kind == MESSAGE_HOPACK ? at : put_token(p, at, message, essence);
 }
 
@@ -177,15 +206,21 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     const struct explore_config *config = state->config;
     struct packer survey = { .state = state, .config = config };
     REQUIRE(config->unit_us == EXPLORE_UNIT_US);
-    if (state->overflow) return 0;
+
+    if (state->overflow)
+        return 0;
+
     survey_terms(&survey);
     const struct packer p = survey;
-    if (p.highest - p.shift > config->term_spread) return 0;
+    if (p.highest - p.shift > config->term_spread)
+        return 0;
 
     uint8_t *at = put(out, state->flight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (config->bound[i] > 0) at = put(at, state->left[i]);
+        if (config->bound[i] > 0)
+            at = put(at, state->left[i]);
     }
+
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         at = put(at, state->blocked[i].bits);
 
@@ -195,6 +230,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
         at = put(at, active->members.bits);
         at = put_left(at, changed ? active->changed_us + active->hold_off_us - state->now_us : 0);
         at = put(at, active->pending_count);
+
         for (int i = 0; i < active->pending_count; i++) {
             at = put(at, active->pending[i].node | (active->pending[i].join ? JOINS : 0u));
             at = put_left(at, active->pending[i].ready_us - state->now_us);
@@ -205,17 +241,22 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     const struct grants *grants = &state->grants;
     at = put(at, grants->count);
     const uint8_t *first = at;
+
     for (int i = 0; i < grants->count; i++) {
         const unsigned byte = term_of(&p, grants->v[i].term) << 4 | grants->v[i].node;
         uint8_t *place = at++;
-        for (; place > first && place[-1] > byte; place--) *place = place[-1];
+        for (; place > first && place[-1] > byte; place--)
+            *place = place[-1];
         *place = (uint8_t)byte;
     }
+
     at = put(at, term_of(&p, grants->highest_term) << 4 | (grants->highest_node & NIBBLE_NONE));
     at = put(at, p.fence_open ? term_of(&p, state->fence.highest) : 0);
 
-    for (int i = 0; i < config->elect.nodes; i++) at = put_node(&p, at, &state->node[i]);
-    for (int i = 0; i < state->flight_count; i++) at = put_flight(&p, at, &state->flight[i]);
+    for (int i = 0; i < config->elect.nodes; i++)
+        at = put_node(&p, at, &state->node[i]);
+    for (int i = 0; i < state->flight_count; i++)
+        at = put_flight(&p, at, &state->flight[i]);
     ENSURE(at - out <= PACK_BYTES_MAX);
     return (size_t)(at - out);
 }
@@ -247,8 +288,11 @@ static void get_token(struct unpacker *u, struct message *message) {
         message->term = get(u);
         return;
     }
+
     message->votes.bits = (uint16_t)get(u);
-    if (message->kind == MESSAGE_PRE_VOTE) return;
+    if (message->kind == MESSAGE_PRE_VOTE)
+        return;
+
     const unsigned terms = get(u);
     message->term = terms >> 4;
     message->need = terms & 15;
@@ -264,7 +308,9 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
     node->life = (enum life)(flags & 3);
     node->holds_write = (flags & HOLDS_WRITE) != 0;
     node->clock = (struct node_clock){ .cluster_us = u->now_us, .local_us = u->now_us };
-    if (u->config->drift) node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
+    if (u->config->drift)
+        node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
+
     elect->me = me;
     elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted = node_of(vote) };
     elect->lease_us = elect->candidate_since_us = elect->heartbeat_us = TIME_PAST;
@@ -273,15 +319,20 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
         elect->pre_vote_us = 0;
         elect->pre_vote_us = get_deadline(u) - elect_pre_vote_deadline(elect, config);
     }
-    if (promise_us > u->now_us) elect->promise_us = promise_us;
-    if (node->life == LIFE_DOWN) return;
+
+    if (promise_us > u->now_us)
+        elect->promise_us = promise_us;
+    if (node->life == LIFE_DOWN)
+        return;
 
     const unsigned answers = get(u);
     elect->answers.bits = answers & (RESIGNED - 1);
     elect->resigned = (answers & RESIGNED) != 0;
     elect->role = (enum role)(flags >> ROLE_SHIFT & 3);
     elect->follows = (flags & FOLLOWS) != 0;
-    if (node->holds_write) node->write_term = get(u);
+    if (node->holds_write)
+        node->write_term = get(u);
+
     const unsigned hops = get(u);
     elect->hop = elect->waiting_count = hops & 15;
     elect->backoff = (uint8_t)(hops >> 4);
@@ -290,13 +341,15 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
         elect->heartbeat_us = get_deadline(u) - beat_memory_us(config);
         node->voters.bits = (uint16_t)get(u);
     }
+
     if (elect->role == ROLE_CANDIDATE) {
         elect->candidate_since_us = get_deadline(u) - config->timers.lease_us;
     } else if (elect->role == ROLE_LEADER) {
         elect->candidate_since_us = u->now_us;
         elect->lease_us = get_deadline(u);
         elect->lease_term = get(u);
-        if (config->policy == QUORUM_ACTIVE) node->members.bits = (uint16_t)get(u);
+        if (config->policy == QUORUM_ACTIVE)
+            node->members.bits = (uint16_t)get(u);
     }
 
     for (uint32_t i = 0; i < elect->waiting_count; i++) {
@@ -323,7 +376,8 @@ static void get_flight(struct unpacker *u, struct flight *flight) {
     message->direct = (names & 31) == PLACE_DIRECT;
     message->hop = message->direct ? 0 : names & 31;
     message->tried_us = u->now_us - age_us;
-    if (message->kind != MESSAGE_HOPACK) get_token(u, message);
+    if (message->kind != MESSAGE_HOPACK)
+        get_token(u, message);
 }
 
 void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *config,
@@ -333,9 +387,12 @@ void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *
     out->config = config;
     out->now_us = u.now_us;
     out->flight_count = (uint8_t)get(&u);
+
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (config->bound[i] > 0) out->left[i] = (uint8_t)get(&u);
+        if (config->bound[i] > 0)
+            out->left[i] = (uint8_t)get(&u);
     }
+
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         out->blocked[i].bits = (uint16_t)get(&u);
 
@@ -346,6 +403,7 @@ void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *
         const int64_t held_us = get_deadline(&u);
         active->changed_us = held_us > u.now_us ? held_us - active->hold_off_us : TIME_PAST;
         active->pending_count = (uint8_t)get(&u);
+
         for (int i = 0; i < active->pending_count; i++) {
             const unsigned change = get(&u);
             active->pending[i] = (struct active_change){ .node = change & (JOINS - 1),
@@ -361,13 +419,16 @@ void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *
         grants->v[i].term = grant >> 4;
         grants->v[i].node = grant & 15;
     }
+
     const unsigned highest = get(&u);
     grants->highest_term = highest >> 4;
     grants->highest_node = node_of(highest);
     active_granted(active, grants->highest_term);
     out->fence.highest = get(&u);
 
-    for (uint8_t i = 0; i < config->elect.nodes; i++) get_node(&u, &out->node[i], i);
-    for (int i = 0; i < out->flight_count; i++) get_flight(&u, &out->flight[i]);
+    for (uint8_t i = 0; i < config->elect.nodes; i++)
+        get_node(&u, &out->node[i], i);
+    for (int i = 0; i < out->flight_count; i++)
+        get_flight(&u, &out->flight[i]);
     ENSURE(u.at == u.end);
 }

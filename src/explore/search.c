@@ -53,7 +53,8 @@ uint64_t search_fingerprint(const void *state, size_t bytes) {
 
 /* Requires the lock, or that no other thread runs. */
 static void reach_limit(struct search *self, enum search_limit limit) {
-    if (self->stats.limit == LIMIT_NONE) self->stats.limit = limit;
+    if (self->stats.limit == LIMIT_NONE)
+        self->stats.limit = limit;
     self->stop = true;
 }
 
@@ -61,9 +62,13 @@ bool search_poll(struct search *self) {
     const struct search_limits *limits = self->limits;
     const size_t bytes =
         (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
-    if (bytes > self->stats.bytes) self->stats.bytes = bytes;
-    if (limits->interrupted != NULL && limits->interrupted()) reach_limit(self, LIMIT_INTERRUPT);
-    if (bytes > limits->memory_max) reach_limit(self, LIMIT_MEMORY);
+    if (bytes > self->stats.bytes)
+        self->stats.bytes = bytes;
+    if (limits->interrupted != NULL && limits->interrupted())
+        reach_limit(self, LIMIT_INTERRUPT);
+    if (bytes > limits->memory_max)
+        reach_limit(self, LIMIT_MEMORY);
+
     return self->stats.limit == LIMIT_NONE;
 }
 
@@ -71,9 +76,13 @@ bool search_poll(struct search *self) {
 
 /* Moves all of `from` to the end of `to`. */
 static void blocks_join(struct blocks *to, struct blocks *from) {
-    if (from->first == NULL) return;
-    if (to->first == NULL) to->first = from->first;
-    else to->last->next = from->first;
+    if (from->first == NULL)
+        return;
+    if (to->first == NULL)
+        to->first = from->first;
+    else
+        to->last->next = from->first;
+
     to->last = from->last;
     from->first = from->last = NULL;
 }
@@ -81,7 +90,8 @@ static void blocks_join(struct blocks *to, struct blocks *from) {
 /* NULL if the queue is empty. */
 static struct block *blocks_take(struct blocks *self) {
     struct block *block = self->first;
-    if (block == NULL) return NULL;
+    if (block == NULL)
+        return NULL;
     self->first = block->next;
     block->next = NULL;
     return block;
@@ -89,7 +99,8 @@ static struct block *blocks_take(struct blocks *self) {
 
 /* Requires the lock.  NULL: at a limit. */
 static struct block *new_block(struct search *self) {
-    if (self->spare.first != NULL) return blocks_take(&self->spare);
+    if (self->spare.first != NULL)
+        return blocks_take(&self->spare);
     uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
     if (page == NULL) {
         reach_limit(self, LIMIT_MEMORY);
@@ -111,9 +122,11 @@ static struct block *new_block(struct search *self) {
 bool search_grow(struct search *self, enum array array, uint32_t count) {
     while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
         struct block *block = new_block(self);
-        if (block == NULL) return false;
+        if (block == NULL)
+            return false;
         self->block[array][self->blocks[array]++] = memset(block, 0, BLOCK_BYTES);
     }
+
     return true;
 }
 
@@ -122,7 +135,9 @@ static bool take(struct search *self, enum array array, uint32_t count, struct r
     pthread_mutex_lock(&self->lock);
     const struct range range = { self->taken[array], self->taken[array] + count };
     const bool numbers = array == FINGERPRINTS;
-    if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count)) reach_limit(self, LIMIT_STATES);
+    if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
+        reach_limit(self, LIMIT_STATES);
+
     const bool taken =
         range.end > range.next && search_grow(self, array, range.end) &&
         (!numbers || search_grow(self, PARENTS, range.end)) &&
@@ -131,6 +146,7 @@ static bool take(struct search *self, enum array array, uint32_t count, struct r
         *out = range;
         self->taken[array] = range.end;
     }
+
     pthread_mutex_unlock(&self->lock);
     return taken;
 }
@@ -143,10 +159,13 @@ static bool enqueue(struct search *self, struct blocks *queue, struct record rec
         pthread_mutex_lock(&self->lock);
         struct block *block = new_block(self);
         pthread_mutex_unlock(&self->lock);
-        if (block == NULL) return false;
+        if (block == NULL)
+            return false;
+
         block->used = block->done = 0;
         blocks_join(queue, &(struct blocks){ block, block });
     }
+
     uint8_t *at = queue->last->at + queue->last->used;
     memcpy(at, &record, sizeof record);
     memcpy(at + sizeof record, state, record.bytes);
@@ -175,11 +194,16 @@ static bool is_crowded(const struct search *self) {
  * Requires that no other thread runs. */
 static void make_room(struct search *self) {
     self->crowded = false;
-    if (!is_crowded(self)) return;
+    if (!is_crowded(self))
+        return;
+
     for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
         memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
-    while (is_crowded(self)) self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
-    if (!search_grow(self, SLOTS, self->slots)) return;
+    while (is_crowded(self))
+        self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
+    if (!search_grow(self, SLOTS, self->slots))
+        return;
+
     self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
 
     const uint32_t numbers = self->taken[FINGERPRINTS];
@@ -187,9 +211,12 @@ static void make_room(struct search *self) {
         const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
         __builtin_prefetch(search_at(self, SLOTS, home_slot(self, fingerprint_of(self, ahead))));
         const uint64_t fingerprint = fingerprint_of(self, i);
-        if (fingerprint == 0) continue;
+        if (fingerprint == 0)
+            continue;
+
         uint32_t at = home_slot(self, fingerprint);
-        while (*slot_at(self, at) != 0) at = at + 1 == self->slots ? 0 : at + 1;
+        while (*slot_at(self, at) != 0)
+            at = at + 1 == self->slots ? 0 : at + 1;
         const uint32_t slot = ((uint32_t)fingerprint & ~self->number_mask) | (i + 1);
         atomic_store_explicit(slot_at(self, at), slot, memory_order_relaxed);
     }
@@ -210,6 +237,7 @@ static uint32_t insert(struct worker *worker, uint64_t fingerprint) {
                 return worker->numbers.next++;
             *mine = 0; /* another thread has just taken the slot */
         }
+
         if ((slot & ~mask) == tag && fingerprint_of(self, (slot & mask) - 1) == fingerprint)
             return (slot & mask) - 1;
     }
@@ -225,8 +253,11 @@ static bool add_edge(struct worker *worker, struct facts *from, struct edge edge
         *(struct edge *)search_at(self, EDGES, room->next) = from->edge;
         from->edge.to = room->next++;
     }
-    if (from->edges++ == 0) from->edge = edge;
-    else *(struct edge *)search_at(self, EDGES, room->next++) = edge;
+
+    if (from->edges++ == 0)
+        from->edge = edge;
+    else
+        *(struct edge *)search_at(self, EDGES, room->next++) = edge;
     return true;
 }
 
@@ -240,6 +271,7 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
     struct search *self = worker->search;
     const struct model *model = self->model;
     const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
+
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
         if (end - next > PREFETCH) {
             const uint64_t ahead = next[PREFETCH].fingerprint;
@@ -247,15 +279,19 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
             if (slot != 0 && (slot ^ (uint32_t)ahead) <= self->number_mask)
                 __builtin_prefetch(search_at(self, FINGERPRINTS, (slot & self->number_mask) - 1));
         }
+
         struct facts *from =
             model->keep_edges && !next->fault ? search_at(self, FACTS, next->parent) : NULL;
         if (next->bytes == 0) {
-            if (from != NULL) from->flags |= STATE_LEAVES;
+            if (from != NULL)
+                from->flags |= STATE_LEAVES;
             continue;
         }
+
         struct range *numbers = &worker->numbers;
         if (numbers->next == numbers->end && !take(self, FINGERPRINTS, NUMBERS_TAKEN, numbers))
             return false;
+
         const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
         if (number == unused) {
             ++*added;
@@ -269,9 +305,11 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
                 !model->visit(model->context, state, number, self->level_depth))
                 return false;
         }
+
         if (from != NULL && !add_edge(worker, from, (struct edge){ number, next->ticks }))
             return false;
     }
+
     return true;
 }
 
@@ -292,9 +330,14 @@ static void flush(struct worker *worker) {
         stats->beyond_terms += batch->beyond_terms;
         stats->overflows += batch->overflows;
     }
-    if (!search_poll(self) || !inserted) reach_limit(self, LIMIT_MEMORY);
-    if (stats->states >= self->states_max) reach_limit(self, LIMIT_STATES);
-    if (is_crowded(self)) self->crowded = true;
+
+    if (!search_poll(self) || !inserted)
+        reach_limit(self, LIMIT_MEMORY);
+    if (stats->states >= self->states_max)
+        reach_limit(self, LIMIT_STATES);
+    if (is_crowded(self))
+        self->crowded = true;
+
     const struct search_stats now = *stats;
     const uint64_t states_left = self->states_max - now.states;
     pthread_mutex_unlock(&self->lock);
@@ -302,7 +345,8 @@ static void flush(struct worker *worker) {
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
     worker->expanded = 0;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
-    if (worker == self->worker && limits->progress != NULL) limits->progress(&now);
+    if (worker == self->worker && limits->progress != NULL)
+        limits->progress(&now);
 }
 
 /* Completes the successors that the model has added since the batch was `before`. */
@@ -310,16 +354,20 @@ static void adopt(struct worker *worker, const struct successors *before, uint32
     const struct search *self = worker->search;
     const uint8_t *state = before->states + before->used;
     struct successor *next = before->next + before->count;
+
     for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
         next->parent = parent;
         next->fingerprint = search_fingerprint(state, next->bytes);
         __builtin_prefetch(search_at(self, SLOTS, home_slot(self, next->fingerprint)));
         state += next->bytes;
     }
+
     /* a model that has grown has asked a program, which may have been slow */
     const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
-    if (grown) worker->model_bytes = *self->model->bytes;
-    if (grown || worker->batch.count >= worker->batch_max) flush(worker);
+    if (grown)
+        worker->model_bytes = *self->model->bytes;
+    if (grown || worker->batch.count >= worker->batch_max)
+        flush(worker);
 }
 
 /* ---- levels ---- */
@@ -331,12 +379,15 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
     bool better = stats->violation == 0 || rank < stats->violation;
     if (rank == stats->violation)
         better = fingerprint_of(self, state) < fingerprint_of(self, stats->violating);
+
     if (better) {
         stats->violation = rank;
         stats->violating = state;
     }
+
     pthread_mutex_unlock(&self->lock);
-    if (!self->model->finish_level) self->stop = true;
+    if (!self->model->finish_level)
+        self->stop = true;
 }
 
 /* Ends early when the search stops or the table must grow. */
@@ -344,6 +395,7 @@ static void expand_block(struct worker *worker, struct block *block) {
     struct search *self = worker->search;
     const struct model *model = self->model;
     struct successors *batch = &worker->batch;
+
     while (block->done < block->used && !self->stop && !self->crowded) {
         struct record record;
         memcpy(&record, block->at + block->done, sizeof record);
@@ -355,15 +407,18 @@ static void expand_block(struct worker *worker, struct block *block) {
         const enum expansion expansion =
             model->expand(model->context, state, record.bytes, self->threads == 1, batch);
         if (expansion == EXPANDED) {
-            if (batch->violation != 0) report_violation(self, batch->violation, record.number);
+            if (batch->violation != 0)
+                report_violation(self, batch->violation, record.number);
             worker->expanded++;
             adopt(worker, &before, record.number);
             continue;
         }
+
         *batch = before;
         if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
             self->stop = true;
     }
+
     flush(worker);
 }
 
@@ -371,12 +426,14 @@ static void *work(void *argument) {
     struct worker *worker = argument;
     struct search *self = worker->search;
     pthread_mutex_lock(&self->lock);
+
     while (self->level.first != NULL && !self->stop && !self->crowded) {
         struct block *block = blocks_take(&self->level);
         pthread_mutex_unlock(&self->lock);
         expand_block(worker, block);
         pthread_mutex_lock(&self->lock);
         struct blocks taken = { block, block };
+
         if (block->done == block->used) {
             blocks_join(&self->spare, &taken);
         } else { /* back to the front */
@@ -384,6 +441,7 @@ static void *work(void *argument) {
             self->level = taken;
         }
     }
+
     pthread_mutex_unlock(&self->lock);
     return NULL;
 }
@@ -399,14 +457,17 @@ static void expand_level(struct search *self, int threads, bool scouts) {
                pthread_create(&started->thread, NULL, work, started) == 0) {
             started++;
         }
+
         if (scouts && self->model->scout(self->model->scout_context, &before)) {
             pthread_mutex_lock(&self->lock);
             if (before.states + GO_ON_STATES < self->states_max)
                 self->states_max = before.states + GO_ON_STATES;
             pthread_mutex_unlock(&self->lock);
         }
+
         work(self->worker);
-        while (--started > self->worker) pthread_join(started->thread, NULL);
+        while (--started > self->worker)
+            pthread_join(started->thread, NULL);
     }
 }
 
@@ -416,13 +477,16 @@ static void search(struct search *self) {
     struct worker *first = self->worker;
     self->threads = 1;
     make_room(self);
+
     for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
         const struct successors before = first->batch;
         model->start(model->context, i, &first->batch);
         before.next[before.count].fault = true; /* no edge leads here */
         adopt(first, &before, i);
-        if (self->crowded) make_room(self);
+        if (self->crowded)
+            make_room(self);
     }
+
     flush(first);
     self->start_numbers = first->numbers.next;
 
@@ -431,10 +495,15 @@ static void search(struct search *self) {
         const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
         expanded = self->stats.states;
         self->stats.depth = self->level_depth++;
-        if (parallel && model->prepare != NULL && !model->prepare(model->context)) break;
-        for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].found);
+        if (parallel && model->prepare != NULL && !model->prepare(model->context))
+            break;
+
+        for (int i = 0; i < jobs; i++)
+            blocks_join(&self->level, &self->worker[i].found);
         expand_level(self, parallel ? jobs : 1, model->scout != NULL);
-        for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].deferred);
+        for (int i = 0; i < jobs; i++)
+            blocks_join(&self->level, &self->worker[i].deferred);
+
         expand_level(self, 1, false);
     }
 }
@@ -443,16 +512,22 @@ struct search *search_run(const struct model *model, const struct search_limits 
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
     REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
+
     size_t pages = limits->memory_max / HUGE_PAGE;
-    if (pages > PAGES_MAX) pages = PAGES_MAX;
+    if (pages > PAGES_MAX)
+        pages = PAGES_MAX;
     const size_t blocks = pages * (HUGE_PAGE / BLOCK_BYTES); /* few pointers are ever touched */
     struct search *self = malloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
-    if (self == NULL) return NULL;
+    if (self == NULL)
+        return NULL;
+
     struct worker workers[SEARCH_JOBS_MAX] = { 0 };
     *self = (struct search){
         .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
     };
-    for (size_t i = 0; i < ARRAY_COUNT; i++) self->block[i] = self->pointers + pages + i * blocks;
+    for (size_t i = 0; i < ARRAY_COUNT; i++)
+        self->block[i] = self->pointers + pages + i * blocks;
+
     self->states_max = limits->states_max;
     pthread_mutex_init(&self->lock, NULL);
     bool ready = true;
@@ -465,22 +540,28 @@ struct search *search_run(const struct model *model, const struct search_limits 
         ready = ready && worker->batch.next != NULL && worker->batch.states != NULL;
     }
 
-    if (ready) search(self);
+    if (ready)
+        search(self);
 
     for (int i = 0; i < limits->jobs; i++) {
         free(workers[i].batch.next);
         free(workers[i].batch.states);
     }
+
     self->worker = NULL;
     *stats = self->stats;
-    if (ready) return self;
+    if (ready)
+        return self;
+
     search_close(self);
     return NULL;
 }
 
 void search_close(struct search *self) {
-    if (self == NULL) return;
-    for (uint32_t i = 0; i < self->pages; i++) free(self->pointers[i]);
+    if (self == NULL)
+        return;
+    for (uint32_t i = 0; i < self->pages; i++)
+        free(self->pointers[i]);
     pthread_mutex_destroy(&self->lock);
     free(self);
 }
@@ -491,10 +572,13 @@ bool search_path(const struct search *self, uint32_t state, struct search_path *
         at = *(const uint32_t *)search_at(self, PARENTS, at);
     out->start = *(const uint32_t *)search_at(self, PARENTS, at);
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
-    if (out->fingerprint == NULL) return false;
+    if (out->fingerprint == NULL)
+        return false;
+
     for (uint32_t i = out->length; i-- > 0;) {
         out->fingerprint[i] = fingerprint_of(self, state);
         state = *(const uint32_t *)search_at(self, PARENTS, state);
     }
+
     return true;
 }

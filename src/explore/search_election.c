@@ -37,16 +37,20 @@ static void add_successor(struct explore_state *state, struct move move, struct 
         [LEADER_PRESENT] = STATE_AGREED | STATE_ONE_WAY,
     };
     reduce_normalize(state);
+
     struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
                               .fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.a : 0 };
     if (next.bytes == 0) {
-        if (state->overflow) out->overflows++;
-        else out->beyond_terms++;
+        if (state->overflow)
+            out->overflows++;
+        else
+            out->beyond_terms++;
     } else if (state->config->liveness) {
         next.flags = flags[state_judge_agreement(state)];
         next.bound_ticks = (uint8_t)time_min(state_judge_bound_ticks(state), UINT8_MAX);
     }
+
     successors_add(out, next);
 }
 
@@ -58,6 +62,7 @@ static void start(void *context, uint32_t index, struct successors *out) {
     log.complete = false;
     explore_start(&state, context, index, &log);
     state_judge_resume(&judge, &state);
+
     /* no node has a lease or a past yet, so nothing can be violated */
     ENSURE(!state_judge_move(&judge, &state, &log, &violation));
     add_successor(&state, (struct move){ MOVE_TICK, 0, 0 }, out);
@@ -73,12 +78,15 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     bool has_judge = false; /* most moves need none */
     log.complete = false;
     unpack_state(packed, bytes, config, &state);
+
     const int count = explore_moves(&state, moves);
     for (int i = 0; i < count; i++) {
         explore_copy(&after, &state);
         explore_apply(&after, moves[i], &log);
         if (log.count > 0 || log.forged) {
-            if (!has_judge) state_judge_resume(&resumed, &state);
+            if (!has_judge)
+                state_judge_resume(&resumed, &state);
+
             has_judge = true;
             memcpy(&judge, &resumed, judge_safety_bytes(config->elect.nodes));
             if (state_judge_move(&judge, &after, &log, violation)) {
@@ -87,6 +95,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
                 return;
             }
         }
+
         add_successor(&after, moves[i], out);
     }
 }
@@ -101,6 +110,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
 
 struct model election_model(struct explore_config *config) {
     REQUIRE(explore_starts(config) < STATE_NONE);
+
     return (struct model){ .context = config,
                            .starts = (uint32_t)explore_starts(config),
                            .successors_max = MOVES_MAX,
@@ -118,7 +128,9 @@ struct model election_model(struct explore_config *config) {
 static bool find_moves(const struct search_path *states, uint32_t calm, struct explore_path *path) {
     struct successor next[MOVES_MAX];
     uint8_t state[PACK_BYTES_MAX], *room = malloc(MOVES_MAX * sizeof state);
-    if (room == NULL) return false;
+    if (room == NULL)
+        return false;
+
     struct successors out = { .next = next, .states = state };
     *path = (struct explore_path){ .config = path->config, .start = states->start, .loop = -1 };
     start(&path->config, path->start, &out);
@@ -127,8 +139,11 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
         out = (struct successors){ .next = next, .states = room };
         add_successors(&path->config, state, bytes, &out, &path->violation);
-        if (out.violation != 0) path->move[path->length++] = (uint8_t)(out.count - 1);
-        if (i == states->length) break;
+        if (out.violation != 0)
+            path->move[path->length++] = (uint8_t)(out.count - 1);
+        if (i == states->length)
+            break;
+
         const uint8_t *at = room;
         uint8_t move = 0;
         while ((i >= calm && next[move].fault) ||
@@ -136,10 +151,12 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
             at += next[move++].bytes;
             ENSURE(move < out.count);
         }
+
         path->move[path->length++] = move;
         bytes = next[move].bytes;
         memcpy(state, at, bytes);
     }
+
     free(room);
     return true;
 }
@@ -148,6 +165,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
 static bool judge_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct livelock livelock;
+
     /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
     search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
                     &livelock);
@@ -155,7 +173,9 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
     const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
     free(livelock.path.fingerprint);
-    if (!violated) return true;
+    if (!violated)
+        return true;
+
     out->violated = true;
 
     struct violations violations = { 0 };
@@ -174,6 +194,7 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
                       ? "for ever, and agreement on a leader never lasts"
                       : "any number of times, and agreement can still be lost");
     }
+
     path->violation = violations.v[0];
     return found;
 }
@@ -187,6 +208,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     rng_init(&walks.chance, 0);
     model.scout = walks_scout;
     model.scout_context = &walks;
+
     struct search *search = search_run(&model, limits, &out->stats);
     bool done = search != NULL;
     if (done && out->stats.violation != 0) {
@@ -199,6 +221,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     } else if (done && config->liveness && out->stats.limit == LIMIT_NONE) {
         done = judge_liveness(search, out);
     }
+
     search_close(search);
     return done;
 }
@@ -226,15 +249,24 @@ struct replay {
 static void complete_event(struct replay *self, struct event *event) {
     if (event->kind == EVENT_DELIVER) {
         uint64_t *highest = &self->delivered[event->from][event->to];
-        if (event->id > *highest) *highest = event->id;
-        else if (event->id < IDS_MAX) self->overtaken[event->id] = true;
+        if (event->id > *highest)
+            *highest = event->id;
+        else if (event->id < IDS_MAX)
+            self->overtaken[event->id] = true;
     }
-    if (event->kind != EVENT_SEND && event->kind != EVENT_DROP) return;
+
+    if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
+        return;
+
     const bool send = event->kind == EVENT_SEND;
-    if (send && event->id < IDS_MAX) event->reordered = self->overtaken[event->id];
-    if (event->direct) return; /* such a hop is not waited for */
+    if (send && event->id < IDS_MAX)
+        event->reordered = self->overtaken[event->id];
+    if (event->direct)
+        return; /* such a hop is not waited for */
     struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
-    if (send && event->copy_of == 0) *attempt = (struct envelope){ event->id, event->to };
+    if (send && event->copy_of == 0)
+        *attempt = (struct envelope){ event->id, event->to };
+
     if (!send && event->id == 0) {
         event->id = attempt->id;
         event->to = attempt->to;
@@ -252,6 +284,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
         [MOVE_HOLD] = " is held back",
     };
     struct explore_state *state = &self->state;
+
     if (fates[move.kind] != NULL) {
         const struct flight *flight = &state->flight[move.a];
         struct event event;
@@ -261,12 +294,18 @@ static void make_move(struct replay *self, struct move move, struct text *headin
         event_describe(&event, heading);
         text_add(heading, fates[move.kind]);
     }
+
     explore_apply(state, move, &self->log);
 
-    if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE) text_add(heading, "time passes");
-    if (move.kind == MOVE_TICK_LATE) text_add(heading, ", a message is still held back");
-    if (move.kind == MOVE_TIMER) text_addf(heading, "%s's timer fires", node_name(move.a));
-    if (move.kind == MOVE_LIST) text_add(heading, "the active list changes");
+    if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE)
+        text_add(heading, "time passes");
+    if (move.kind == MOVE_TICK_LATE)
+        text_add(heading, ", a message is still held back");
+    if (move.kind == MOVE_TIMER)
+        text_addf(heading, "%s's timer fires", node_name(move.a));
+    if (move.kind == MOVE_LIST)
+        text_add(heading, "the active list changes");
+
     if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {
         text_add(heading, "--- ");
         command_print(&self->log.event[0].command, heading);
@@ -287,14 +326,18 @@ static bool take_step(struct replay *self, int number) {
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
-        if (at >= path->length) at = path->loop + (at - path->loop) % (path->length - path->loop);
+        if (at >= path->length)
+            at = path->loop + (at - path->loop) % (path->length - path->loop);
+
         const int count = explore_moves(&self->state, moves);
         REQUIRE(path->move[at] < count);
         make_move(self, moves[path->move[at]], &heading);
         fault = moves[path->move[at]].kind >= MOVE_FIRST_FAULT;
     }
+
     reduce_normalize(&self->state);
-    for (int i = 0; i < self->log.count; i++) complete_event(self, &self->log.event[i]);
+    for (int i = 0; i < self->log.count; i++)
+        complete_event(self, &self->log.event[i]);
     return fault;
 }
 
@@ -303,13 +346,17 @@ void explore_replay(const struct explore_path *path,
     struct replay replay = { .path = path };
     const int period = path->loop >= 0 ? path->length - path->loop : 0;
     int length = path->length, calm = 0;
-    for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++) length += period;
+    for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++)
+        length += period;
 
     /* a first pass finds the last fault, and the messages that are overtaken */
     for (int i = 0; i <= length; i++) {
-        if (take_step(&replay, i)) calm = i;
+        if (take_step(&replay, i))
+            calm = i;
     }
-    if (path->loop >= 0) calm = path->loop;
+
+    if (path->loop >= 0)
+        calm = path->loop;
     for (int i = 0; i <= length; i++) {
         (void)take_step(&replay, i);
         step(context, &(struct explore_step){ .number = i,
@@ -328,12 +375,17 @@ static void cut_race(struct explore_path *path) {
     for (int i = 0; i <= path->length; i++) {
         const bool fault = take_step(&replay, i);
         uint32_t highest = 0;
+
         for (uint8_t node = 0; node < path->config.elect.nodes; node++) {
             const uint32_t term = replay.state.node[node].elect.hard_state.term;
-            if (term > highest) highest = term;
+            if (term > highest)
+                highest = term;
         }
-        if (i == 0 || fault) calm_term = highest;
-        if (highest >= calm_term + RACE_TERMS) path->length = i;
+
+        if (i == 0 || fault)
+            calm_term = highest;
+        if (highest >= calm_term + RACE_TERMS)
+            path->length = i;
     }
 }
 
@@ -353,22 +405,31 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
 
     for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
         struct explore_config config = best->config;
-        for (int k = 0; k < BOUND_COUNT; k++) config.bound[k] -= best->left[k];
+        for (int k = 0; k < BOUND_COUNT; k++)
+            config.bound[k] -= best->left[k];
         config.properties = UINT32_C(1) << property;
         config.liveness = property_is_liveness(property);
+
         const int bound = walked ? i - 1 : i;
         const bool nodes = bound < 0 || bound == BOUND_COUNT;
         uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
         const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
         for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
             struct explore_result again;
-            if (!explore_configure(&config, EXPLORE_UNIT_US)) continue;
-            if (!explore_run(&config, &brief, &again) || !again.violated) continue;
-            if (again.path.violation.property != property) continue;
-            if (again.path.length > best->length) continue;
+            if (!explore_configure(&config, EXPLORE_UNIT_US))
+                continue;
+            if (!explore_run(&config, &brief, &again) || !again.violated)
+                continue;
+            if (again.path.violation.property != property)
+                continue;
+            if (again.path.length > best->length)
+                continue;
+
             *best = again.path;
             break;
         }
     }
-    if (best->race) cut_race(best);
+
+    if (best->race)
+        cut_race(best);
 }

@@ -34,7 +34,8 @@ static const struct facts *facts_of(const struct search *self, uint32_t state) {
 }
 
 static struct edge edge_of(const struct search *self, const struct facts *facts, uint32_t index) {
-    if (facts->edges == 1) return facts->edge;
+    if (facts->edges == 1)
+        return facts->edge;
     return *(const struct edge *)search_at(self, EDGES, facts->edge.to + index);
 }
 
@@ -45,7 +46,9 @@ static struct stacked *frame_at(const struct search *self, uint32_t place) {
 /* False: at a limit. */
 static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t caller) {
     const bool room = place < self->blocks[FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
-    if (!room && !search_grow(self, FRAMES, place + 1)) return false;
+    if (!room && !search_grow(self, FRAMES, place + 1))
+        return false;
+
     const uint8_t flags = facts_of(self, state)->flags;
     const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
                             ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
@@ -58,7 +61,9 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
     for (uint32_t i = first; i < last; i++)
         result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
-    if ((result & UNSTABLE) == 0) result &= ~(uint32_t)TICKS;
+    if ((result & UNSTABLE) == 0)
+        result &= ~(uint32_t)TICKS;
+
     for (uint32_t i = first; i <= last; i++) {
         *word_of(self, frame_at(self, i)->state) = DONE | result;
         if (++self->stats.judged % POLL_STEPS == 0 && search_poll(self) &&
@@ -75,29 +80,37 @@ static void judge_from(struct search *self, uint32_t root) {
         const struct facts *facts = facts_of(self, frame->state);
         uint32_t word = *word_of(self, frame->state) = frame->low;
         struct edge edge = { 0 };
+
         for (; frame->edge < facts->edges; frame->edge++) {
             edge = edge_of(self, facts, frame->edge);
             word = *word_of(self, edge.to);
-            if (word == 0) break; /* this edge is looked at again afterwards */
+            if (word == 0)
+                break; /* this edge is looked at again afterwards */
             if ((word & DONE) == 0) {
                 frame->result |= ON_CYCLE;
-                if (word < frame->low) frame->low = word;
+                if (word < frame->low)
+                    frame->low = word;
                 continue;
             }
+
             const uint32_t ticks = (word + edge.ticks) & TICKS;
             if (ticks > (frame->result & TICKS))
                 frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
             frame->result |= word & (UNSTABLE | CAN_LEAVE);
         }
+
         if (word == 0) {
-            if (push(self, ++top, edge.to, place)) place = top;
+            if (push(self, ++top, edge.to, place))
+                place = top;
             continue;
         }
+
         *word_of(self, frame->state) = frame->low;
         if (frame->low == place) {
             complete(self, place, top);
             top = place - 1;
         }
+
         place = frame->caller;
     }
 }
@@ -109,28 +122,37 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
     stats->no_quorum = self->stats.states;
+
     for (uint32_t s = 0; s < self->taken[FINGERPRINTS]; s++) {
         const struct facts *facts = facts_of(self, s);
         const uint32_t word = *word_of(self, s);
         stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
         stats->leaderless += (facts->flags & STATE_LEADERLESS) != 0;
         stats->no_quorum -= (word & UNSTABLE) != 0 || (facts->flags & STATE_AGREED) != 0;
-        if ((word & UNSTABLE) == 0) continue;
+        if ((word & UNSTABLE) == 0)
+            continue;
+
         if ((word & CAN_LEAVE) != 0) {
             stats->unsure++;
             continue;
         }
+
         const int ticks = (int)(word & TICKS), bound = facts->bound_ticks;
         if (ticks - bound > excess) {
             excess = ticks - bound;
             out->kind = LIVELOCK_SLOW;
             slowest = s;
         }
-        if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest)) continue;
+
+        if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
+            continue;
+
         stats->ticks_max = ticks;
         tightest = bound;
-        if (excess == 0) slowest = s;
+        if (excess == 0)
+            slowest = s;
     }
+
     return slowest;
 }
 
@@ -145,10 +167,14 @@ static uint32_t find_livelock(const struct search *self, bool races, struct live
             out->kind = LIVELOCK_LEADERLESS;
             return s;
         }
-        if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0))) continue;
+
+        if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0)))
+            continue;
+
         out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_RACE;
         first = s;
     }
+
     return first;
 }
 
@@ -163,9 +189,12 @@ static uint32_t close_loop(struct search *self) {
             const uint32_t to = edge_of(self, facts, i).to;
             if ((*word_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
                 continue;
+
             *word_of(self, to) |= QUEUED;
-            if (!push(self, ++last, to, place)) return 0;
-            if (to == frame_at(self, 1)->state) return last;
+            if (!push(self, ++last, to, place))
+                return 0;
+            if (to == frame_at(self, 1)->state)
+                return last;
         }
     }
 }
@@ -174,29 +203,43 @@ static uint32_t close_loop(struct search *self) {
 static uint32_t follow_slowest(struct search *self) {
     uint32_t place = 1, state = frame_at(self, 1)->state;
     for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
-        if (i == facts_of(self, state)->edges) break;
+        if (i == facts_of(self, state)->edges)
+            break;
+
         const struct edge edge = edge_of(self, facts_of(self, state), i++);
-        if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0) continue;
-        if (!push(self, place + 1, edge.to, place)) return 0;
+        if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0)
+            continue;
+        if (!push(self, place + 1, edge.to, place))
+            return 0;
+
         state = edge.to;
         place++;
         i = 0;
     }
+
     return place;
 }
 
 /* The path to the state, and on from there.  False: at a limit, or out of memory. */
 static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     struct search_path *path = &out->path;
-    if (!search_path(self, state, path) || !push(self, 1, state, 0)) return false;
+    if (!search_path(self, state, path) || !push(self, 1, state, 0))
+        return false;
+
     out->calm = path->length;
-    if (out->kind == LIVELOCK_RACE) return true;
-    if (out->kind != LIVELOCK_SLOW) out->loop = (int)out->calm;
+    if (out->kind == LIVELOCK_RACE)
+        return true;
+    if (out->kind != LIVELOCK_SLOW)
+        out->loop = (int)out->calm;
+
     const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : close_loop(self);
-    for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller) path->length++;
+    for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
+        path->length++;
 
     uint64_t *longer = realloc(path->fingerprint, (path->length + 1) * sizeof *longer);
-    if (longer == NULL) return false;
+    if (longer == NULL)
+        return false;
+
     path->fingerprint = longer;
     for (uint32_t at = end, i = path->length; at > 1; at = frame_at(self, at)->caller)
         longer[--i] = fingerprint_of(self, frame_at(self, at)->state);
@@ -208,16 +251,23 @@ void search_liveness(struct search *self, bool races, struct explore_liveness *s
     *out = (struct livelock){ .loop = -1 };
     for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
         memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
+
     /* most moves lead to a later state, so from the end the stack stays low */
     for (uint32_t s = self->taken[FINGERPRINTS]; s-- > 0 && !self->stop;) {
-        if (*word_of(self, s) == 0) judge_from(self, s);
+        if (*word_of(self, s) == 0)
+            judge_from(self, s);
     }
-    if (self->stop) return;
+
+    if (self->stop)
+        return;
 
     const uint32_t slowest = find_slowest(self, stats, out);
     const uint32_t stuck = find_livelock(self, races, out);
     const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
-    if (worst != STATE_NONE) stats->bound_ticks = facts_of(self, worst)->bound_ticks;
+    if (worst != STATE_NONE)
+        stats->bound_ticks = facts_of(self, worst)->bound_ticks;
+
     stats->judged = out->kind == LIVELOCK_NONE || follow(self, worst, out);
-    if (!stats->judged && !self->stop) self->stats.limit = LIMIT_MEMORY;
+    if (!stats->judged && !self->stop)
+        self->stats.limit = LIMIT_MEMORY;
 }

@@ -28,7 +28,8 @@ static bool holds_lease(const struct explore_state *state, uint8_t node) {
 
 /* A token that exists was sent by its origin: explore_forges() holds every step to that. */
 static void resume_token(struct judge_safety *judge, const struct message *message) {
-    if (message->kind != MESSAGE_HEARTBEAT) return;
+    if (message->kind != MESSAGE_HEARTBEAT)
+        return;
     term_set_add(&judge->node[message->origin].announced, message->term);
 }
 
@@ -43,6 +44,7 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
     judge->version = listed ? state->active.version : 1;
     judge->granted_term = grants->highest_term;
     judge->granted_node = grants->highest_node;
+
     /* a node that is granted a lease writes at once, so the fence is at least its term */
     judge->fence_node = grants->highest_node;
     judge->fence =
@@ -57,19 +59,26 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
         judged->promise_us = node_clock_cluster(&node->clock, elect->promise_us);
         judged->members = node->members;
         judged->lease_us = TIME_PAST;
+
         if (holds_lease(state, at)) {
             judged->lease_us = node_clock_cluster(&node->clock, elect->lease_us);
             judged->lease_term = elect->lease_term;
         }
-        if (node->holds_write) term_set_add(&judged->worked, node->write_term);
+
+        if (node->holds_write)
+            term_set_add(&judged->worked, node->write_term);
         for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
-            if (!set_has(node->voters, voter)) continue;
+            if (!set_has(node->voters, voter))
+                continue;
             term_set_add(&judge->node[voter].voted_for[at], elect->hard_state.term);
         }
+
         for (int i = 0; i < elect->waiting_count; i++)
             resume_token(judge, &elect->waiting[i].message);
     }
-    for (int i = 0; i < state->flight_count; i++) resume_token(judge, &state->flight[i].message);
+
+    for (int i = 0; i < state->flight_count; i++)
+        resume_token(judge, &state->flight[i].message);
     for (int i = 0; i < grants->count; i++)
         term_set_add(&judge->node[grants->v[i].node].led, grants->v[i].term);
 }
@@ -77,14 +86,19 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
 /* Can another node still be granted this term, or an older one? */
 static bool is_term_open(const struct explore_state *state, uint32_t term, uint8_t node) {
     const struct elect_config *config = &state->config->elect;
-    if (rule_broken(config->broken, RULE_STABLE_STORAGE)) return true;
-    if (rule_broken(config->broken, RULE_TERM_ORDER)) return true;
+    if (rule_broken(config->broken, RULE_STABLE_STORAGE))
+        return true;
+    if (rule_broken(config->broken, RULE_TERM_ORDER))
+        return true;
+
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct elect *elect = &state->node[i].elect;
         /* a follower can only be elected in a later term than its own */
         const uint32_t lowest = elect->hard_state.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
-        if (i != node && lowest <= term) return true;
+        if (i != node && lowest <= term)
+            return true;
     }
+
     return false;
 }
 
@@ -97,24 +111,32 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
         const struct elect *elect = &node->elect;
         node->members = holds_lease(state, at) ? judge->node[at].members : SET_EMPTY;
         node->voters = SET_EMPTY;
+
         for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < judge->nodes; i++) {
-            if (!term_set_has(&judge->node[i].voted_for[at], elect->hard_state.term)) continue;
+            if (!term_set_has(&judge->node[i].voted_for[at], elect->hard_state.term))
+                continue;
             node->voters = set_with(node->voters, i);
         }
 
         /* A grant is forgotten when nothing can conflict with it; but not while its leader may
          * renew it, because that is not a new grant. */
         const struct term_set led = judge->node[at].led;
+
         for (uint32_t back = 0; back < 64 && led.mask >> back != 0; back++) {
             const uint32_t term = led.top - back;
             const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
-            if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at))) continue;
+            if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at)))
+                continue;
+
             state->overflow |= grants->count == GRANTS_MAX;
-            if (state->overflow) return;
+            if (state->overflow)
+                return;
+
             grants->v[grants->count].term = term;
             grants->v[grants->count++].node = at;
         }
     }
+
     const bool open = judge->policy != QUORUM_NONE &&
                       is_term_open(state, judge->granted_term, judge->granted_node);
     grants->highest_term = open ? judge->granted_term : 0;
@@ -125,20 +147,24 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
                       const struct move_log *log, struct violation *out) {
     struct violations found;
     found.count = 0;
-    for (int i = 0; i < log->count; i++) judge_safety_event(judge, &log->event[i], &found);
+    for (int i = 0; i < log->count; i++)
+        judge_safety_event(judge, &log->event[i], &found);
     if (log->forged) {
         found.t_us = state->now_us;
         violations_add(&found, PROPERTY_S6,
                        "a node passes on a heartbeat that its leader has not sent");
     }
+
     remember(judge, state);
     for (int i = 0; i < found.count; i++) {
-        if ((state->config->properties >> found.v[i].property & 1) == 0) continue;
+        if ((state->config->properties >> found.v[i].property & 1) == 0)
+            continue;
         if (!property_applies(found.v[i].property, SUBJECT_BUILTIN, state->config->elect.policy))
             continue;
         *out = found.v[i];
         return true;
     }
+
     return false;
 }
 
@@ -150,12 +176,17 @@ static struct node_set island_of(const struct explore_state *state, struct node_
                                  uint8_t node) {
     const struct node_set island = set_minus(awake, state->blocked[node]);
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
-        if (!set_has(awake, i)) continue;
+        if (!set_has(awake, i))
+            continue;
+
         const struct node_set reached = set_minus(awake, state->blocked[i]);
         const bool inside = set_has(island, i);
-        if (inside && !set_equal(reached, island)) return SET_EMPTY;
-        if (!inside && !set_is_empty(set_and(reached, island))) return SET_EMPTY;
+        if (inside && !set_equal(reached, island))
+            return SET_EMPTY;
+        if (!inside && !set_is_empty(set_and(reached, island)))
+            return SET_EMPTY;
     }
+
     return island;
 }
 
@@ -163,9 +194,12 @@ static struct node_set island_of(const struct explore_state *state, struct node_
 static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
                             struct node_set among) {
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
-        if (!set_has(among, i)) continue;
-        if (!elect_acknowledges(&state->node[i].elect, leader, local_us(state, i))) return false;
+        if (!set_has(among, i))
+            continue;
+        if (!elect_acknowledges(&state->node[i].elect, leader, local_us(state, i)))
+            return false;
     }
+
     return true;
 }
 
@@ -177,21 +211,32 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
         members = set_minus(state->active.members, active_leaving(&state->active));
         members = set_or(members, active_joining(&state->active));
     }
+
     for (uint8_t i = 0; i < nodes; i++) {
-        if (state->node[i].life == LIFE_UP) awake = set_with(awake, i);
-        if (holds_lease(state, i)) leaders = set_with(leaders, i);
+        if (state->node[i].life == LIFE_UP)
+            awake = set_with(awake, i);
+        if (holds_lease(state, i))
+            leaders = set_with(leaders, i);
     }
+
     for (uint8_t i = 0; i < nodes; i++) {
         const struct node_set island = set_has(awake, i) ? island_of(state, awake, i) : SET_EMPTY;
-        if (set_is_empty(island) || !quorum_holds(policy, nodes, members, island)) continue;
+        if (set_is_empty(island) || !quorum_holds(policy, nodes, members, island))
+            continue;
+
         for (uint8_t leader = 0; leader < nodes; leader++) {
-            if (!set_has(set_and(island, leaders), leader)) continue;
-            if (is_acknowledged(state, leader, island)) return AGREEMENT_REACHED;
+            if (!set_has(set_and(island, leaders), leader))
+                continue;
+            if (is_acknowledged(state, leader, island))
+                return AGREEMENT_REACHED;
         }
+
         return AGREEMENT_MISSING;
     }
+
     if (!quorum_is_connected(policy, nodes, members, awake, state->blocked))
         return AGREEMENT_NOT_REQUIRED;
+
     return set_is_empty(leaders) ? LEADER_MISSING : LEADER_PRESENT;
 }
 
@@ -200,14 +245,20 @@ static bool is_handing_over(const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct flight *flight = &state->flight[0];
     const struct message *release = &flight->message;
-    if (state->flight_count != 1 || flight->late) return false;
-    if (release->kind != MESSAGE_RELEASE || release->from != release->origin) return false;
-    if (flight->to != config->next[release->origin]) return false; /* not the first attempt */
+    if (state->flight_count != 1 || flight->late)
+        return false;
+    if (release->kind != MESSAGE_RELEASE || release->from != release->origin)
+        return false;
+    if (flight->to != config->next[release->origin])
+        return false; /* not the first attempt */
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &state->node[i];
-        if (node->life != LIFE_UP || !set_is_empty(state->blocked[i])) return false;
-        if (node->elect.waiting_count != (i == release->origin ? 1 : 0)) return false;
+        if (node->life != LIFE_UP || !set_is_empty(state->blocked[i]))
+            return false;
+        if (node->elect.waiting_count != (i == release->origin ? 1 : 0))
+            return false;
     }
+
     return is_acknowledged(state, release->origin, set_all(config->nodes));
 }
 
@@ -215,14 +266,17 @@ int state_judge_bound_ticks(const struct explore_state *state) {
     const struct timers *t = &state->config->elect.timers;
     const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - t->drift_ppm;
     int64_t bound_us = is_handing_over(state) ? timers_hand_over_us(t) : timers_recovery_us(t);
+
     /* as in a trace, cuts that do not split the ring cleanly may split the votes once */
     const struct node_set all = set_all(state->config->elect.nodes);
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
         bound_us = timers_half_connected_recovery_us(t);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
         bound_us += state->active.pending_count * timers_hold_off_us(t);
-        if (!set_is_empty(active_joining(&state->active))) bound_us += timers_join_us(t);
+        if (!set_is_empty(active_joining(&state->active)))
+            bound_us += timers_join_us(t);
     }
+
     bound_us = (bound_us * PPM_PER_ONE + slow - 1) / slow;
     return (int)((bound_us + tick_us - 1) / tick_us);
 }

@@ -56,31 +56,43 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
     const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
     const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
 
-    if (t.hop_timeout_us == 0) t.hop_timeout_us = scale(2 * t.hop_us, fast, exact) + tick;
+    if (t.hop_timeout_us == 0)
+        t.hop_timeout_us = scale(2 * t.hop_us, fast, exact) + tick;
     const int64_t timeout = scale(t.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
     t.ring_us = nodes * t.hop_us + unreachable * timeout;
     const int64_t ring = scale(t.ring_us, fast, exact);
     const int64_t slack = unreachable < nodes - 1 && t.hop_us == 0 ? tick : 0;
     const int64_t beat = scale(t.ring_us + slack, fast, exact);
-    if (t.heartbeat_us == 0) t.heartbeat_us = time_max(2 * tick, beat);
-    if (t.lease_us == 0) t.lease_us = 2 * t.heartbeat_us + ring;
-    if (t.pre_vote_interval_us == 0) t.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+    if (t.heartbeat_us == 0)
+        t.heartbeat_us = time_max(2 * tick, beat);
+    if (t.lease_us == 0)
+        t.lease_us = 2 * t.heartbeat_us + ring;
+    if (t.pre_vote_interval_us == 0)
+        t.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+
     t.leader_write_us = t.heartbeat_us;
 
     /* The hold-off, L/(1-rho), must be a whole number; so must L/2 when that rule is broken. */
-    if (config->drift) t.lease_us = scale(t.lease_us, 1, 4) * 4;
-    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE)) t.lease_us += t.lease_us % 2;
-    if (t.promise_us == 0) t.promise_us = scale(t.lease_us, fast, slow);
+    if (config->drift)
+        t.lease_us = scale(t.lease_us, 1, 4) * 4;
+    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE))
+        t.lease_us += t.lease_us % 2;
+    if (t.promise_us == 0)
+        t.promise_us = scale(t.lease_us, fast, slow);
+
     return t;
 }
 
 bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
+
     const int64_t tick = self->drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
-    if (!terms_only_rise(self)) self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
+    if (!terms_only_rise(self))
+        self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
+
     elect_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *t = &self->elect.timers;
@@ -89,10 +101,12 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
                              &t->lease_us, &t->promise_us,     &t->pre_vote_interval_us,
                              &t->ring_us,  &t->leader_write_us };
     int64_t longest_us = 0;
+
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         *all[i] *= unit_us;
         longest_us = time_max(longest_us, *all[i]);
     }
+
     self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
                    timers_hold(t, INEQUALITY_PROMISE_COVERS_LEASE);
     longest_us = time_max(longest_us, time_max(timers_join_us(t), timers_hold_off_us(t)));
@@ -120,9 +134,11 @@ uint64_t explore_starts(const struct explore_config *config) {
     const uint64_t choices = count_choices(config).all;
     uint64_t count = config->drift ? UINT64_C(1) << config->elect.nodes : 1;
     for (int i = 0; config->any && i < config->elect.nodes; i++) {
-        if (count > UINT64_MAX / choices) return UINT64_MAX;
+        if (count > UINT64_MAX / choices)
+            return UINT64_MAX;
         count *= choices;
     }
+
     return count;
 }
 
@@ -135,8 +151,10 @@ static uint64_t take_digit(uint64_t *number, uint64_t radix) {
 void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
     const struct choices choices = count_choices(config);
     uint64_t choice = take_digit(index, choices.all);
-    if (choice == 1) elect->pre_vote_us = 0;
-    if (choice < 2) return;
+    if (choice == 1)
+        elect->pre_vote_us = 0;
+    if (choice < 2)
+        return;
 
     const bool elected = choice - 2 >= choices.bound;
     choice -= elected ? 2 + choices.bound : 2;

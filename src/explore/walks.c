@@ -35,8 +35,10 @@ static uint8_t choose_move(struct rng *chance, const struct move *moves, int cou
         if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
             rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
         rank = rank << 24 | rng_below(chance, 1 << 16) << 8 | (uint32_t)i;
-        if (rank > best) best = rank;
+        if (rank > best)
+            best = rank;
     }
+
     return (uint8_t)best;
 }
 
@@ -50,11 +52,16 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
     const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
-    if (fault || until_us < self->until_us) *self = (struct recovery){ now_us, until_us, now_us };
+    if (fault || until_us < self->until_us)
+        *self = (struct recovery){ now_us, until_us, now_us };
     const enum agreement agreement = state_judge_agreement(state);
-    if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING) return false;
+    if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING)
+        return false;
+
     self->missed_us = now_us;
-    if (now_us <= self->until_us) return false;
+    if (now_us <= self->until_us)
+        return false;
+
     struct violations violations = { 0 };
     (void)violations_add(
         &violations, PROPERTY_L1,
@@ -80,7 +87,9 @@ static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
     int pause = (int)rng_below(chance, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; pause--) {
         const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
-        if (rests && (pause < 0 || kinds == 0)) break;
+        if (rests && (pause < 0 || kinds == 0))
+            break;
+
         struct move moves[MOVES_MAX];
         struct judge_safety judge;
         uint8_t packed[PACK_BYTES_MAX];
@@ -90,28 +99,38 @@ static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
         state_judge_resume(&judge, &state);
         explore_apply(&state, moves[at], &log);
         memcpy(path->left, state.left, sizeof path->left);
-        if (state_judge_move(&judge, &state, &log, &path->violation)) return true;
+        if (state_judge_move(&judge, &state, &log, &path->violation))
+            return true;
+
         reduce_normalize(&state);
-        if (pack_state(&state, packed) == 0) break; /* beyond the bounds */
+        if (pack_state(&state, packed) == 0)
+            break; /* beyond the bounds */
         const bool fault = moves[at].kind >= MOVE_FIRST_FAULT;
         if (config->liveness && is_too_slow(&recovery, &state, fault, &path->violation))
             return true;
-        if (moves[at].kind <= MOVE_TICK_LATE) continue;
+        if (moves[at].kind <= MOVE_TICK_LATE)
+            continue;
+
         recovery.missed_us = state.now_us;
         pause = 1 + (int)rng_below(chance, 2u << rng_below(chance, 5));
-        if (rng_below(chance, 8) == 0) kinds = 0; /* what is broken now stays so */
+        if (rng_below(chance, 8) == 0)
+            kinds = 0; /* what is broken now stays so */
     }
+
     return false;
 }
 
 bool walks_scout(void *context, const struct search_stats *stats) {
     struct walks *self = context;
     struct explore_result *result = self->result;
+
     /* where the search will be after four more levels */
     const double now = (double)stats->transitions;
     const double growth = self->transitions > 0 ? now / (double)self->transitions : 1;
     double ahead = now * growth * growth * growth * growth;
-    if (ahead > AHEAD_MAX) ahead = now > AHEAD_MAX ? now : AHEAD_MAX;
+    if (ahead > AHEAD_MAX)
+        ahead = now > AHEAD_MAX ? now : AHEAD_MAX;
+
     self->transitions = stats->transitions;
 
     struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
@@ -121,10 +140,13 @@ bool walks_scout(void *context, const struct search_stats *stats) {
         const bool found =
             walk(&self->chance, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
         self->steps += (uint64_t)path.length + 1;
-        if (!found) continue;
+        if (!found)
+            continue;
         result->path = path;
         result->violated = true;
-        if (first) return true;
+        if (first)
+            return true;
     }
+
     return false;
 }

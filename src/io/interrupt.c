@@ -18,7 +18,8 @@ static int64_t deadline_us = TIME_NEVER;
 
 static void on_signal(int number) {
     int none = 0;
-    if (atomic_compare_exchange_strong(&noted, &none, number)) (void)alarm(GRACE_S);
+    if (atomic_compare_exchange_strong(&noted, &none, number))
+        (void)alarm(GRACE_S);
 }
 
 /* Still running: a write blocks on a pipe that is not read, and would do so for ever. */
@@ -28,18 +29,22 @@ static void on_alarm(int number) {
 }
 
 void signals_install(void) {
-    if (IN_BROWSER) return;
+    if (IN_BROWSER)
+        return;
+
     static const int ending[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
     struct sigaction action = { .sa_handler = on_signal }; /* no SA_RESTART: waits must end */
     struct sigaction last = { .sa_handler = on_alarm };
     sigemptyset(&action.sa_mask);
     sigemptyset(&last.sa_mask);
     sigaction(SIGALRM, &last, NULL);
+
     for (size_t i = 0; i < COUNT_OF(ending); i++) {
         struct sigaction before;
         sigaction(ending[i], NULL, &before);
         /* nohup and friends: what was ignored stays ignored */
-        if (before.sa_handler != SIG_IGN) sigaction(ending[i], &action, NULL);
+        if (before.sa_handler != SIG_IGN)
+            sigaction(ending[i], &action, NULL);
     }
 }
 

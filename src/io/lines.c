@@ -33,13 +33,17 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
     self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
                         : open(path, O_RDONLY | O_CLOEXEC);
-    if (self->fd < 0) return cannot_read(path, info);
-    if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode)) self->file_bytes = about.st_size;
+    if (self->fd < 0)
+        return cannot_read(path, info);
+    if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode))
+        self->file_bytes = about.st_size;
+
     return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
 void lines_close(struct lines *self) {
-    if (self->fd > STDIN_FILENO) close(self->fd);
+    if (self->fd > STDIN_FILENO)
+        close(self->fd);
     self->fd = -1;
     free(self->unread.data);
     self->unread.data = NULL;
@@ -47,11 +51,16 @@ void lines_close(struct lines *self) {
 
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
-    if (!buffer_reserve(&self->unread, READ_BYTES)) return ERR_NO_MEMORY;
-    do count = read(self->fd, self->unread.data + self->unread.end, READ_BYTES);
+    if (!buffer_reserve(&self->unread, READ_BYTES))
+        return ERR_NO_MEMORY;
+
+    do
+        count = read(self->fd, self->unread.data + self->unread.end, READ_BYTES);
     while (count < 0 && errno == EINTR);
     *ended = count == 0;
-    if (count < 0) return cannot_read(self->path, info);
+    if (count < 0)
+        return cannot_read(self->path, info);
+
     self->unread.end += (size_t)count;
     return ERR_NONE;
 }
@@ -60,23 +69,31 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     struct buffer *unread = &self->unread;
     const char *newline = NULL;
     bool ended = false;
+
     for (size_t seen = 0; !ended;) {
         newline = memchr(unread->data + unread->begin + seen, '\n', buffer_bytes(unread) - seen);
-        if (newline != NULL) break;
+        if (newline != NULL)
+            break;
+
         seen = buffer_bytes(unread);
         if (seen > self->bytes_max) {
             self->line_no++;
             return lines_refuse(
                 self, 1, text_temp("the line is longer than %zu MiB", self->bytes_max >> 20), info);
         }
+
         const enum err err = lines_read_more(self, &ended, info);
-        if (err != ERR_NONE) return err;
+        if (err != ERR_NONE)
+            return err;
     }
+
     *line = unread->data + unread->begin;
     *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
     unread->begin += *bytes;
     self->taken_bytes += (int64_t)*bytes;
-    if (*bytes > 0) self->line_no++;
+    if (*bytes > 0)
+        self->line_no++;
+
     return ERR_NONE;
 }
 
@@ -84,19 +101,24 @@ bool lines_wait(struct lines *self) {
     struct pollfd more = { .fd = self->fd, .events = POLLIN };
     struct err_info info;
     bool ended = false;
+
     for (;;) {
         const size_t bytes = buffer_bytes(&self->unread);
         const bool has_line = memchr(self->unread.data + self->unread.begin, '\n', bytes) != NULL;
-        if (has_line || ended || bytes > self->bytes_max) return false;
-        if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
+        if (has_line || ended || bytes > self->bytes_max)
+            return false;
+        if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0)
+            return true; /* a pipe */
         if (lines_read_more(self, &ended, &info) != ERR_NONE)
             return false; /* lines_next() reports it */
     }
 }
 
 const char *lines_input_name(const char *path, int number, struct text *out) {
-    if (text_equal(path, "-")) return "stdin";
-    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/")) return path;
+    if (text_equal(path, "-"))
+        return "stdin";
+    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/"))
+        return path;
     text_addf(out, "pipe%d", number);
     return out->data;
 }

@@ -9,7 +9,8 @@
 #define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
 
 void manual_head(struct manual *self, const char *title) {
-    if (self->begun) fputc('\n', self->out);
+    if (self->begun)
+        fputc('\n', self->out);
     self->begun = self->indented = true;
     if (self->markdown) {
         fputs("## ", self->out);
@@ -17,6 +18,7 @@ void manual_head(struct manual *self, const char *title) {
     } else {
         print(self->out, title[strlen(title) - 1] == '?' ? "%s" : "%s:", title);
     }
+
     fputc('\n', self->out);
 }
 
@@ -27,20 +29,27 @@ void manual_row(struct manual *self, const char *name, const char *description) 
         print(self->out, "%*s%-*s %s\n", indent, "", self->width - indent, name, description);
         return;
     }
+
     print(self->out, "\n`%s`\n: ", name + strspn(name, " "));
     print_escaped(self->out, description, MARKUP);
     fputc('\n', self->out);
 }
 
 void manual_lines(struct manual *self, const char *text) {
-    if (self->begun) fputc('\n', self->out);
+    if (self->begun)
+        fputc('\n', self->out);
     self->begun = true;
+
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
         struct text line = text_local(200);
         text_add_n(&line, text, (size_t)(end - text));
-        if (!self->markdown) print(self->out, "%s", line.data);
-        else if (*text == ' ') print(self->out, "  %s", line.data); /* four blanks begin code */
-        else print_escaped(self->out, line.data, MARKUP);
+        if (!self->markdown)
+            print(self->out, "%s", line.data);
+        else if (*text == ' ')
+            print(self->out, "  %s", line.data); /* four blanks begin code */
+        else
+            print_escaped(self->out, line.data, MARKUP);
+
         fputc('\n', self->out);
     }
 }

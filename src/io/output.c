@@ -28,7 +28,8 @@ enum err output_refuse(const char *path, enum err err, const char *reason, struc
 /* - is stdin. */
 static bool is_same(const char *path, const struct stat *status) {
     struct stat other;
-    if (path == NULL) return false;
+    if (path == NULL)
+        return false;
     const int failed = text_equal(path, "-") ? fstat(STDIN_FILENO, &other) : stat(path, &other);
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
@@ -38,19 +39,25 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     struct stat status;
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
+
     bool in_use =
         is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
-    for (int i = 0; i < policy.input_count; i++) in_use |= is_same(policy.inputs[i], &status);
+    for (int i = 0; i < policy.input_count; i++)
+        in_use |= is_same(policy.inputs[i], &status);
     if (in_use)
         return output_refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
-    if (status.st_size == 0 || policy.force) return ERR_NONE;
+    if (status.st_size == 0 || policy.force)
+        return ERR_NONE;
 
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     const bool same_kind =
         file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
-    if (file >= 0) close(file);
-    if (same_kind) return ERR_NONE;
+    if (file >= 0)
+        close(file);
+    if (same_kind)
+        return ERR_NONE;
+
     return err_describe(
         info, ERR_USAGE,
         "cannot write %.200s: it exists and is no %s; name another file, or add --force", path,
@@ -59,9 +66,11 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
 
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
-    if (output_check(policy, path, kind, info) != ERR_NONE) return NULL;
+    if (output_check(policy, path, kind, info) != ERR_NONE)
+        return NULL;
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
-    if (file == NULL) output_refuse(path, ERR_WRITE, strerror(errno), info);
+    if (file == NULL)
+        output_refuse(path, ERR_WRITE, strerror(errno), info);
     return file;
 }
 
@@ -71,9 +80,12 @@ static bool stays_below(const char *path) {
         struct text folder = text_local(PATH_MAX);
         struct stat status;
         text_add_n(&folder, path, (size_t)(slash - path));
-        if (slash == name || text_starts(name, "../")) return false;
-        if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode)) return false;
+        if (slash == name || text_starts(name, "../"))
+            return false;
+        if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
+            return false;
     }
+
     return true;
 }
 
@@ -82,9 +94,11 @@ FILE *output_new(const char *path, bool below, struct err_info *info) {
         "a script writes only below the folder it was started in, and through no links";
     if (!below || stays_below(path)) {
         FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
-        if (file != NULL) return file;
+        if (file != NULL)
+            return file;
         reason = errno == EEXIST ? "it exists already" : strerror(errno);
     }
+
     output_refuse(path, ERR_WRITE, reason, info);
     return NULL;
 }
@@ -92,28 +106,38 @@ FILE *output_new(const char *path, bool below, struct err_info *info) {
 static int output_errno;
 
 void output_note(FILE *out) {
-    if (ferror(out) && output_errno == 0) output_errno = errno;
+    if (ferror(out) && output_errno == 0)
+        output_errno = errno;
 }
 
 enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
-    if (!written) output_note(file);
-    if ((file == stdout || fclose(file) == 0) && written) return ERR_NONE;
+    if (!written)
+        output_note(file);
+    if ((file == stdout || fclose(file) == 0) && written)
+        return ERR_NONE;
     return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
 bool output_close_new(FILE *file, const char *path, struct err_info *info) {
-    if (file == NULL) return false;
-    if (output_close(file, path, info) == ERR_NONE) return true;
+    if (file == NULL)
+        return false;
+    if (output_close(file, path, info) == ERR_NONE)
+        return true;
     unlink(path);
     return false;
 }
 
 int output_end(int exit_code) {
-    if (fflush(stdout) == 0 && !ferror(stdout)) return exit_code;
+    if (fflush(stdout) == 0 && !ferror(stdout))
+        return exit_code;
+
     output_note(stdout);
-    if (output_errno == 0) output_errno = errno; /* fflush() failed without marking the stream */
-    if (output_errno == EPIPE) return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
+    if (output_errno == 0)
+        output_errno = errno; /* fflush() failed without marking the stream */
+    if (output_errno == EPIPE)
+        return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
+
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout); /* report it once */
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
@@ -122,7 +146,10 @@ int output_end(int exit_code) {
 void output_trace_name(const char *pattern, const char *name, struct text *out) {
     const size_t before = strcspn(pattern, "%");
     text_add_n(out, pattern, before);
-    if (pattern[before] == '\0') return;
-    for (; *name != '\0'; name++) text_add_n(out, *name == '/' ? "-" : name, 1);
+    if (pattern[before] == '\0')
+        return;
+
+    for (; *name != '\0'; name++)
+        text_add_n(out, *name == '/' ? "-" : name, 1);
     text_add(out, pattern + before + 1);
 }

@@ -22,7 +22,8 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
     struct text text = text_in(buffer, sizeof buffer);
     text_vaddf(&text, format, arguments);
     fputs(buffer, out);
-    if (text.cut) fputs("...\n", out);
+    if (text.cut)
+        fputs("...\n", out);
 }
 
 size_t print_character(FILE *out, const char *string) {
@@ -35,14 +36,17 @@ size_t print_character(FILE *out, const char *string) {
 
 void print_lines(FILE *out, const char *string) {
     while (*string != '\0') {
-        if (*string == '\n') fputc(*string++, out);
-        else string += print_character(out, string);
+        if (*string == '\n')
+            fputc(*string++, out);
+        else
+            string += print_character(out, string);
     }
 }
 
 void print_escaped(FILE *out, const char *string, const char *special) {
     for (; *string != '\0'; string += print_character(out, string)) {
-        if (strchr(special, *string) != NULL) fputc('\\', out);
+        if (strchr(special, *string) != NULL)
+            fputc('\\', out);
     }
 }
 
@@ -56,7 +60,9 @@ const char *did_you_mean(const char *word, const char *const *words, int count) 
     static char hint[100];
     const size_t dashes = strspn(word, "-");
     const char *nearest = text_nearest(word + dashes, words, (size_t)count);
-    if (nearest == NULL) return "";
+    if (nearest == NULL)
+        return "";
+
     snprintf(hint, sizeof hint, "; did you mean `%.*s%s`?", (int)dashes, word, nearest);
     return hint;
 }

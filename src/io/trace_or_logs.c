@@ -18,13 +18,19 @@ static bool is_record(const char *line, size_t bytes) {
     int signs = 0; /* an event has two */
     for (size_t i = 0; i < COUNT_OF(begins); i++) {
         const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
-        if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0) return true;
+        if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0)
+            return true;
     }
-    if (!json_check(line, bytes, &wrong)) return false;
+
+    if (!json_check(line, bytes, &wrong))
+        return false;
+
     while (json_next(&line, &member)) {
-        if (json_string_is(member.name, "timers_us")) return true;
+        if (json_string_is(member.name, "timers_us"))
+            return true;
         signs += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
     }
+
     return signs > 1;
 }
 
@@ -38,31 +44,43 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
             err = lines_read_more(self, &ended, info);
             continue;
         }
+
         const char c = self->unread.data[at++];
-        if (begun && c == '\n') break;
+        if (begun && c == '\n')
+            break;
+
         begun |= c != '\n' && c != '\r';
     }
+
     return err;
 }
 
 enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
                             struct err_info *info) {
     enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
-    if (err == ERR_NONE) err = read_first_line(file, info);
+    if (err == ERR_NONE)
+        err = read_first_line(file, info);
     *out = CONTENT_NOTHING;
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
 
     const char *at = file->unread.data, *end = at + file->unread.end;
-    if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
+    if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
+        at += 3;
+
     for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
+
         /* The trace reader refuses an endless device; a log file may begin with a long hole. */
         const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
         lines += bytes > 1 || (bytes == 1 && *at != '\r');
-        if (lines > 0) *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
+        if (lines > 0)
+            *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
+
         at += bytes + (newline != NULL);
     }
+
     return ERR_NONE;
 }
 
@@ -70,7 +88,9 @@ bool trace_or_logs_sniff(const char *path, enum content *out) {
     struct stat about;
     struct lines file;
     *out = CONTENT_OTHER;
-    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode))) return true;
+    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode)))
+        return true;
+
     const enum err err = trace_or_logs_peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
     return err != ERR_NO_MEMORY;

@@ -12,14 +12,19 @@
 #include "trace/property.h"
 
 static void begin_value(struct writer *self, const char *key) {
-    if (self->needs_comma) fputc(',', self->out);
+    if (self->needs_comma)
+        fputc(',', self->out);
     self->needs_comma = true;
-    if (key != NULL) print(self->out, "\"%s\":", key);
+    if (key != NULL)
+        print(self->out, "\"%s\":", key);
 }
 
 void writer_begin(struct writer *self, const char *key, char bracket) {
-    if (!self->json) return;
+    if (!self->json)
+        return;
+
     REQUIRE(self->depth < (int)sizeof self->closing);
+
     begin_value(self, key);
     print(self->out, "%c", bracket);
     self->closing[self->depth++] = bracket == '{' ? '}' : ']';
@@ -27,22 +32,28 @@ void writer_begin(struct writer *self, const char *key, char bracket) {
 }
 
 void writer_end(struct writer *self) {
-    if (!self->json) return;
+    if (!self->json)
+        return;
+
     REQUIRE(self->depth > 0);
+
     print(self->out, "%c", self->closing[--self->depth]);
     self->needs_comma = self->depth > 0;
-    if (self->depth == 0) fputc('\n', self->out);
+    if (self->depth == 0)
+        fputc('\n', self->out);
 }
 
 void writer_new_line(struct writer *self) {
-    if (self->json) fputs(self->needs_comma ? ",\n" : "\n", self->out);
+    if (self->json)
+        fputs(self->needs_comma ? ",\n" : "\n", self->out);
     self->needs_comma = false;
 }
 
 void writer_text(struct writer *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
-    if (!self->json) print_arguments(self->out, format, arguments);
+    if (!self->json)
+        print_arguments(self->out, format, arguments);
     va_end(arguments);
 }
 
@@ -88,7 +99,8 @@ void writer_seed(struct writer *self, const char *key, uint64_t seed, const char
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
     writer_begin(self, key, '[');
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule)) writer_put(self, NULL, rule_table[rule].name);
+        if (rule_broken(broken, rule))
+            writer_put(self, NULL, rule_table[rule].name);
     }
     writer_end(self);
 }
@@ -96,14 +108,18 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
     struct text all = text_local(400);
     unjudged_describe(unjudged, &all);
-    if (all.length > 0) writer_text(self, "; not judged: %s", all.data);
+    if (all.length > 0)
+        writer_text(self, "; not judged: %s", all.data);
     writer_begin(self, key, '[');
+
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
-        if (unjudged->why[property] == UNJUDGED_NOT) continue;
+        if (unjudged->why[property] == UNJUDGED_NOT)
+            continue;
         writer_begin(self, NULL, '{');
         writer_put(self, "property", property_name(property));
         writer_put(self, "why", unjudged_reason(unjudged->why[property]));
         writer_end(self);
     }
+
     writer_end(self);
 }

@@ -42,8 +42,10 @@ static void free_ended_slots(struct judge_channel *self) {
     const uint32_t end = self->flying_count + self->ended_count;
     struct flying *kept = self->flying;
     for (uint32_t i = 0; i < end; i++) {
-        if (!self->flying[i].ended) *kept++ = self->flying[i];
+        if (!self->flying[i].ended)
+            *kept++ = self->flying[i];
     }
+
     self->ended_count = 0;
 }
 
@@ -54,12 +56,15 @@ static void judge_send(struct monitor *m, const struct event *event) {
         report_message(m, event, "has an id that is not above all earlier ones");
         return;
     }
+
     self->last_id = event->id;
-    if (self->flying_count + self->ended_count == FLYING_MAX) free_ended_slots(self);
+    if (self->flying_count + self->ended_count == FLYING_MAX)
+        free_ended_slots(self);
     if (self->flying_count == FLYING_MAX) {
         report_message(m, event, "is one more in flight than can be judged");
         return;
     }
+
     const uint32_t generation = m->state.cuts.generation[event->from][event->to];
     self->flying[self->flying_count++ + self->ended_count] =
         (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
@@ -69,14 +74,19 @@ static void judge_send(struct monitor *m, const struct event *event) {
 static void judge_arrival(struct monitor *m, const struct event *event, bool delivered) {
     struct judge_channel *self = &m->channel;
     const uint32_t end = self->flying_count + self->ended_count;
+
     /* Ids rise, so it is not before this slot.  Usually it is right there. */
     const uint64_t later = self->last_id - event->id;
     uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
+
     for (uint32_t high = end; low < high && self->flying[low].id < event->id;) {
         const uint32_t middle = (low + high) / 2;
-        if (self->flying[middle].id < event->id) low = middle + 1;
-        else high = middle;
+        if (self->flying[middle].id < event->id)
+            low = middle + 1;
+        else
+            high = middle;
     }
+
     struct flying *message = &self->flying[low];
     if (low == end || message->id != event->id || message->ended) {
         report_message(m, event,
@@ -91,20 +101,25 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
         report_message(m, event, "was sent on another link");
     } else if (delivered) {
         uint64_t *last = &self->last_delivered[from][to];
-        if (!m->state.node[to].live) report_message(m, event, "was delivered to a dead node");
+        if (!m->state.node[to].live)
+            report_message(m, event, "was delivered to a dead node");
         if (!cuts_reach(&m->state.cuts, from, to))
             report_message(m, event, "was delivered across a cut");
         else if (m->state.cuts.generation[from][to] != message->generation)
             report_message(m, event, "was delivered although its link was cut since it was sent");
         if (!message->reordered && event->id < *last)
             report_message(m, event, "was overtaken on its link");
-        else if (!message->reordered) *last = event->id;
+        else if (!message->reordered)
+            *last = event->id;
     }
 
-    if (delivered) self->delivered++;
-    else self->dropped++;
+    if (delivered)
+        self->delivered++;
+    else
+        self->dropped++;
     message->ended = true;
-    if (++self->ended_count >= --self->flying_count + ENDED_KEPT) free_ended_slots(self);
+    if (++self->ended_count >= --self->flying_count + ENDED_KEPT)
+        free_ended_slots(self);
 }
 
 /* ---- O1: no outage is longer than `max-outage` ---- */
@@ -112,7 +127,8 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
 /* TIME_NEVER: O1 is not judged, a leader can act, or this outage has been reported. */
 static int64_t outage_deadline_us(const struct monitor *m, const struct availability *now) {
     const bool open = set_is_empty(now->leaders) && now->since_us != m->reported_outage_us;
-    if (!open || m->header.max_outage_us <= 0) return TIME_NEVER;
+    if (!open || m->header.max_outage_us <= 0)
+        return TIME_NEVER;
     return time_plus(now->since_us, m->header.max_outage_us);
 }
 
@@ -123,10 +139,12 @@ __attribute__((noinline)) static void judge_outage(struct monitor *m, int64_t no
     struct outage outage = now.last;
     if (m->state.has_clients) { /* they know better than a node that says it leads */
         outage = state_write_outage(&m->state, 0, now_us);
-        if (outage.length_us <= limit_us || outage.from_us <= m->reported_outage_us) return;
+        if (outage.length_us <= limit_us || outage.from_us <= m->reported_outage_us)
+            return;
     } else if (now_us <= outage_deadline_us(m, &now)) {
         return;
     }
+
     struct text text = violations_add(&m->found, PROPERTY_O1, "nobody could act for more than %s",
                                       short_time(limit_us).data);
     outage_describe(&outage, &text);
@@ -146,16 +164,20 @@ int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
 /* m->state is still as it was before the event. */
 void judge_common_before(struct monitor *m, const struct event *event) {
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
-    if (event->kind == EVENT_SEND) judge_send(m, event);
-    if (event->kind == EVENT_DELIVER || lost) judge_arrival(m, event, !lost);
+    if (event->kind == EVENT_SEND)
+        judge_send(m, event);
+    if (event->kind == EVENT_DELIVER || lost)
+        judge_arrival(m, event, !lost);
 }
 
 /* Time has reached now_us. */
 void judge_common_time(struct monitor *m, int64_t now_us) {
-    if (m->header.max_outage_us != 0 && writes_ready(&m->state.writes)) judge_outage(m, now_us);
+    if (m->header.max_outage_us != 0 && writes_ready(&m->state.writes))
+        judge_outage(m, now_us);
 }
 
 /* m->state includes the event. */
 void judge_common_event(struct monitor *m, const struct event *event) {
-    if (event->kind == EVENT_READ) judge_writes(m);
+    if (event->kind == EVENT_READ)
+        judge_writes(m);
 }

@@ -60,10 +60,13 @@ void judge_liveness_init(struct monitor *m) {
 static struct node_set quorum_group(const struct state *state) {
     const struct node_set awake = state_awake(state);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (!set_has(awake, i)) continue;
+        if (!set_has(awake, i))
+            continue;
         const struct node_set group = set_and(cuts_mutual(&state->cuts, i), awake);
-        if (state_is_quorum(state, group)) return group;
+        if (state_is_quorum(state, group))
+            return group;
     }
+
     return SET_EMPTY;
 }
 
@@ -85,30 +88,44 @@ static bool is_whole(const struct state *state) {
 static void begin_phase(struct judge_liveness *self, const struct state *state,
                         enum disturbance cause) {
     const struct timers *t = &state->elect.timers;
-    if (self->half_connected) self->steady = NODE_NONE;
+    if (self->half_connected)
+        self->steady = NODE_NONE;
     self->half_connected = false;
     self->agreed = NODE_NONE;
     self->deadline_us = TIME_NEVER;
 
-    if (state->link_faults != 0) return;
+    if (state->link_faults != 0)
+        return;
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const int64_t drift_ppm = state->drift_ppm[i];
-        if (drift_ppm > t->drift_ppm || -drift_ppm > t->drift_ppm) return;
+        if (drift_ppm > t->drift_ppm || -drift_ppm > t->drift_ppm)
+            return;
     }
+
     const bool clean = cuts_are_clean(&state->cuts);
-    if (clean ? set_is_empty(quorum_group(state)) : !state_has_connected_quorum(state)) return;
+    if (clean ? set_is_empty(quorum_group(state)) : !state_has_connected_quorum(state))
+        return;
 
     self->half_connected = !clean;
-    if (!clean) self->bound_us = timers_half_connected_recovery_us(t);
-    else if (cause == LEADER_CRASHED) self->bound_us = timers_crash_recovery_us(t);
-    else if (cause == LEADER_RESIGNED) self->bound_us = timers_hand_over_us(t);
-    else self->bound_us = timers_recovery_us(t);
+    if (!clean)
+        self->bound_us = timers_half_connected_recovery_us(t);
+    else if (cause == LEADER_CRASHED)
+        self->bound_us = timers_crash_recovery_us(t);
+    else if (cause == LEADER_RESIGNED)
+        self->bound_us = timers_hand_over_us(t);
+    else
+        self->bound_us = timers_recovery_us(t);
+
     if (state->elect.policy == QUORUM_ACTIVE) {
         const int changes = set_count(state->joining) + set_count(state->leaving);
         self->bound_us += changes * timers_hold_off_us(t);
-        if (!set_is_empty(state->joining)) self->bound_us += timers_join_us(t);
+        if (!set_is_empty(state->joining))
+            self->bound_us += timers_join_us(t);
     }
-    if (self->late_us > state->now_us) self->bound_us += self->late_us - state->now_us;
+
+    if (self->late_us > state->now_us)
+        self->bound_us += self->late_us - state->now_us;
     self->deadline_us = state->now_us + self->bound_us;
 }
 
@@ -133,7 +150,9 @@ void judge_liveness_time(struct monitor *m, int64_t now_us) {
     struct judge_liveness *self = &m->liveness;
     if (now_us > self->deadline_us) {
         const struct short_text bound = short_time(self->bound_us);
-        if (self->half_connected) self->steady = state_leader(&m->state, self->deadline_us);
+        if (self->half_connected)
+            self->steady = state_leader(&m->state, self->deadline_us);
+
         self->deadline_us = TIME_NEVER;
         if (!self->half_connected) {
             violations_add(&m->found, PROPERTY_L1,
@@ -146,11 +165,13 @@ void judge_liveness_time(struct monitor *m, int64_t now_us) {
                            bound.data);
         }
     }
+
     if (now_us > self->start_deadline_us) {
         violations_add(&m->found, PROPERTY_L2, "nobody leads %s after the common start",
                        short_time(self->start_deadline_us).data);
         self->start_deadline_us = TIME_NEVER;
     }
+
     if (self->steady != NODE_NONE && now_us > m->state.node[self->steady].lease_us)
         report_unsteady(m, self->steady, "'s lease lapsed");
 }
@@ -158,13 +179,19 @@ void judge_liveness_time(struct monitor *m, int64_t now_us) {
 static void on_command(struct judge_liveness *self, const struct state *state,
                        const struct command *command) {
     const enum command_kind kind = command->kind;
-    if (kind == COMMAND_NOTE) return;
+    if (kind == COMMAND_NOTE)
+        return;
+
     self->start_deadline_us = TIME_NEVER;
+
     /* These are judged by the stop, start or change of role that follows. */
-    if (kind == COMMAND_KILL || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN) return;
+    if (kind == COMMAND_KILL || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
+        return;
     if (self->faulty) /* `reorder` holds a message back for up to four hops */
         self->late_us = state->now_us + self->slowest_us + 5 * state->elect.timers.hop_us;
-    if (kind == COMMAND_DELAY) self->slowest_us = time_max(self->slowest_us, command->delay_us);
+    if (kind == COMMAND_DELAY)
+        self->slowest_us = time_max(self->slowest_us, command->delay_us);
+
     self->faulty = state->link_faults != 0;
     unsettle(self, state);
 }
@@ -174,7 +201,9 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
      * one heartbeat, not of two. */
     const struct timers *t = &state->elect.timers;
     const bool second = self->crash_us != TIME_PAST && state->now_us - self->crash_us < t->lease_us;
-    if (second || !timers_outlast_a_loss(t)) self->unsettled = true;
+    if (second || !timers_outlast_a_loss(t))
+        self->unsettled = true;
+
     self->crash_us = state->now_us;
 
     /* A revived node is live but abstains for P, so only followers can renew the lease. */
@@ -192,8 +221,10 @@ static void on_lease(struct monitor *m, const struct event *event) {
         const struct timers *t = &m->state.elect.timers;
         const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
         self->unsettled = event->lease_until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
-        if (!self->unsettled && is_whole(&m->state)) self->steady = self->agreed;
+        if (!self->unsettled && is_whole(&m->state))
+            self->steady = self->agreed;
     }
+
     if (self->steady != NODE_NONE && self->steady != event->node)
         report_unsteady(m, event->node, text_temp(" leads instead of %s", node_name(self->steady)));
 }
@@ -207,6 +238,7 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
         unsettle(self, state);
         return;
     }
+
     self->steady = NODE_NONE;
     begin_phase(self, state, LEADER_RESIGNED);
 }
@@ -215,25 +247,39 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
     struct judge_liveness *self = &m->liveness;
     const struct state *state = &m->state;
     switch (event->kind) {
-    case EVENT_COMMAND: on_command(self, state, &event->command); break;
-    case EVENT_START: begin_phase(self, state, ANY_DISTURBANCE); break;
-    case EVENT_STOP: on_stop(self, state, event->node); break;
+    case EVENT_COMMAND:
+        on_command(self, state, &event->command);
+        break;
+    case EVENT_START:
+        begin_phase(self, state, ANY_DISTURBANCE);
+        break;
+    case EVENT_STOP:
+        on_stop(self, state, event->node);
+        break;
     case EVENT_STALL:
-    case EVENT_WAKE: unsettle(self, state); break;
-    case EVENT_LEASE: on_lease(m, event); break;
+    case EVENT_WAKE:
+        unsettle(self, state);
+        break;
+    case EVENT_LEASE:
+        on_lease(m, event);
+        break;
     case EVENT_ROLE:
-        if (event->why == WHY_RESIGNED) on_resign(self, state, event->node);
+        if (event->why == WHY_RESIGNED)
+            on_resign(self, state, event->node);
         else if (event->node == self->steady && event->role == ROLE_FOLLOWER)
             report_unsteady(m, event->node, " was deposed");
         break;
     case EVENT_MEMBERSHIP:
-        if (state->elect.policy != QUORUM_ACTIVE) break; /* then the list only saves timeouts */
+        if (state->elect.policy != QUORUM_ACTIVE)
+            break; /* then the list only saves timeouts */
         /* The leader could not renew while a removal that restores its quorum was queued, so the
          * rest of its lease proves nothing. */
-        if (self->steady == NODE_NONE && state->now_us != self->crash_us) self->unsettled = true;
+        if (self->steady == NODE_NONE && state->now_us != self->crash_us)
+            self->unsettled = true;
         begin_phase(self, state, ANY_DISTURBANCE);
         break;
-    default: break;
+    default:
+        break;
     }
 
     /* L1 is met once the group agrees on one of its own nodes.  From then on L3 applies. */
@@ -241,11 +287,15 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
         const struct node_set group = quorum_group(state);
         const uint8_t leader = state_agreed(state, group, state->now_us);
         self->idle_until_us = TIME_PAST;
-        if (!set_has(group, leader)) return;
+        if (!set_has(group, leader))
+            return;
+
         self->agreed = leader;
         self->deadline_us = TIME_NEVER;
-        if (!self->unsettled && is_whole(state)) self->steady = leader;
+        if (!self->unsettled && is_whole(state))
+            self->steady = leader;
     }
+
     const int64_t lease_us =
         self->steady == NODE_NONE ? TIME_NEVER : state->node[self->steady].lease_us;
     self->idle_until_us = time_min(lease_us, time_min(self->deadline_us, self->start_deadline_us));

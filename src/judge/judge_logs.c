@@ -20,9 +20,12 @@
 void judge_logs_event(struct monitor *m, const struct event *event) {
     const struct logged *logged = &event->logged;
     struct names names;
-    if (event->kind != EVENT_LOG || event->node >= NODES_MAX) return;
+    if (event->kind != EVENT_LOG || event->node >= NODES_MAX)
+        return;
+
     m->logs.suspected |= logged->what == LOGGED_TWO_MAY;
-    if (logged->inferred) return;
+    if (logged->inferred)
+        return;
 
     if (logged->what == LOGGED_TWO_ACT && event->other_member < NODES_MAX) {
         m->logs.proven = true;
@@ -32,11 +35,14 @@ void judge_logs_event(struct monitor *m, const struct event *event) {
         duration_range_describe(logged_duration(event), &text);
     }
 
-    if (!logged->own_term || !m->header.logs.majority || event->term == TERM_NONE) return;
+    if (!logged->own_term || !m->header.logs.majority || event->term == TERM_NONE)
+        return;
+
     m->logs.any_won = true;
     const struct node_set rivals = judge_safety_lead(&m->safety, event->node, event->term);
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(rivals, i)) continue;
+        if (!set_has(rivals, i))
+            continue;
         names_fit(&names, &m->header, NAME_BYTES - 1);
         violations_add(&m->found, PROPERTY_S1, "%s has won %s %u, and so had %s",
                        names.of[event->node], m->header.logs.term, event->term, names.of[i]);
@@ -48,10 +54,13 @@ struct unjudged judge_logs_unjudged(const struct monitor *m) {
     for (int i = 0; i < PROPERTY_COUNT; i++) { /* what could be judged if the nodes ran here */
         const unsigned runs = property_info[i].runs;
         const bool of_nodes = (runs & (FOR_PROGRAMS | FOR_SYSTEMS)) != 0 && i != PROPERTY_N1;
-        if (of_nodes && (runs & FOR_LOGS) == 0) out.why[i] = UNJUDGED_LOGS;
+        if (of_nodes && (runs & FOR_LOGS) == 0)
+            out.why[i] = UNJUDGED_LOGS;
     }
+
     if (!m->logs.any_won)
         out.why[PROPERTY_S1] = m->header.logs.majority ? UNJUDGED_WINNERS : UNJUDGED_ALONE;
-    if (m->logs.suspected && !m->logs.proven) out.why[PROPERTY_S2] = UNJUDGED_UNPROVEN;
+    if (m->logs.suspected && !m->logs.proven)
+        out.why[PROPERTY_S2] = UNJUDGED_UNPROVEN;
     return out;
 }

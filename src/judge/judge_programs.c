@@ -49,9 +49,13 @@ void judge_programs_init(struct monitor *m) {
     const struct elect_config *elect = &m->header.elect;
     struct judge_programs *self = &m->programs;
     *self = (struct judge_programs){ .late_us = TIME_NEVER };
-    if (m->header.programs.overlap_us > 0) self->overlap_us = m->header.programs.overlap_us;
-    else if (subject_info[m->header.subject].is_polled) self->overlap_us = TIME_NEVER;
-    else self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
+    if (m->header.programs.overlap_us > 0)
+        self->overlap_us = m->header.programs.overlap_us;
+    else if (subject_info[m->header.subject].is_polled)
+        self->overlap_us = TIME_NEVER;
+    else
+        self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
+
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
         self->node[i].sent_us = self->node[i].missed_us = TIME_PAST;
@@ -70,10 +74,13 @@ static bool is_calm(const struct state *state) {
 
 static void judge_leader(struct monitor *m, const struct event *event) {
     m->programs.node[event->node].ever_led = true;
-    if (subject_info[m->state.subject].is_polled || event->term == TERM_NONE) return;
+    if (subject_info[m->state.subject].is_polled || event->term == TERM_NONE)
+        return;
+
     const struct node_set rivals = judge_safety_lead(&m->safety, event->node, event->term);
     for (uint8_t i = 0; i < m->state.elect.nodes; i++) {
-        if (!set_has(rivals, i)) continue;
+        if (!set_has(rivals, i))
+            continue;
         violations_add(&m->found, PROPERTY_S1, "%s leads in term %s, in which %s has led",
                        node_name(event->node), short_term(event->term).data, node_name(i));
     }
@@ -84,8 +91,10 @@ static bool may_mean_leader(const char *role) {
     static const char *const others[] = { "master", "primary", "coordinator", "chief" };
     const size_t length = strlen(role);
     for (size_t i = 0; i < COUNT_OF(others); i++) {
-        if (length == strlen(others[i]) && text_find(role, length, others[i]) == 0) return true;
+        if (length == strlen(others[i]) && text_find(role, length, others[i]) == 0)
+            return true;
     }
+
     return text_find(role, length, "lead") == 0;
 }
 
@@ -98,8 +107,10 @@ static void judge_role(struct monitor *m, const struct event *event) {
             struct text text = violations_add(&m->found, PROPERTY_S3, "%s fell from term %s to %s",
                                               node_name(event->node), short_term(node->term).data,
                                               short_term(event->term).data);
-            if (node->restarted) text_addf(&text, ": it was restarted%s", why);
+            if (node->restarted)
+                text_addf(&text, ": it was restarted%s", why);
         }
+
         m->programs.reports_term = true;
         node->term = event->term;
         node->restarted = false;
@@ -124,7 +135,9 @@ static void track_leaders(struct judge_programs *self, const struct state *state
         const bool leads = state_leads(state, i, state->now_us) && !state->node[i].stalled;
         const bool led = node->leads_us != TIME_NEVER && state->now_us <= node->lease_us;
         node->lease_us = state->node[i].lease_us;
-        if (leads && led) continue;
+        if (leads && led)
+            continue;
+
         node->leads_us = leads ? state->now_us : TIME_NEVER;
         node->overlaps = SET_EMPTY;
         for (uint8_t k = 0; k < state->elect.nodes; k++) {
@@ -140,13 +153,19 @@ static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
 
 static void judge_lease(struct monitor *m, uint8_t holder) {
     const struct state *state = &m->state;
-    if (state->node[holder].lease_us == TIME_NEVER) return;
+    if (state->node[holder].lease_us == TIME_NEVER)
+        return;
+
     m->programs.reports_lease = true;
-    if (!state_leads(state, holder, state->now_us)) return;
+    if (!state_leads(state, holder, state->now_us))
+        return;
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (i == holder || set_has(m->programs.node[holder].overlaps, i)) continue;
+        if (i == holder || set_has(m->programs.node[holder].overlaps, i))
+            continue;
         if (state->node[i].lease_us == TIME_NEVER || !state_leads(state, i, state->now_us))
             continue;
+
         violations_add(&m->found, PROPERTY_S2, "%s holds a lease while %s's runs for another %s",
                        node_name(holder), node_name(i),
                        short_time(state->node[i].lease_us - state->now_us).data);
@@ -161,15 +180,18 @@ static int64_t overlap_deadline_us(const struct monitor *m, uint8_t one, uint8_t
     const struct judge_programs *self = &m->programs;
     const struct judged_program *a = &self->node[one], *b = &self->node[other];
     const int64_t from_us = time_max(a->leads_us, b->leads_us);
-    if (from_us == TIME_NEVER || set_has(a->overlaps, other)) return TIME_NEVER;
+    if (from_us == TIME_NEVER || set_has(a->overlaps, other))
+        return TIME_NEVER;
 
     int64_t end_us = time_plus(from_us, self->overlap_us);
     if (a->term != TERM_NONE && b->term != TERM_NONE) {
         const int64_t recover_us = m->header.programs.recover_us;
         const bool connected = set_has(cuts_mutual(&m->state.cuts, one), other);
-        if (recover_us == 0 || !connected || !is_calm(&m->state)) return TIME_NEVER;
+        if (recover_us == 0 || !connected || !is_calm(&m->state))
+            return TIME_NEVER;
         end_us = time_plus(time_max(from_us, self->faulted_us), recover_us);
     }
+
     return end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER;
 }
 
@@ -177,7 +199,9 @@ static void judge_overlaps(struct monitor *m, int64_t now_us) {
     struct judge_programs *self = &m->programs;
     for (uint8_t a = 0; a < m->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            if (now_us <= overlap_deadline_us(m, a, b)) continue;
+            if (now_us <= overlap_deadline_us(m, a, b))
+                continue;
+
             const bool terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
             const int64_t limit_us = terms ? m->header.programs.recover_us : self->overlap_us;
             violations_add(&m->found, terms ? PROPERTY_L1 : PROPERTY_S2,
@@ -202,7 +226,8 @@ static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) 
 
 static bool may_have_led(const struct monitor *m, uint8_t leader, uint32_t term) {
     const struct judged_program *node = &m->programs.node[leader];
-    if (term == TERM_NONE) return node->ever_led || node->maybe_ever_led;
+    if (term == TERM_NONE)
+        return node->ever_led || node->maybe_ever_led;
     return term_set_may_have(&m->safety.node[leader].led, term) ||
            term_set_may_have(&node->maybe_led, term) || node->maybe_led_any ||
            (node->ever_led && node->term == TERM_NONE);
@@ -213,7 +238,9 @@ static void judge_claims(struct monitor *m, int64_t now_us) {
     int open = 0;
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim claim = self->claim[i];
-        if (may_have_led(m, claim.leader, claim.term)) continue;
+        if (may_have_led(m, claim.leader, claim.term))
+            continue;
+
         if (now_us <= claim.due_us || claim.coming > 0 || m->state.node[claim.leader].stalled) {
             self->claim[open++] = claim;
         } else if (!claim.missed) {
@@ -224,15 +251,20 @@ static void judge_claims(struct monitor *m, int64_t now_us) {
             text_add(&text, ", which never had the role `leader`");
         }
     }
+
     self->claim_count = open;
 }
 
 static void add_claim(struct judge_programs *self, const struct event *event) {
     const struct judged_program *leader = &self->node[event->leader];
     for (int i = 0; i < self->claim_count; i++) {
-        if (self->claim[i].leader == event->leader && self->claim[i].term == event->term) return;
+        if (self->claim[i].leader == event->leader && self->claim[i].term == event->term)
+            return;
     }
-    if (self->claim_count == CLAIMS_MAX) return;
+
+    if (self->claim_count == CLAIMS_MAX)
+        return;
+
     self->claim[self->claim_count++] = (struct follow_claim){
         .follower = event->node,
         .leader = event->leader,
@@ -248,16 +280,24 @@ static void add_claim(struct judge_programs *self, const struct event *event) {
 static void on_arrival(struct monitor *m, const struct event *event) {
     struct judge_programs *self = &m->programs;
     struct judged_program *node = &self->node[event->to];
+
     /* `check` has already decided for itself what a full link means. */
     const bool excused = m->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
     const bool lost = event->kind == EVENT_DROP && !excused;
-    if (node->coming > 0) node->coming--;
-    if (lost) node->missed_us = event->t_us;
+    if (node->coming > 0)
+        node->coming--;
+    if (lost)
+        node->missed_us = event->t_us;
+
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
-        if (claim->leader != event->to || event->id > claim->last_id) continue;
-        if (lost || (node->term != TERM_NONE && node->term > claim->term)) claim->missed = true;
-        if (claim->coming > 0) claim->coming--;
+        if (claim->leader != event->to || event->id > claim->last_id)
+            continue;
+        if (lost || (node->term != TERM_NONE && node->term > claim->term))
+            claim->missed = true;
+        if (claim->coming > 0)
+            claim->coming--;
+
         claim->due_us = grace_end_us(self, event->t_us);
     }
 }
@@ -268,26 +308,37 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
     const bool stops = event->kind == EVENT_STOP;
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
-        if (claim->leader != event->node) continue;
+        if (claim->leader != event->node)
+            continue;
+
         /* It could not report while it was stalled. */
         if (event->kind == EVENT_WAKE || node->hung)
             claim->due_us = grace_end_us(self, event->t_us);
-        if (stops) claim->missed = true;
+        if (stops)
+            claim->missed = true;
     }
-    if (event->kind == EVENT_WAKE) return;
+
+    if (event->kind == EVENT_WAKE)
+        return;
 
     /* An answer lasts until its value is stored. */
-    if (node->hung_sender) node->sent_us = event->t_us;
+    if (node->hung_sender)
+        node->sent_us = event->t_us;
     node->hung = node->hung_sender = false;
-    if (!stops) return;
+    if (!stops)
+        return;
 
     node->restarted = true;
     self->faulted_us = node->missed_us = event->t_us;
-    if (event->t_us > time_plus(node->sent_us, ANSWER_US)) return;
+    if (event->t_us > time_plus(node->sent_us, ANSWER_US))
+        return;
+
     /* It may have become the leader in the very answer in which it died. */
     node->maybe_ever_led = true;
-    if (node->sent_term != TERM_NONE) term_set_add(&node->maybe_led, node->sent_term);
-    else node->maybe_led_any = true;
+    if (node->sent_term != TERM_NONE)
+        term_set_add(&node->maybe_led, node->sent_term);
+    else
+        node->maybe_led_any = true;
 }
 
 /* ---- L1: a leader within `recover` ---- */
@@ -298,12 +349,14 @@ static bool serves_majority(const struct monitor *m, uint8_t leader) {
     const struct state *state = &m->state;
     const struct node_set group = state_component(state, leader);
     struct node_set served = cuts_mutual(&state->cuts, leader);
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *n = &state->node[i];
         const bool current = set_has(group, i) && !term_is_newer(n->term, n->follows_term);
         if (n->role == ROLE_FOLLOWER && n->follows == leader && current)
             served = set_with(served, i);
     }
+
     return !m->programs.reports_leader || state_is_majority(state, served);
 }
 
@@ -317,15 +370,19 @@ static int64_t leaderless_since_us(const struct judge_programs *self,
 /* TIME_NEVER: L1 is not judged now, is met, or has been reported. */
 static int64_t recovery_deadline_us(const struct monitor *m, const struct availability *now) {
     const int64_t since_us = leaderless_since_us(&m->programs, now);
-    if (m->header.programs.recover_us == 0 || since_us == TIME_NEVER) return TIME_NEVER;
-    if (m->programs.late_us == since_us || !is_calm(&m->state)) return TIME_NEVER;
+    if (m->header.programs.recover_us == 0 || since_us == TIME_NEVER)
+        return TIME_NEVER;
+    if (m->programs.late_us == since_us || !is_calm(&m->state))
+        return TIME_NEVER;
     return time_max(m->programs.faulted_us, since_us) + m->header.programs.recover_us;
 }
 
 /* ---- called by the monitor ---- */
 
 void judge_programs_time(struct monitor *m, int64_t now_us) {
-    if (!writes_ready(&m->state.writes)) return;
+    if (!writes_ready(&m->state.writes))
+        return;
+
     judge_overlaps(m, now_us);
 
     const struct availability now = state_availability(&m->state, now_us);
@@ -336,9 +393,11 @@ void judge_programs_time(struct monitor *m, int64_t now_us) {
             text_addf(&text, " but %s, which most nodes neither reach nor follow,",
                       short_set(now.leaders).data);
         }
+
         text_addf(&text, " %s after the last fault",
                   short_time(m->header.programs.recover_us).data);
     }
+
     judge_claims(m, now_us);
 }
 
@@ -348,15 +407,20 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
     const uint8_t at = event->node;
     bool served = false;
     track_leaders(self, state);
+
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(m, i);
     }
+
     self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
 
     switch (event->kind) {
-    case EVENT_START: self->faulted_us = event->t_us; break;
+    case EVENT_START:
+        self->faulted_us = event->t_us;
+        break;
     case EVENT_COMMAND:
-        if (command_disturbs(event->command.kind)) self->faulted_us = event->t_us;
+        if (command_disturbs(event->command.kind))
+            self->faulted_us = event->t_us;
         break;
     case EVENT_HANG:
         self->node[at].hung = true;
@@ -368,16 +432,23 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
         on_resume_or_stop(self, event);
         break;
     case EVENT_WAKE:
-    case EVENT_STOP: on_resume_or_stop(self, event); break;
+    case EVENT_STOP:
+        on_resume_or_stop(self, event);
+        break;
     case EVENT_SEND:
-        if (event->id > self->last_id) self->last_id = event->id;
+        if (event->id > self->last_id)
+            self->last_id = event->id;
         self->node[event->from].sent_us = event->t_us;
         self->node[event->from].sent_term = event->term;
         self->node[event->to].coming++;
         break;
     case EVENT_DELIVER:
-    case EVENT_DROP: on_arrival(m, event); break;
-    case EVENT_ALARM: self->reports = true; break;
+    case EVENT_DROP:
+        on_arrival(m, event);
+        break;
+    case EVENT_ALARM:
+        self->reports = true;
+        break;
     case EVENT_ROLE:
         self->reports = true;
         judge_role(m, event);
@@ -392,9 +463,13 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
             event->leader < state->elect.nodes)
             add_claim(self, event);
         break;
-    case EVENT_ERROR: violations_add(&m->found, PROPERTY_N1, "%s", event->detail); break;
-    default: break;
+    case EVENT_ERROR:
+        violations_add(&m->found, PROPERTY_N1, "%s", event->detail);
+        break;
+    default:
+        break;
     }
+
     judge_claims(m, event->t_us); /* this event may have settled one */
 }
 
@@ -402,21 +477,26 @@ int64_t judge_programs_open_us(const struct monitor *m, int64_t asked_us) {
     const struct judge_programs *self = &m->programs;
     const struct availability now = state_availability(&m->state, m->state.now_us);
     int64_t open_us = recovery_deadline_us(m, &now);
-    if (open_us > time_plus(asked_us, m->header.programs.recover_us)) open_us = TIME_PAST;
+    if (open_us > time_plus(asked_us, m->header.programs.recover_us))
+        open_us = TIME_PAST;
 
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
-        if (claim->made_us > asked_us || m->state.node[claim->leader].stalled) continue;
+        if (claim->made_us > asked_us || m->state.node[claim->leader].stalled)
+            continue;
         open_us =
             time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
     }
+
     for (uint8_t a = 0; a < m->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const int64_t end_us = overlap_deadline_us(m, a, b);
             const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
-            if (end_us != TIME_NEVER && from_us <= asked_us) open_us = time_max(open_us, end_us);
+            if (end_us != TIME_NEVER && from_us <= asked_us)
+                open_us = time_max(open_us, end_us);
         }
     }
+
     return open_us;
 }
 
@@ -427,18 +507,26 @@ struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us)
     if (!writes_ready(&state->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
     } else if (state->has_clients) {
-        if (!writes_read_back(&state->writes)) out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
-        if (self->overlap_us == TIME_NEVER) out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
+        if (!writes_read_back(&state->writes))
+            out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
+        if (self->overlap_us == TIME_NEVER)
+            out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
     } else if (subject_info[state->subject].has_start_up) {
         out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
-            if ((property_info[i].runs & NEEDS_TERMS) != 0) out.why[i] = UNJUDGED_TERM;
+            if ((property_info[i].runs & NEEDS_TERMS) != 0)
+                out.why[i] = UNJUDGED_TERM;
         }
-        if (self->reports_term && !self->reports_lease) out.why[PROPERTY_S2] = UNJUDGED_LEASE;
-        if (!self->reports_leader) out.why[PROPERTY_S6] = UNJUDGED_LEADER;
+
+        if (self->reports_term && !self->reports_lease)
+            out.why[PROPERTY_S2] = UNJUDGED_LEASE;
+        if (!self->reports_leader)
+            out.why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
-    if (m->header.programs.recover_us == 0) out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
+
+    if (m->header.programs.recover_us == 0)
+        out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
     else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))
         out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
     return out;

@@ -24,6 +24,7 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
         .granted_node = NODE_NONE,
         .fence_node = NODE_NONE,
     };
+
     for (int i = 0; i < NODES_MAX; i++) {
         self->node[i].voted = self->node[i].promised_to = NODE_NONE;
         self->node[i].promise_us = self->node[i].lease_us = TIME_PAST;
@@ -32,10 +33,14 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
 
 struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint32_t term) {
     struct node_set rivals = SET_EMPTY;
-    if (term_set_has(&self->node[node].led, term)) return rivals;
+    if (term_set_has(&self->node[node].led, term))
+        return rivals;
+
     for (uint8_t i = 0; i < self->nodes; i++) {
-        if (term_set_has(&self->node[i].led, term)) rivals = set_with(rivals, i);
+        if (term_set_has(&self->node[i].led, term))
+            rivals = set_with(rivals, i);
     }
+
     term_set_add(&self->node[node].led, term);
     return rivals;
 }
@@ -50,17 +55,23 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
         violations_add(out, PROPERTY_S3, "%s fell from term %u to %u", node_name(event->node),
                        node->term, term);
     }
-    if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER) return; /* not a vote */
-    if (term == node->term && (voted == node->voted || voted == NODE_NONE)) return;
+
+    if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER)
+        return; /* not a vote */
+    if (term == node->term && (voted == node->voted || voted == NODE_NONE))
+        return;
 
     uint8_t earlier = term == node->term ? node->voted : NODE_NONE;
     for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
-        if (i != voted && term_set_has(&node->voted_for[i], term)) earlier = i;
+        if (i != voted && term_set_has(&node->voted_for[i], term))
+            earlier = i;
     }
+
     if (voted != NODE_NONE && earlier != NODE_NONE) {
         violations_add(out, PROPERTY_S3, "%s votes for %s in term %u, in which it had voted for %s",
                        node_name(event->node), node_name(voted), term, node_name(earlier));
     }
+
     node->term = term;
     node->voted = voted;
 }
@@ -82,7 +93,8 @@ static void judge_grant(struct judge_safety *self, const struct event *event,
 
     const struct node_set rivals = judge_safety_lead(self, event->node, event->term);
     for (uint8_t i = 0; rivals.bits >> i != 0; i++) {
-        if (!set_has(rivals, i)) continue;
+        if (!set_has(rivals, i))
+            continue;
         violations_add(out, PROPERTY_S1, "%s was granted term %u, which %s had led",
                        node_name(event->node), event->term, node_name(i));
     }
@@ -93,18 +105,25 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                               struct violations *out) {
     const char *holder = node_name(event->node);
     for (uint8_t i = 0; i < self->nodes; i++) {
-        if (!set_has(event->votes, i)) continue;
-        if (term_set_has(&self->node[i].voted_for[event->node], event->term)) continue;
+        if (!set_has(event->votes, i))
+            continue;
+        if (term_set_has(&self->node[i].voted_for[event->node], event->term))
+            continue;
+
         violations_add(out, PROPERTY_S4,
                        "%s's lease of term %u counts a vote that %s never gave for it", holder,
                        event->term, node_name(i));
     }
+
     if (self->policy == QUORUM_ACTIVE && event->membership_version != self->version) {
         violations_add(out, PROPERTY_S4,
                        "%s's lease was counted by list version %u, but the list is at version %u",
                        holder, event->membership_version, self->version);
     }
-    if (quorum_holds(self->policy, self->nodes, self->members, event->votes)) return;
+
+    if (quorum_holds(self->policy, self->nodes, self->members, event->votes))
+        return;
+
     const uint8_t votes = set_count(event->votes);
     violations_add(out, PROPERTY_S4,
                    "%s's lease of term %u rests on %u vote%s (%s); a quorum takes %u", holder,
@@ -114,16 +133,23 @@ static void judge_certificate(const struct judge_safety *self, const struct even
 
 /* S5: the promises of a quorum last as long as each running lease. */
 static void judge_promises(struct judge_safety *self, struct violations *out) {
-    if (self->policy == QUORUM_NONE || !set_is_empty(self->restating)) return;
+    if (self->policy == QUORUM_NONE || !set_is_empty(self->restating))
+        return;
+
     for (uint8_t holder = 0; holder < self->nodes; holder++) {
         struct judged_node *leader = &self->node[holder];
         struct node_set promised = SET_EMPTY;
-        if (leader->lease_us <= out->t_us || leader->uncovered) continue;
+        if (leader->lease_us <= out->t_us || leader->uncovered)
+            continue;
+
         for (uint8_t i = 0; i < self->nodes; i++) {
             if (self->node[i].promised_to == holder && self->node[i].promise_us >= leader->lease_us)
                 promised = set_with(promised, i);
         }
-        if (quorum_holds(self->policy, self->nodes, leader->members, promised)) continue;
+
+        if (quorum_holds(self->policy, self->nodes, leader->members, promised))
+            continue;
+
         leader->uncovered = true;
         violations_add(out, PROPERTY_S5,
                        "%s's lease runs for another %s, but only the promises of %s last as long",
@@ -146,11 +172,14 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     struct judged_node *holder = &self->node[event->node];
     if (!set_has(self->restating, event->node)) {
         judge_grant(self, event, out);
-        if (self->policy != QUORUM_NONE) judge_certificate(self, event, out);
+        if (self->policy != QUORUM_NONE)
+            judge_certificate(self, event, out);
         holder->members = self->members;
     }
+
     self->restating = set_without(self->restating, event->node); /* its SIGN came before */
-    if (holder->lease_us <= event->t_us) end_lease(self, event->node);
+    if (holder->lease_us <= event->t_us)
+        end_lease(self, event->node);
     holder->lease_us = event->lease_until_us;
     holder->lease_term = event->term;
 
@@ -159,6 +188,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
         struct judged_node *other = &self->node[i];
         if (other == holder || other->lease_us <= event->t_us || set_has(holder->overlaps, i))
             continue;
+
         holder->overlaps = set_with(holder->overlaps, i);
         other->overlaps = set_with(other->overlaps, event->node);
         violations_add(out, PROPERTY_S2,
@@ -166,6 +196,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
                        node_name(event->node), event->term, node_name(i),
                        short_time(other->lease_us - event->t_us).data);
     }
+
     judge_promises(self, out);
 }
 
@@ -175,7 +206,8 @@ static void judge_heartbeat(struct judge_safety *self, const struct event *event
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].announced;
     if (event->from == event->origin) {
-        if (event->copy_of == 0) term_set_add(announced, event->term);
+        if (event->copy_of == 0)
+            term_set_add(announced, event->term);
     } else if (!term_set_may_have(announced, event->term)) {
         violations_add(out, PROPERTY_S6,
                        "%s passes on a heartbeat of %s in term %u, which it never sent",
@@ -215,7 +247,10 @@ static void judge_write(struct judge_safety *self, const struct event *event,
                        "%s's write shows fencing token %u, under which it never worked",
                        node_name(event->node), event->term);
     }
-    if (!event->accepted) return;
+
+    if (!event->accepted)
+        return;
+
     const bool shared = event->term == self->fence && self->fence_node != event->node &&
                         self->fence_node != NODE_NONE && self->policy != QUORUM_NONE;
     if (event->term >= self->fence && !shared) {
@@ -223,10 +258,12 @@ static void judge_write(struct judge_safety *self, const struct event *event,
         self->fence_node = event->node;
         return;
     }
+
     struct text text = violations_add(
         out, PROPERTY_S8, "a write with fencing token %u was accepted after one with %u",
         event->term, self->fence);
-    if (shared) text_addf(&text, " of %s", node_name(self->fence_node));
+    if (shared)
+        text_addf(&text, " of %s", node_name(self->fence_node));
 }
 
 void judge_safety_event(struct judge_safety *self, const struct event *event,
@@ -248,8 +285,11 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     case EVENT_VOTE: {
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
         judge_vote(self, event, candidate, out);
-        if (event->kind == EVENT_START) end_lease(self, at);
-        else term_set_add(&self->node[at].voted_for[candidate], event->term);
+        if (event->kind == EVENT_START)
+            end_lease(self, at);
+        else
+            term_set_add(&self->node[at].voted_for[candidate], event->term);
+
         self->node[at].promised_to = candidate;
         self->node[at].promise_us = event->promise_until_us;
         judge_promises(self, out);
@@ -261,13 +301,24 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         break;
     case EVENT_ROLE:
         judge_vote(self, event, at, out);
-        if (event->role == ROLE_FOLLOWER) end_lease(self, at);
+        if (event->role == ROLE_FOLLOWER)
+            end_lease(self, at);
         break;
-    case EVENT_STOP: end_lease(self, at); break;
-    case EVENT_LEASE: judge_lease(self, event, out); break;
-    case EVENT_FOLLOW: judge_follow(self, event, out); break;
-    case EVENT_LEADER_WRITE: judge_leader_write(&self->node[at], event, out); break;
-    case EVENT_WRITE: judge_write(self, event, out); break;
+    case EVENT_STOP:
+        end_lease(self, at);
+        break;
+    case EVENT_LEASE:
+        judge_lease(self, event, out);
+        break;
+    case EVENT_FOLLOW:
+        judge_follow(self, event, out);
+        break;
+    case EVENT_LEADER_WRITE:
+        judge_leader_write(&self->node[at], event, out);
+        break;
+    case EVENT_WRITE:
+        judge_write(self, event, out);
+        break;
     case EVENT_SEND:
         if (event->message == MESSAGE_HEARTBEAT && event->origin < NODES_MAX)
             judge_heartbeat(self, event, out);
@@ -277,8 +328,10 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         self->version = event->membership_version;
         break;
     case EVENT_COMMAND:
-        if (event->command.kind == COMMAND_DRIFT) self->restating = event->command.who;
+        if (event->command.kind == COMMAND_DRIFT)
+            self->restating = event->command.who;
         break;
-    default: break;
+    default:
+        break;
     }
 }

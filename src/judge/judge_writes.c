@@ -11,7 +11,8 @@
 #include "trace/writes.h"
 
 void judge_writes(struct monitor *m) {
-    if (m->state.writes.gone <= m->may_lose) return;
+    if (m->state.writes.gone <= m->may_lose)
+        return;
     struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
     writes_describe(&m->state.writes, &text);
     m->may_lose = m->state.writes.gone;
@@ -23,6 +24,7 @@ int64_t judge_writes_open_us(const struct state *state) {
     const struct node_set awake = state_awake(state);
     if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
         return TIME_PAST;
+
     const bool faults = cuts_any(&state->cuts) || set_count(awake) < state->elect.nodes ||
                         !set_is_empty(state->hung_disks);
     return writes->asked_us + 10 * US_PER_S +

@@ -28,7 +28,8 @@
 struct text violations_add(struct violations *self, enum property property, const char *format,
                            ...) {
     va_list arguments;
-    if (self->count < VIOLATIONS_MAX) self->count++;
+    if (self->count < VIOLATIONS_MAX)
+        self->count++;
     struct violation *violation = &self->v[self->count - 1];
     violation->property = property;
     violation->t_us = self->t_us;
@@ -70,7 +71,9 @@ HOT_PATH static void election_event(struct monitor *self, const struct event *ev
     const bool message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     const bool idle = message && event->t_us < self->liveness.idle_until_us;
-    if (self->liveness.judged && !idle) judge_liveness_event(self, event);
+    if (self->liveness.judged && !idle)
+        judge_liveness_event(self, event);
+
     judge_common_event(self, event);
 }
 
@@ -95,6 +98,7 @@ static struct unjudged election_unjudged(const struct monitor *self, int64_t now
     } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
         out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
     }
+
     return out;
 }
 
@@ -106,11 +110,13 @@ static void programs_time(struct monitor *self, int64_t now_us) {
 }
 
 static void programs_event(struct monitor *self, const struct event *event) {
-    if (!is_comment(event)) judge_common_before(self, event);
+    if (!is_comment(event))
+        judge_common_before(self, event);
     programs_time(self, event->t_us);
 
     state_event(&self->state, event);
-    if (is_comment(event)) return;
+    if (is_comment(event))
+        return;
 
     judge_programs_event(self, event);
     judge_common_event(self, event);
@@ -119,12 +125,14 @@ static void programs_event(struct monitor *self, const struct event *event) {
 /* The index of a program's message type in the verdict; type_count if it has none yet. */
 static int find_type(const struct trace_verdict *verdict, const char *word) {
     int i = 0;
-    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word)) i++;
+    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word))
+        i++;
     return i;
 }
 
 static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) {
-    if (self->state.elections > 0 || self->programs.misnamed[0] == '\0') return false;
+    if (self->state.elections > 0 || self->programs.misnamed[0] == '\0')
+        return false;
     text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
               self->programs.misnamed);
     return true;
@@ -132,26 +140,34 @@ static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) 
 
 static bool program_hint(const struct monitor *self, struct text *out) {
     enum { TYPES_SHOWN = 4 };
-    if (hint_at_misnamed_role(self, out)) return true;
+    if (hint_at_misnamed_role(self, out))
+        return true;
 
     const struct trace_verdict *verdict = &self->verdict;
     const char *type = self->header.programs.leader_sends;
     const bool given = type[0] != '\0';
     const bool works =
         given ? find_type(verdict, type) < verdict->type_count : self->programs.reports;
-    if (works || verdict->type_count == 0) return false;
+    if (works || verdict->type_count == 0)
+        return false;
 
-    if (given) text_addf(out, "nobody sends `%s`, but ", type);
-    else text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
+    if (given)
+        text_addf(out, "nobody sends `%s`, but ", type);
+    else
+        text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
+
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
         text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
     }
-    if (given) text_add(out, ": is --leader-sends right?");
+
+    if (given)
+        text_add(out, ": is --leader-sends right?");
     return true;
 }
 
 static bool system_hint(const struct monitor *self, struct text *out) {
-    if (hint_at_misnamed_role(self, out)) return true;
+    if (hint_at_misnamed_role(self, out))
+        return true;
     text_addf(out, "%s", self->warning);
     return self->warning[0] != '\0';
 }
@@ -231,12 +247,14 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->messages[event->message]++;
     } else if (event->kind == EVENT_SEND) {
         int i = find_type(verdict, event->message_type);
-        if (i == TYPES_MAX) i--; /* the last entry counts all further types */
+        if (i == TYPES_MAX)
+            i--; /* the last entry counts all further types */
         if (i == verdict->type_count) {
             text_copy(verdict->type[i].word, EVENT_WORD_BYTES,
                       i + 1 < TYPES_MAX ? event->message_type : "...");
             verdict->type_count++;
         }
+
         verdict->type[i].count++;
     } else if (event->kind == EVENT_EXPECT && event->met) {
         verdict->expectations_met++;
@@ -261,7 +279,9 @@ static void pass_on(struct monitor *self, const struct event *event) {
         numbered.seq = self->seq;
         event = &numbered;
     }
-    if (self->to != NULL) self->to->put(self->to, event);
+
+    if (self->to != NULL)
+        self->to->put(self->to, event);
 }
 
 static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
@@ -287,7 +307,9 @@ static void pass_found(struct monitor *self, bool may_end) {
         const bool applies =
             found->property == PROPERTY_O1 ||
             property_applies(found->property, self->state.subject, self->state.elect.policy);
-        if (!applies || (self->judged >> found->property & 1u) == 0) continue;
+        if (!applies || (self->judged >> found->property & 1u) == 0)
+            continue;
+
         pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
     }
 }
@@ -303,14 +325,16 @@ static void judge(struct monitor *self, const struct event *event) {
 HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
     pass_on(self, event);
     judge(self, event);
-    if (self->found.count == 0) return;
+    if (self->found.count == 0)
+        return;
     pass_found(self,
                event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
 
 void monitor_time(struct monitor *self, int64_t now_us) {
     const struct judges *judges = &judges_of[self->state.subject];
-    if (judges->time == NULL) return;
+    if (judges->time == NULL)
+        return;
 
     self->found.count = 0;
     self->found.t_us = now_us;
@@ -355,7 +379,8 @@ const char *unjudged_reason(enum unjudged_reason why) {
 bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0)) return true;
+        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0))
+            return true;
     }
     return false;
 }
@@ -364,18 +389,23 @@ void unjudged_describe(const struct unjudged *self, struct text *out) {
     const char *separator = "";
     for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
         bool any = false;
+
         for (int i = 0; i < PROPERTY_COUNT; i++) {
-            if (self->why[i] != why) continue;
+            if (self->why[i] != why)
+                continue;
             text_addf(out, "%s%s", separator, property_info[i].name);
             separator = ", ";
             any = true;
         }
-        if (any) text_addf(out, " (%s)", unjudged_reason(why));
+
+        if (any)
+            text_addf(out, " (%s)", unjudged_reason(why));
     }
 }
 
 void unjudged_add(struct unjudged *self, const struct unjudged *other) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (other->why[i] < self->why[i]) self->why[i] = other->why[i];
+        if (other->why[i] < self->why[i])
+            self->why[i] = other->why[i];
     }
 }

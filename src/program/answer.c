@@ -27,13 +27,15 @@ bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
     if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
         return ANSWER_TOO_LONG;
-    if (!buffer_add_line(&self->lines, line, length)) return ANSWER_NO_MEMORY;
+    if (!buffer_add_line(&self->lines, line, length))
+        return ANSWER_NO_MEMORY;
     self->count++;
     return ANSWER_WHOLE;
 }
 
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
-    if (*at >= self->lines.end) return false;
+    if (*at >= self->lines.end)
+        return false;
     *line = self->lines.data + *at;
     *length = (size_t)((char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
@@ -44,8 +46,10 @@ size_t answer_difference(const struct answer *self, const struct answer *other) 
     const struct buffer *a = &self->lines, *b = &other->lines;
     size_t line_at = 0;
     for (size_t i = 0; i < a->end && i < b->end && a->data[i] == b->data[i]; i++) {
-        if (a->data[i] == '\n') line_at = i + 1;
+        if (a->data[i] == '\n')
+            line_at = i + 1;
     }
+
     return line_at;
 }
 
@@ -59,7 +63,8 @@ void answer_free(struct answer *self) {
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
     const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
     const bool runs = process_is_busy(process, &self->last_ns);
-    if (self->first_ns == 0) self->first_ns = self->last_ns;
+    if (self->first_ns == 0)
+        self->first_ns = self->last_ns;
     const bool works = runs || (before_ns > 0 && self->last_ns > before_ns);
     const bool has_time =
         waited_ns < BUSY_FACTOR * timeout_ns && self->last_ns - self->first_ns < timeout_ns / 2;
@@ -68,7 +73,8 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
 
 void answer_note_slow_init(struct launcher *launcher) {
     void (*const slow_init)(void) = atomic_exchange(&launcher->slow_init, NULL);
-    if (slow_init != NULL) slow_init();
+    if (slow_init != NULL)
+        slow_init();
 }
 
 static bool gives_up(const struct process *process) {
@@ -85,27 +91,38 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
         const char *line;
         size_t length;
         const enum process_read got = process_read_line(process, &line, &length);
-        if (got == PROCESS_ENDED) return ANSWER_ENDED;
+        if (got == PROCESS_ENDED)
+            return ANSWER_ENDED;
         if (got == PROCESS_LONG && ++*skipped > ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES)
             return ANSWER_TOO_LONG;
+
         if (got == PROCESS_LINE) {
             struct parsed_line parsed;
             const enum answer_end end = answer_add(self, line, length);
-            if (end != ANSWER_WHOLE) return end;
-            if (text_find(line, length, "\"state\"") < 0) continue; /* saves parsing most lines */
+            if (end != ANSWER_WHOLE)
+                return end;
+            if (text_find(line, length, "\"state\"") < 0)
+                continue; /* saves parsing most lines */
             (void)program_parse(&no_nodes, line, length, &parsed, NULL);
-            if (parsed.kind == PARSED_STATE) return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
+            if (parsed.kind == PARSED_STATE)
+                return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
         }
-        if (got != PROCESS_NOTHING) continue;
+
+        if (got != PROCESS_NOTHING)
+            continue;
 
         struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
                                  { .fd = process->in, .events = POLLOUT } };
         const unsigned count = process_flush(process) ? 1 : 2;
         const int64_t left_ns = until_ns - sys_real_ns();
-        if (process->no_memory) return ANSWER_NO_MEMORY;
-        if (left_ns <= 0 || gives_up(process)) return ANSWER_SILENT;
+        if (process->no_memory)
+            return ANSWER_NO_MEMORY;
+        if (left_ns <= 0 || gives_up(process))
+            return ANSWER_SILENT;
+
         (void)sys_poll(fds, count, time_min(left_ns, process->out < 0 ? ENDING_NS : LOOK_NS));
-        if (fds[0].revents == 0) process_trim_log(process);
+        if (fds[0].revents == 0)
+            process_trim_log(process);
     }
 }
 
@@ -114,17 +131,22 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
     int skipped = 0;
     self->lines.end = 0;
     self->count = 0;
+
     do {
         const enum answer_end end =
             read_lines(self, process, time_min(timeout_ns, NS_PER_S), &skipped);
-        if (end != ANSWER_SILENT || gives_up(process)) return end;
+        if (end != ANSWER_SILENT || gives_up(process))
+            return end;
         if (self->count > 0 && timeout_ns > ANSWER_STEP_NS) { /* it has started up */
             timeout_ns = ANSWER_STEP_NS;
             silence = (struct silence){ .from_ns = sys_real_ns() };
         }
+
         if (timeout_ns > ANSWER_STEP_NS && sys_real_ns() - silence.from_ns >= ANSWER_STEP_NS)
             answer_note_slow_init(process->launcher);
     } while (!silence_is_too_long(&silence, process, timeout_ns));
-    if (process->launcher != NULL && !self->is_probe) process->launcher->timed_out = true;
+    if (process->launcher != NULL && !self->is_probe)
+        process->launcher->timed_out = true;
+
     return ANSWER_SILENT;
 }

@@ -33,15 +33,18 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
                         struct text *out) {
     const bool maelstrom = program_is_for_maelstrom(header);
     text_add_char(out, '{');
-    if (maelstrom) text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
+    if (maelstrom)
+        text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
     text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", peer_name(header, head->from).data,
               peer_name(header, head->to).data);
     if (!maelstrom)
         text_addf(out, ",\"now_ms\":%lld,\"seed\":%u", (long long)head->now_ms, head->seed);
+
     if (head->memory != NULL) {
         text_add(out, ",\"memory\":");
         text_add(out, head->memory);
     }
+
     text_add(out, ",\"body\":");
 }
 
@@ -55,6 +58,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
         text_add(out, "]}");
         return;
     }
+
     text_add(out, "],\"ringleader\":1,\"stored\":");
     text_add(out, stored != NULL ? stored : "null"); /* as it is: %s would escape it */
     text_addf(out, ",\"life\":%u}", life);
@@ -64,16 +68,21 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
 
 /* NODE_NONE: the value is not the name of a node. */
 static uint8_t read_node(const struct trace_header *header, const char *value) {
-    if (json_type_of(value) != JSON_STRING) return NODE_NONE;
+    if (json_type_of(value) != JSON_STRING)
+        return NODE_NONE;
+
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (json_string_is(value, peer_name(header, node).data)) return node;
+        if (json_string_is(value, peer_name(header, node).data))
+            return node;
     }
+
     return NODE_NONE;
 }
 
 /* A long word is cut.  False: the value is not a string, or is empty. */
 static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
-    if (json_type_of(value) != JSON_STRING) return false;
+    if (json_type_of(value) != JSON_STRING)
+        return false;
     struct text text = text_in(out, EVENT_WORD_BYTES);
     json_string(value, &text);
     return text.length > 0;
@@ -87,15 +96,18 @@ static bool read_term(const struct trace_header *header, const char *value, uint
         *out = (uint32_t)number;
         return true;
     }
+
     if (json_type_of(value) != JSON_LIST || !json_next(&value, &first) ||
         !json_next(&value, &name) || json_next(&value, &more))
         return false;
+
     const enum json_type type = json_type_of(name.value);
     const bool unnamed =
         type == JSON_NULL || (type == JSON_STRING && json_string_is(name.value, ""));
     const uint8_t node = read_node(header, name.value);
     if ((node == NODE_NONE && !unnamed) || !json_integer(first.value, 0, TERM_NUMBER_MAX, &number))
         return false;
+
     *out = term_with_name((uint32_t)number, node);
     return true;
 }
@@ -111,8 +123,11 @@ static struct excerpt excerpt(const char *from, size_t length) {
     struct text text = text_in(out.at, sizeof out.at);
     text_add_n(&raw, from, length);
     const char *rest = raw.data;
-    while (*rest != '\0' && text.length < SHOWN_BYTES) rest += text_add_visible(&text, rest);
-    if (*rest != '\0') text_add(&text, "...");
+    while (*rest != '\0' && text.length < SHOWN_BYTES)
+        rest += text_add_visible(&text, rest);
+    if (*rest != '\0')
+        text_add(&text, "...");
+
     return out;
 }
 
@@ -136,11 +151,13 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     const enum json_type type = json_type_of(value);
     int64_t ms = 0;
     const bool is_time = json_integer(value, 1, TIME_MAX_MS, &ms);
+
     switch (field) {
     case STATE_HAS_ROLE:
         return read_word(value, out->role) ? NULL : "\"follower\", \"candidate\" or \"leader\"";
     case STATE_HAS_TERM:
-        if (read_term(header, value, &out->term)) return NULL;
+        if (read_term(header, value, &out->term))
+            return NULL;
         return type == JSON_LIST ? "[number, name], with one of " : "an integer of 0 or more";
     case STATE_HAS_LEADER:
         out->leader = read_node(header, value);
@@ -151,8 +168,12 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     case STATE_HAS_LEASE:
         out->lease_us = ms * US_PER_MS;
         return is_time ? NULL : "an integer of 1 or more";
-    case STATE_HAS_WHY: out->why = value; return type == JSON_STRING ? NULL : "a string";
-    default: out->memory = value; return NULL;
+    case STATE_HAS_WHY:
+        out->why = value;
+        return type == JSON_STRING ? NULL : "a string";
+    default:
+        out->memory = value;
+        return NULL;
     }
 }
 
@@ -160,9 +181,12 @@ static void refuse_field(const char *name, struct text *wrong) {
     struct text word = text_local(SHOWN_BYTES);
     json_string(name, &word);
     const char *nearest = text_nearest(word.data, state_fields, OWN_FIELDS);
-    if (nearest == NULL && text_starts(word.data, "wake")) nearest = "wake_in_ms";
+    if (nearest == NULL && text_starts(word.data, "wake"))
+        nearest = "wake_in_ms";
+
     text_addf(wrong, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).at);
-    if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
+    if (nearest != NULL)
+        text_addf(wrong, "did you mean \"%s\"?", nearest);
     for (int i = 0; i < OWN_FIELDS && nearest == NULL; i++)
         text_addf(wrong, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
 }
@@ -173,21 +197,31 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     struct json_member member;
     out->kind = PARSED_STATE;
     out->term = TERM_NONE;
+
     for (const char *at = out->body; json_next(&at, &member);) {
         size_t i = 0; /* the usual spelling first, which is quick to compare */
-        while (i < COUNT_OF(state_fields) && !json_string_is(member.name, state_fields[i])) i++;
+        while (i < COUNT_OF(state_fields) && !json_string_is(member.name, state_fields[i]))
+            i++;
+
         for (size_t k = 0; i == COUNT_OF(state_fields) && k < COUNT_OF(state_fields); k++) {
-            if (json_name_is(member.name, state_fields[k])) i = k;
+            if (json_name_is(member.name, state_fields[k]))
+                i = k;
         }
-        if (i == COUNT_OF(state_fields) && wrong->length == 0) refuse_field(member.name, wrong);
-        if (i >= OWN_FIELDS) continue;
+
+        if (i == COUNT_OF(state_fields) && wrong->length == 0)
+            refuse_field(member.name, wrong);
+        if (i >= OWN_FIELDS)
+            continue;
 
         const char *expected = read_field(header, 1u << i, member.value, out);
         out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
-        if (expected == NULL || wrong->length > 0) continue;
+        if (expected == NULL || wrong->length > 0)
+            continue;
+
         text_addf(wrong, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
                   excerpt(member.value, json_length(member.value)).at, expected);
-        if (strstr(expected, "one of") != NULL) add_all_names(header, wrong);
+        if (strstr(expected, "one of") != NULL)
+            add_all_names(header, wrong);
         if (strstr(expected, "integer") != NULL && json_type_of(member.value) == JSON_STRING)
             text_add(wrong, ", without quotes");
     }
@@ -204,17 +238,24 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
     } else if (text_equal(out->type, "store")) {
         out->kind = PARSED_STORE;
         out->stored_value = out->body;
+
         for (const char *at = out->body; json_next(&at, &member);) {
-            if (json_name_is(member.name, "value")) out->stored_value = member.value;
+            if (json_name_is(member.name, "value"))
+                out->stored_value = member.value;
         }
-        if (out->stored_value == out->body) text_add(wrong, "\"store\" has no field \"value\"");
+
+        if (out->stored_value == out->body)
+            text_add(wrong, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
         const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
-        if (nearest == NULL && program_is_for_maelstrom(header)) return; /* a reply to a client */
+        if (nearest == NULL && program_is_for_maelstrom(header))
+            return; /* a reply to a client */
         text_addf(wrong, "\"%s\" is not a message that ringleader knows; ",
                   excerpt(out->type, strlen(out->type)).at);
-        if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
-        else text_add(wrong, "expected init_ok, state or store");
+        if (nearest != NULL)
+            text_addf(wrong, "did you mean \"%s\"?", nearest);
+        else
+            text_add(wrong, "expected init_ok, state or store");
     }
 }
 
@@ -247,16 +288,21 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
     static const char *const services[] = { "lin-kv", "seq-kv", "lww-kv", "lin-tso" };
     char name[EVENT_WORD_BYTES] = "";
     (void)read_word(dest, name);
+
     for (size_t i = 0; i < COUNT_OF(services) && program_is_for_maelstrom(header); i++) {
-        if (text_equal(name, services[i])) return; /* Maelstrom has it: no mistake */
+        if (text_equal(name, services[i]))
+            return; /* Maelstrom has it: no mistake */
     }
+
     text_addf(wrong, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
     if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_add(wrong, "did you mean `ringleader`? ");
+
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (strcasecmp(name, peer_name(header, node).data) == 0)
             text_addf(wrong, "did you mean `%s`? ", peer_name(header, node).data);
     }
+
     text_add(wrong, "there are ");
     add_all_names(header, wrong);
     text_add(wrong, " and ringleader");
@@ -267,23 +313,32 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
     static const char *const origins[] = { "from", "src", "source", "sender", "origin" };
     struct json_member member;
     int64_t id;
+
     for (const char *at = out->body; json_next(&at, &member);) {
         const char *name = member.name, *value = member.value;
-        if (json_name_is(name, "type")) (void)read_word(value, out->type);
-        if (json_name_is(name, "term")) (void)read_term(header, value, &out->term);
-        if (json_name_is(name, "msg_id")) (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
+        if (json_name_is(name, "type"))
+            (void)read_word(value, out->type);
+        if (json_name_is(name, "term"))
+            (void)read_term(header, value, &out->term);
+        if (json_name_is(name, "msg_id"))
+            (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
         if (json_name_is(name, "in_reply_to"))
             out->answers = json_integer(value, 1, INT64_MAX, &id);
 
         /* For --leader-sends: the leader that it names, or else the node that sent it first. */
         const uint8_t node =
             program_is_for_maelstrom(header) ? read_node(header, value) : NODE_NONE;
-        if (node == NODE_NONE) continue;
-        if (json_name_is(name, "leader") || json_name_is(name, "leader_id")) out->leader = node;
+        if (node == NODE_NONE)
+            continue;
+        if (json_name_is(name, "leader") || json_name_is(name, "leader_id"))
+            out->leader = node;
+
         for (size_t i = 0; i < COUNT_OF(origins) && out->leader == NODE_NONE; i++) {
-            if (json_name_is(name, origins[i])) out->leader = node;
+            if (json_name_is(name, origins[i]))
+                out->leader = node;
         }
     }
+
     return out->type[0] != '\0';
 }
 
@@ -293,14 +348,19 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     const char *dest = NULL, *body = NULL;
     struct json_member member;
     size_t at_byte = 0;
-    if (wrong == NULL) wrong = &ignored;
+    if (wrong == NULL)
+        wrong = &ignored;
+
     *out = (struct parsed_line){ .kind = PARSED_IGNORED,
                                  .term = TERM_NONE,
                                  .leader = NODE_NONE,
                                  .msg_id = -1,
                                  .to = NODE_NONE };
-    while (at_byte < length && isspace((unsigned char)line[at_byte])) at_byte++;
-    if (at_byte == length) return true;
+    while (at_byte < length && isspace((unsigned char)line[at_byte]))
+        at_byte++;
+    if (at_byte == length)
+        return true;
+
     if (!json_check(line, length, &at_byte)) {
         refuse_json(line, length, at_byte, wrong);
         return false;
@@ -308,14 +368,18 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
 
     for (const char *at = line; json_next(&at, &member);) {
         const enum json_type type = json_type_of(member.value);
-        if (type == JSON_STRING && json_name_is(member.name, "dest")) dest = member.value;
-        if (type == JSON_OBJECT && json_name_is(member.name, "body")) body = member.value;
+        if (type == JSON_STRING && json_name_is(member.name, "dest"))
+            dest = member.value;
+        if (type == JSON_OBJECT && json_name_is(member.name, "body"))
+            body = member.value;
+
         if (type == JSON_STRING && json_name_is(member.name, "src")) {
             out->src = read_node(header, member.value);
             out->names_src =
                 out->src != NODE_NONE || json_string_is(member.value, our_name(header));
         }
     }
+
     if (dest == NULL || body == NULL) {
         text_addf(wrong, "has no %s: `%s`",
                   dest == NULL ? "\"dest\", the name of a node or ringleader"
@@ -323,6 +387,7 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
                   excerpt(line, length).at);
         return false;
     }
+
     out->body = body;
     if (!parse_body(header, out)) {
         text_addf(wrong, "the body %s has no \"type\"", excerpt(body, json_length(body)).at);
@@ -333,9 +398,11 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
         parse_own(header, out, wrong);
         return wrong->length == 0;
     }
+
     out->to = read_node(header, dest);
     out->kind = out->to != NODE_NONE ? PARSED_MESSAGE : PARSED_UNKNOWN;
-    if (out->kind == PARSED_UNKNOWN) refuse_receiver(header, dest, wrong);
+    if (out->kind == PARSED_UNKNOWN)
+        refuse_receiver(header, dest, wrong);
     return true;
 }
 
@@ -373,18 +440,24 @@ unsigned reported_update(struct reported *self, uint8_t node, const struct parse
     const bool new_term = (state->fields & STATE_HAS_TERM) != 0 && state->term != self->term;
     const bool new_role = role != NULL && !text_equal(role, self->role);
     unsigned news = new_term || new_role ? REPORTS_ROLE : 0;
-    if (new_term) self->term = state->term;
+    if (new_term)
+        self->term = state->term;
+
     if (new_role) {
         memset(self->role, 0, sizeof self->role);
         text_copy(self->role, sizeof self->role, role);
     }
+
     if (reported_leads(self)) {
-        if (!led) self->leader = node;
-        if (!led || has_lease || (new_term && role != NULL)) news |= REPORTS_LEADS;
+        if (!led)
+            self->leader = node;
+        if (!led || has_lease || (new_term && role != NULL))
+            news |= REPORTS_LEADS;
     } else if (has_leader) {
         if (state->leader != self->leader || (new_term && state->leader != NODE_NONE))
             news |= REPORTS_FOLLOW;
         self->leader = state->leader;
     }
+
     return news;
 }

@@ -43,13 +43,16 @@ struct pool *pool_open(const struct host *host, bool *records) {
     struct launcher *launcher = host->launcher;
     pthread_mutex_lock(&launcher->lock);
     struct pool *self = launcher->pools;
-    while (self != NULL && !text_equal(self->command, host->command)) self = self->next;
+    while (self != NULL && !text_equal(self->command, host->command))
+        self = self->next;
+
     *records = self == NULL && (self = calloc(1, sizeof *self)) != NULL;
     if (*records) {
         text_copy(self->command, sizeof self->command, host->command);
         self->next = launcher->pools;
         launcher->pools = self;
     }
+
     pthread_mutex_unlock(&launcher->lock);
     return self;
 }
@@ -59,10 +62,14 @@ void pool_record(struct pool *self, struct host *host, uint8_t node) {
     const char *type = host->node[node].asked, *line = host->line;
     size_t length = host->line_bytes;
     struct text init = text_local(1024);
-    if (probe->lines.count == PROBE_LINES) return;
+    if (probe->lines.count == PROBE_LINES)
+        return;
+
     for (int i = 0; i < probe->lines.count; i++) {
-        if (text_equal(probe->type[i], type)) return;
+        if (text_equal(probe->type[i], type))
+            return;
     }
+
     if (probe->lines.count == 0) {
         program_begin_line(&host->header, &(struct line_head){ .from = NODE_NONE, .to = node },
                            &init);
@@ -71,6 +78,7 @@ void pool_record(struct pool *self, struct host *host, uint8_t node) {
         line = init.data;
         length = init.length;
     }
+
     text_copy(probe->type[probe->lines.count], EVENT_WORD_BYTES, type);
     host->no_memory |= answer_add(&probe->lines, line, length) != ANSWER_WHOLE;
 }
@@ -83,6 +91,7 @@ static bool run_probe(const struct probe *probe, struct process *process, struct
         whole = answer_read(&one, process, ANSWER_INIT_NS) == ANSWER_WHOLE &&
                 answer_add(out, one.lines.data, one.lines.end) == ANSWER_WHOLE;
     }
+
     answer_free(&one);
     return whole && buffer_bytes(&process->output) == 0;
 }
@@ -93,6 +102,7 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
     pthread_mutex_lock(&launcher->lock);
     if (self->recorded && !self->failed) /* the first run may have had fewer nodes */
         probe = &self->probe[self->probe[node].lines.count > 0 ? node : 0];
+
     if (probe != NULL && probe->expected.count == 0) {
         struct process fresh = { .in = -1, .out = -1 };
         struct err_info info;
@@ -100,10 +110,13 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
                        process_start(&fresh, launcher, self->command, &info) != ERR_NONE ||
                        !run_probe(probe, &fresh, &probe->expected) || process_has_files(&fresh);
         process_close(&fresh);
-        if (self->failed) probe = NULL;
+        if (self->failed)
+            probe = NULL;
     }
+
     pthread_mutex_unlock(&launcher->lock);
-    if (probe == NULL) return false;
+    if (probe == NULL)
+        return false;
 
     struct answer got = { .count = 0 };
     const bool same = !process_has_files(process) && run_probe(probe, process, &got) &&
@@ -119,17 +132,25 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
 void pool_take(struct pool *self, struct host *host, uint8_t node) {
     struct process *process = &host->node[node].process, idle = { .pid = 0 };
     if (process->pid != 0) { /* from its last life */
-        if (!is_like_new(self, process, node)) process_kill(process);
+        if (!is_like_new(self, process, node))
+            process_kill(process);
         return;
     }
-    if (process_has_files(process)) return; /* another process would have another folder */
+
+    if (process_has_files(process))
+        return; /* another process would have another folder */
     pthread_mutex_lock(&host->launcher->lock);
-    if (self->idle_count > 0) idle = self->idle[--self->idle_count];
+    if (self->idle_count > 0)
+        idle = self->idle[--self->idle_count];
+
     pthread_mutex_unlock(&host->launcher->lock);
-    if (idle.pid == 0) return;
+    if (idle.pid == 0)
+        return;
+
     process_close(process);
     *process = idle;
-    if (!is_like_new(self, process, node)) process_close(process);
+    if (!is_like_new(self, process, node))
+        process_close(process);
 }
 
 void pool_return(struct pool *self, struct host *host, bool records) {
@@ -140,12 +161,16 @@ void pool_return(struct pool *self, struct host *host, bool records) {
         if (host->sim.ring.err != ERR_NONE || !n->has_memory || n->mistakes != 0 ||
             n->process.pid == 0 || buffer_bytes(&n->process.output) > 0)
             continue;
+
         struct process *idle = realloc(self->idle, (self->idle_count + 1) * sizeof *idle);
-        if (idle == NULL) break;
+        if (idle == NULL)
+            break;
+
         self->idle = idle;
         idle[self->idle_count++] = n->process;
         n->process = (struct process){ .in = -1, .out = -1 };
     }
+
     pthread_mutex_unlock(&host->launcher->lock);
 }
 
@@ -153,11 +178,14 @@ void pool_free_all(struct launcher *launcher) {
     while (launcher->pools != NULL) {
         struct pool *self = launcher->pools;
         launcher->pools = self->next;
-        for (size_t i = 0; i < self->idle_count; i++) process_close(&self->idle[i]);
+        for (size_t i = 0; i < self->idle_count; i++)
+            process_close(&self->idle[i]);
+
         for (uint8_t node = 0; node < NODES_MAX; node++) {
             answer_free(&self->probe[node].lines);
             answer_free(&self->probe[node].expected);
         }
+
         free(self->idle);
         free(self);
     }

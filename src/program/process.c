@@ -46,6 +46,7 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
     posix_spawn_file_actions_t files;
     posix_spawnattr_t how;
     sigset_t blocked, restored;
+
     /* Ctrl-Z reaches the child until it has its own group.  If that stopped it before the exec, we
      * would wait in posix_spawn() for ever. */
     sigemptyset(&blocked);
@@ -57,17 +58,24 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
     posix_spawnattr_setflags(&how, (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
     posix_spawnattr_setsigmask(&how, &blocked);
     posix_spawnattr_setsigdefault(&how, &restored);
+
     /* Programs expect to block. */
     (void)fcntl(in, F_SETFL, 0);
-    if (out >= 0) (void)fcntl(out, F_SETFL, 0);
+    if (out >= 0)
+        (void)fcntl(out, F_SETFL, 0);
 
     (void)posix_spawn_file_actions_init(&files);
     int error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
                                                  O_WRONLY | O_CREAT | O_APPEND, 0600);
-    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
-    if (out < 0) out = STDERR_FILENO;
-    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
-    if (error == 0) error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
+    if (error == 0)
+        error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
+    if (out < 0)
+        out = STDERR_FILENO;
+    if (error == 0)
+        error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
+    if (error == 0)
+        error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
+
     (void)posix_spawn_file_actions_destroy(&files);
     (void)posix_spawnattr_destroy(&how);
     return error;
@@ -81,29 +89,39 @@ static bool read_process(long pid, struct process_seen *out) {
     char path[64], line[400];
     snprintf(path, sizeof path, "/proc/%ld/stat", pid);
     const int fd = pid > 0 ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0) return false;
+    if (fd < 0)
+        return false;
+
     const ssize_t length = read(fd, line, sizeof line - 1);
     close(fd);
     line[length > 0 ? length : 0] = '\0';
     const char *at = strrchr(line, ')'); /* the name may have one, too */
-    if (at == NULL || at[1] != ' ') return false;
+    if (at == NULL || at[1] != ' ')
+        return false;
 
     const char *name = line + strcspn(line, "(") + 1;
     *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
     snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
+
     for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
         const unsigned long value = strtoul(++at, NULL, 10);
-        if (i == PARENT) out->parent = (pid_t)value;
-        if (i == GROUP) out->group = (pid_t)value;
-        if (i >= FIRST_TIME && i <= LAST_TIME) out->used_ticks += value;
-        if (i == BEGIN) out->begun_ticks = value;
+        if (i == PARENT)
+            out->parent = (pid_t)value;
+        if (i == GROUP)
+            out->group = (pid_t)value;
+        if (i >= FIRST_TIME && i <= LAST_TIME)
+            out->used_ticks += value;
+        if (i == BEGIN)
+            out->begun_ticks = value;
     }
+
     return true;
 }
 
 bool process_next(DIR *proc, struct process_seen *out) {
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-        if (read_process(strtol(entry->d_name, NULL, 10), out)) return true;
+        if (read_process(strtol(entry->d_name, NULL, 10), out))
+            return true;
     }
     return false;
 }
@@ -112,13 +130,17 @@ bool process_is_busy(const struct process *self, int64_t *used_ns) {
     struct process_seen seen;
     bool runs = false;
     DIR *proc = opendir("/proc");
-    if (proc == NULL) return false;
+    if (proc == NULL)
+        return false;
+
     *used_ns = 0;
     while (process_next(proc, &seen)) {
-        if (seen.group != self->pid) continue;
+        if (seen.group != self->pid)
+            continue;
         runs |= seen.runs;
         *used_ns += (int64_t)seen.used_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
     }
+
     closedir(proc);
     return runs;
 }
@@ -180,16 +202,24 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 }
 
 void launcher_close(struct launcher *self) {
-    if (self->folder[0] == '\0') return;
+    if (self->folder[0] == '\0')
+        return;
+
     pool_free_all(self);
+
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
     char children[32] = "";
     const int fd = open(text_temp("/proc/self/task/%d/children", getpid()), O_RDONLY | O_CLOEXEC);
-    if (fd >= 0 && self->begun_ticks > 0) (void)!read(fd, children, sizeof children - 1);
-    if (fd >= 0) close(fd);
-    if (text_equal(children, text_temp("%d ", self->guard))) (void)!write(self->guard_in, ".\n", 2);
+    if (fd >= 0 && self->begun_ticks > 0)
+        (void)!read(fd, children, sizeof children - 1);
+    if (fd >= 0)
+        close(fd);
+    if (text_equal(children, text_temp("%d ", self->guard)))
+        (void)!write(self->guard_in, ".\n", 2);
+
     close(self->guard_in);
-    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR) continue;
+    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR)
+        continue;
     self->folder[0] = '\0';
 
     /* The guard misses a process that has left its group and cleared its environment.  That is our
@@ -197,17 +227,22 @@ void launcher_close(struct launcher *self) {
     DIR *proc;
     siginfo_t child;
     bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
+
     while (any && (proc = opendir("/proc")) != NULL) {
         struct process_seen seen;
         any = false;
+
         while (process_next(proc, &seen)) {
-            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks) continue;
+            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
+                continue;
             (void)kill(seen.pid, SIGKILL);
             (void)waitpid(seen.pid, NULL, WNOHANG); /* a sandbox's init ends after all others */
             any = true;
         }
+
         closedir(proc);
-        if (any) (void)sys_poll(NULL, 0, NS_PER_MS);
+        if (any)
+            (void)sys_poll(NULL, 0, NS_PER_MS);
     }
 }
 
@@ -247,15 +282,20 @@ bool process_keep_log(struct process *self, struct launcher *launcher, const cha
 }
 
 void process_trim_log(struct process *self) {
-    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX) return;
-    if (truncate(path_of(self, ".log").at, 0) == 0) self->log_begin = 0; /* it appends */
+    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX)
+        return;
+    if (truncate(path_of(self, ".log").at, 0) == 0)
+        self->log_begin = 0; /* it appends */
 }
 
 bool process_has_files(const struct process *self) {
     DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
     int entries = 0;
-    if (folder == NULL) return false;
-    while (entries <= 2 && readdir(folder) != NULL) entries++;
+    if (folder == NULL)
+        return false;
+
+    while (entries <= 2 && readdir(folder) != NULL)
+        entries++;
     closedir(folder);
     return entries > 2; /* . and .. */
 }
@@ -269,14 +309,20 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
     text_copy(line, sizeof line, command);
     snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", folder.at);
-    if (mkdir(folder.at, 0700) != 0 && errno != EEXIST) return errno;
+    if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
+        return errno;
 
     /* Our environment, then its own variables: of two with one name the shell takes the later. */
     size_t count = 0, more = 0;
-    while (environ[count] != NULL) count++;
-    for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1) more++;
+    while (environ[count] != NULL)
+        count++;
+    for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1)
+        more++;
+
     char **environment = calloc(count + more + 2, sizeof *environment);
-    if (environment == NULL) return ENOMEM;
+    if (environment == NULL)
+        return ENOMEM;
+
     memcpy(environment, environ, count * sizeof *environment);
     for (char *at = self->variables; more > 0; more--, at += strlen(at) + 1)
         environment[count++] = at;
@@ -293,8 +339,10 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
                        struct err_info *info) {
     int in[2], out[2] = { -1, -1 };
     REQUIRE(self->pid == 0);
+
     self->launcher = launcher;
-    if (self->folder == 0) self->folder = ++launcher->started;
+    if (self->folder == 0)
+        self->folder = ++launcher->started;
     self->input.begin = self->input.end = self->output.begin = self->output.end = 0;
     self->searched = 0;
     self->skips = self->frozen = false;
@@ -306,10 +354,12 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     sys_close(&out[1]);
     self->in = in[1];
     self->out = out[0];
+
     if (error == 0) {
         notify_guard(self, '+');
         return ERR_NONE;
     }
+
     self->pid = 0;
     process_hang_up(self);
     const char *what = piped ? "cannot start" : "no file descriptor left for";
@@ -318,39 +368,47 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
 }
 
 void process_freeze(struct process *self, bool frozen) {
-    if (self->pid == 0 || self->frozen == frozen) return;
+    if (self->pid == 0 || self->frozen == frozen)
+        return;
     self->frozen = frozen;
     (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
 }
 
 void process_hang_up(struct process *self) {
-    if (self->launcher == NULL) return; /* zeroed: 0 is not our pipe */
+    if (self->launcher == NULL)
+        return; /* zeroed: 0 is not our pipe */
     sys_close(&self->in);
     sys_close(&self->out);
 }
 
 static void kill_group(struct process *self) {
     (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
-    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR) continue;
+    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR)
+        continue;
     notify_guard(self, '-');
     self->pid = 0;
 }
 
 void process_reap(struct process *self) {
     siginfo_t ended = { .si_pid = 0 };
-    if (self->pid == 0) return;
+    if (self->pid == 0)
+        return;
     const int answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | WNOHANG);
-    if (answer != 0 || ended.si_pid != 0) kill_group(self);
+    if (answer != 0 || ended.si_pid != 0)
+        kill_group(self);
 }
 
 void process_kill(struct process *self) {
-    if (self->pid != 0) kill_group(self);
+    if (self->pid != 0)
+        kill_group(self);
     process_hang_up(self);
 }
 
 void process_end(struct process *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
-    if (self->pid == 0) return;
+    if (self->pid == 0)
+        return;
+
     process_freeze(self, false);
     sys_close(&self->in);
     for (process_reap(self); self->pid != 0 && sys_real_ns() < until_ns; process_reap(self))
@@ -359,7 +417,8 @@ void process_end(struct process *self, int64_t timeout_ns) {
 }
 
 void process_close(struct process *self) {
-    if (self->launcher == NULL) return;
+    if (self->launcher == NULL)
+        return;
     process_kill(self);
     free(self->input.data);
     free(self->output.data);
@@ -370,12 +429,16 @@ void process_close(struct process *self) {
 
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
-    if (self->in < 0) return true; /* it closed its stdin: it will end, or does not care */
-    if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES) return false;
+    if (self->in < 0)
+        return true; /* it closed its stdin: it will end, or does not care */
+    if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES)
+        return false;
+
     if (!buffer_add_line(input, line, length)) {
         self->no_memory = true;
         return false;
     }
+
     (void)process_flush(self);
     return true;
 }
@@ -393,6 +456,7 @@ bool process_flush(struct process *self) {
             sys_close(&self->in);
         }
     }
+
     return true;
 }
 
@@ -407,7 +471,8 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
     self->output.begin += bytes + 1;
     self->searched = 0;
     self->skips = false;
-    if (skipped || *length > PROGRAM_LINE_BYTES) return PROCESS_LONG;
+    if (skipped || *length > PROGRAM_LINE_BYTES)
+        return PROCESS_LONG;
 
     /* Two threads that print at once may put two messages on one line. */
     if (memmem(from, *length, "}{", 2) != NULL && !json_check(from, *length, &second) &&
@@ -415,6 +480,7 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
         self->output.begin -= bytes + 1 - second;
         *length = second;
     }
+
     return PROCESS_LINE;
 }
 
@@ -425,27 +491,37 @@ enum process_read process_read_line(struct process *self, const char **line, siz
         if (bytes > self->searched) {
             const char *from = output->data + output->begin;
             const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);
-            if (newline != NULL) return take_line(self, (size_t)(newline - from), line, length);
+            if (newline != NULL)
+                return take_line(self, (size_t)(newline - from), line, length);
             self->searched = bytes;
         }
+
         if (bytes > PROGRAM_LINE_BYTES + 1) {
             output->begin = output->end;
             self->searched = 0;
             self->skips = true;
             return PROCESS_LONG;
         }
-        if (self->out < 0) break;
+
+        if (self->out < 0)
+            break;
         if (!buffer_reserve(output, READ_BYTES)) {
             self->no_memory = true;
             break;
         }
+
         const ssize_t count = read(self->out, output->data + output->end, READ_BYTES);
-        if (count > 0) output->end += (size_t)count;
-        else if (count < 0 && errno == EAGAIN) break;
-        else if (count == 0 || errno != EINTR) sys_close(&self->out);
+        if (count > 0)
+            output->end += (size_t)count;
+        else if (count < 0 && errno == EAGAIN)
+            break;
+        else if (count == 0 || errno != EINTR)
+            sys_close(&self->out);
     }
+
     /* It has ended even if a process that left its group still holds its stdout. */
-    if (self->out < 0) process_reap(self);
+    if (self->out < 0)
+        process_reap(self);
     return self->pid == 0 ? PROCESS_ENDED : PROCESS_NOTHING;
 }
 
@@ -455,15 +531,19 @@ enum process_read process_read_line(struct process *self, const char **line, siz
  * blanks at their ends. */
 static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
     size_t end = *length;
-    while (end > 0 && isspace((unsigned char)log[end - 1])) end--;
-    for (*length = end; *length > 0 && log[*length - 1] != '\n';) --*length;
+    while (end > 0 && isspace((unsigned char)log[end - 1]))
+        end--;
+    for (*length = end; *length > 0 && log[*length - 1] != '\n';)
+        --*length;
+
     snprintf(out, TAIL_BYTES, "%.*s", (int)(end - *length), log + *length);
     return end > 0;
 }
 
 void stderr_last_line(const char *log, size_t length, struct text *out) {
     char line[TAIL_BYTES];
-    if (previous_line(log, &length, line)) text_add(out, line);
+    if (previous_line(log, &length, line))
+        text_add(out, line);
 }
 
 /* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note, Go all its
@@ -476,21 +556,31 @@ void stderr_exit_reason(const char *log, size_t length, struct text *out) {
         const bool panic = text_starts(line, "panic: ") || text_starts(line, "fatal error: ");
         const bool trailer = line[0] == ' ' || line[0] == '\t' || text_starts(line, "note: ") ||
                              text_starts(line, "Node.js v") || text_starts(line, "exit status ");
-        if (panic || (end == 0 && !trailer)) end = after;
-        if (panic) break;
+        if (panic || (end == 0 && !trailer))
+            end = after;
+        if (panic)
+            break;
     }
-    if (end > 0) length = end;
-    if (!previous_line(log, &length, line)) return;
+
+    if (end > 0)
+        length = end;
+    if (!previous_line(log, &length, line))
+        return;
+
     struct text reason = text_local(REASON_BYTES);
     text_add(&reason, line);
     text_add(out, reason.data);
-    if (reason.cut) text_add(out, "...");
+    if (reason.cut)
+        text_add(out, "...");
 
     /* `  File "/home/me/raft.py", line 12, in step`: the last one that is not in a library */
     while (previous_line(log, &length, line)) {
         char path[300], number[12];
-        if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2) continue;
-        if (path[0] == '<' || strstr(path, "/lib/python") != NULL) continue;
+        if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
+            continue;
+        if (path[0] == '<' || strstr(path, "/lib/python") != NULL)
+            continue;
+
         const char *slash = strrchr(path, '/');
         text_addf(out, " (%s, line %s)", slash != NULL ? slash + 1 : path, number);
         return;
@@ -501,7 +591,9 @@ void stderr_exit_reason(const char *log, size_t length, struct text *out) {
 static size_t read_tail(const struct process *self, int64_t from_byte, char tail[TAIL_BYTES]) {
     const int fd =
         self->launcher != NULL ? open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0) return 0;
+    if (fd < 0)
+        return 0;
+
     const ssize_t length =
         pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
     close(fd);
@@ -521,11 +613,15 @@ void process_describe_exit(const struct process *self, struct text *out) {
         WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
     const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
     stderr_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
+
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));
-        if (text_equal(reason.data, strsignal(number))) return; /* the shell says the same */
+        if (text_equal(reason.data, strsignal(number)))
+            return; /* the shell says the same */
     } else {
         text_addf(out, "status %d", status);
     }
-    if (reason.length > 0) text_addf(out, "; its last words: %s", reason.data);
+
+    if (reason.length > 0)
+        text_addf(out, "; its last words: %s", reason.data);
 }

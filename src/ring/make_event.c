@@ -97,11 +97,14 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
         [EFFECT_FOLLOW] = EVENT_FOLLOW,     [EFFECT_SKIP] = EVENT_SKIP,
         [EFFECT_RELEASE] = EVENT_RELEASE,
     };
-    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SEND) return false;
+    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SEND)
+        return false;
+
     if (effect->kind == EFFECT_DROP) {
         make_event_drop(out, t_us, &effect->message, envelope, node, effect->reason);
         return true;
     }
+
     make_event(out, t_us, kinds[effect->kind], node);
     out->why = effect->why;
     out->term = effect->term;
@@ -111,17 +114,21 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->hard_state.voted;
     }
+
     if (effect->kind == EFFECT_VOTE)
         out->promise_until_us = node_clock_cluster(clock, effect->until_us);
-    if (effect->kind == EFFECT_ROLE) out->role = effect->role;
+    if (effect->kind == EFFECT_ROLE)
+        out->role = effect->role;
     if (effect->kind == EFFECT_LEASE) {
         out->lease_until_us = node_clock_cluster(clock, effect->until_us);
         out->votes = effect->votes;
     }
+
     if (effect->kind == EFFECT_SKIP) {
         out->skipped = effect->to;
         out->message = effect->message.kind;
         out->origin = effect->message.origin;
     }
+
     return true;
 }

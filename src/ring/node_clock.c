@@ -13,18 +13,26 @@ static int64_t gain(const struct node_clock *self, int64_t elapsed_us) {
 }
 
 int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us) {
-    if (cluster_us == TIME_PAST || cluster_us == TIME_NEVER) return cluster_us;
+    if (cluster_us == TIME_PAST || cluster_us == TIME_NEVER)
+        return cluster_us;
+
     const int64_t elapsed_us = cluster_us - self->cluster_us;
-    if (self->ppm == 0) return self->local_us + elapsed_us;
+    if (self->ppm == 0)
+        return self->local_us + elapsed_us;
+
     return self->local_us + elapsed_us + elapsed_us / PPM_PER_ONE * self->ppm +
            divide_down(gain(self, elapsed_us), PPM_PER_ONE);
 }
 
 /* The least `elapsed` with elapsed * rate + fraction >= wanted * 10^6. */
 int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
-    if (local_us == TIME_PAST || local_us == TIME_NEVER) return local_us;
+    if (local_us == TIME_PAST || local_us == TIME_NEVER)
+        return local_us;
+
     const int64_t wanted = local_us - self->local_us, rate = PPM_PER_ONE + self->ppm;
-    if (self->ppm == 0) return self->cluster_us + wanted;
+    if (self->ppm == 0)
+        return self->cluster_us + wanted;
+
     return self->cluster_us + wanted / rate * PPM_PER_ONE -
            divide_down(self->fraction - wanted % rate * PPM_PER_ONE, rate);
 }

@@ -38,18 +38,23 @@ static void list_steps(struct fault_search *self, const struct state *state) {
     const uint8_t nodes = state->elect.nodes, leader = state_leader(state, self->t_us);
     struct command split = { .kind = COMMAND_PARTITION, .group_count = 2 };
     struct fault *step = self->step;
+
     for (int i = 0; i < nodes; i++) {
         const uint8_t x = (uint8_t)((leader == NODE_NONE ? i : leader + i) % nodes);
         for (size_t k = 0; k < COUNT_OF(at_one); k++)
             step++->command = command_for(at_one[k], set_of(x));
         split.group[0] = set_with(split.group[0], x);
         split.group[1] = set_minus(set_all(nodes), split.group[0]);
-        if (i > 0 && i < nodes / 2) step++->command = split;
+        if (i > 0 && i < nodes / 2)
+            step++->command = split;
+
         struct command cut = { .kind = COMMAND_CUT, .from = x, .one_way = true };
         for (; cut.to < nodes; cut.to++) {
-            if (cut.to != x) step++->command = cut;
+            if (cut.to != x)
+                step++->command = cut;
         }
     }
+
     for (size_t k = 0; k < COUNT_OF(at_all); k++)
         step++->command = command_for(at_all[k], set_all(nodes));
     for (size_t k = 0; k < COUNT_OF(waits_us); k++)
@@ -67,11 +72,15 @@ static bool rewind_ring(struct fault_search *self) {
         session->monitor = self->monitor;
         return true;
     }
+
     (void)session_close(session);
     if (self->past->first > 0)
         return err_describe(&session->info, false, "the beginning is forgotten");
-    if (!session_fork(session, self->parent, self->past, self->count, self->t_us)) return false;
-    while (session_next(session, false, &event) == ENGINE_EVENT) continue; /* of this instant */
+    if (!session_fork(session, self->parent, self->past, self->count, self->t_us))
+        return false;
+
+    while (session_next(session, false, &event) == ENGINE_EVENT)
+        continue; /* of this instant */
     session->monitor.to = NULL;
     session->monitor.judged = ~self->ignored;
     session->monitor.verdict.violations = session->monitor.expected = 0;
@@ -81,6 +90,7 @@ static bool rewind_ring(struct fault_search *self) {
     if (subject_info[session->header.subject].runs_command)
         self->work += (uint64_t)session->header.elect.nodes * PROGRAM_START_WORK +
                       self->count * PROGRAM_EVENT_WORK;
+
     return !session->ended;
 }
 
@@ -93,9 +103,11 @@ static bool run_to(struct fault_search *self, int64_t until_us) {
     while (monitor->verdict.violations == 0 && sim->ring.err == ERR_NONE &&
            (monitor->seq - self->monitor.seq) * weight < WAY_WORK_MAX) {
         const uint64_t seq = monitor->seq;
-        if (!sim_step(sim, until_us, &monitor->sink)) return true;
+        if (!sim_step(sim, until_us, &monitor->sink))
+            return true;
         self->work += (monitor->seq - seq) * weight;
     }
+
     return false;
 }
 
@@ -106,27 +118,38 @@ static int play(struct fault_search *self, bool strict) {
     struct monitor *monitor = &self->session.monitor;
     const int count = way->count;
     const int64_t end_us = self->t_us + way->end_us + FAULTS_MAX;
-    if (!rewind_ring(self)) self->stage = FAULT_SEARCH_FAILED;
-    if (self->stage == FAULT_SEARCH_FAILED) return 0;
+    if (!rewind_ring(self))
+        self->stage = FAULT_SEARCH_FAILED;
+    if (self->stage == FAULT_SEARCH_FAILED)
+        return 0;
 
     struct sim *sim = self->session.engine.sim;
     way->count = 0;
     for (int i = 0; i < count; i++) {
         struct fault fault = way->fault[i];
-        if (!run_to(self, self->t_us + fault.at_us + way->count + 1)) break;
+        if (!run_to(self, self->t_us + fault.at_us + way->count + 1))
+            break;
+
         const uint8_t leader = state_leader(&monitor->state, sim->ring.now_us);
-        if (fault.at_leader && leader != NODE_NONE) fault.command.who = set_of(leader);
+        if (fault.at_leader && leader != NODE_NONE)
+            fault.command.who = set_of(leader);
         const bool waits = fault.command.kind == COMMAND_NOTE;
         const bool idle = state_reflects(&monitor->state, &fault.command);
-        if (strict && (waits ? i == count - 1 : idle)) return i;
-        if (waits || idle) continue;
+        if (strict && (waits ? i == count - 1 : idle))
+            return i;
+        if (waits || idle)
+            continue;
+
         way->fault[way->count++] = (struct fault){ fault.at_us, .command = fault.command };
         sim_command(sim, &fault.command, &monitor->sink);
     }
+
     bool whole = run_to(self, end_us); /* and on, until the judges have no open question */
     while (whole && sim->ring.now_us <= monitor_open_us(monitor, end_us))
         whole = run_to(self, time_min(sim_next_us(sim), sim->ring.now_us + US_PER_S));
-    if (whole) monitor_time(monitor, sim->ring.now_us);
+    if (whole)
+        monitor_time(monitor, sim->ring.now_us);
+
     self->gaps |= strict && !whole;
     self->tried++;
 
@@ -140,6 +163,7 @@ static int play(struct fault_search *self, bool strict) {
         self->stage = way->count > 0 ? FAULT_SEARCH_SHRINKING : FAULT_SEARCH_FOUND;
         self->in_vain = 0;
     }
+
     return count - 1;
 }
 
@@ -150,11 +174,15 @@ static void try_in_order(struct fault_search *self, const struct timers *timers)
         way->fault[way->count] = self->step[self->chosen[way->count]];
         way->fault[way->count].at_us = at_us += way->fault[way->count].at_us;
     }
+
     way->end_us = at_us + timers_recovery_us(timers);
     int at = play(self, true); /* all ways that begin like this up to `at` are done */
-    while (at >= 0 && ++self->chosen[at] == self->step_count) self->chosen[at--] = 0;
-    if (at < 0 && !self->gaps) self->covered = self->depth;
-    if (at < 0) self->depth++;
+    while (at >= 0 && ++self->chosen[at] == self->step_count)
+        self->chosen[at--] = 0;
+    if (at < 0 && !self->gaps)
+        self->covered = self->depth;
+    if (at < 0)
+        self->depth++;
 }
 
 static void try_at_random(struct fault_search *self, const struct trace_header *header) {
@@ -184,38 +212,52 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
     const int at = way->count - 1 - self->edit % way->count;
     const int64_t wait_us = way->fault[at].at_us - (at > 0 ? way->fault[at - 1].at_us : 0);
     int64_t saved_us = edit == DROP_WITH_WAIT || edit == NO_WAIT ? wait_us : 0;
-    if (edit == HALF_WAIT) saved_us = wait_us / US_PER_MS / 2 * US_PER_MS;
-    for (int i = at; i < way->count; i++) way->fault[i].at_us -= saved_us;
+    if (edit == HALF_WAIT)
+        saved_us = wait_us / US_PER_MS / 2 * US_PER_MS;
+    for (int i = at; i < way->count; i++)
+        way->fault[i].at_us -= saved_us;
 
     struct command *command = &way->fault[at].command;
     const uint8_t node = (uint8_t)(edit - SPARE_NODE);
     const bool spares =
         edit >= SPARE_NODE && set_has(command->who, node) && set_count(command->who) > 1;
-    if (spares) command->who = set_without(command->who, node);
-    if (edit <= DROP) command->kind = COMMAND_NOTE;
-    if (++self->in_vain >= edits) self->stage = FAULT_SEARCH_FOUND;
-    if (saved_us > 0 || (edit == DROP && way->count > 1) || spares) (void)play(self, false);
+    if (spares)
+        command->who = set_without(command->who, node);
+    if (edit <= DROP)
+        command->kind = COMMAND_NOTE;
+    if (++self->in_vain >= edits)
+        self->stage = FAULT_SEARCH_FOUND;
+    if (saved_us > 0 || (edit == DROP && way->count > 1) || spares)
+        (void)play(self, false);
 }
 
 void fault_search_try(struct fault_search *self) {
     const struct trace_header *header = &self->parent->header;
     const uint64_t due = HEAD_START_WORK + self->drawn_work * 4 / 3;
     REQUIRE(self->stage < FAULT_SEARCH_FOUND && self->depth < FAULT_SEARCH_DEPTH_MAX);
-    if (self->stage == FAULT_SEARCH_SHRINKING) try_shorter(self, header->elect.nodes);
-    else if (self->depth > 1 && self->work >= due) try_at_random(self, header);
-    else try_in_order(self, &header->elect.timers);
+
+    if (self->stage == FAULT_SEARCH_SHRINKING)
+        try_shorter(self, header->elect.nodes);
+    else if (self->depth > 1 && self->work >= due)
+        try_at_random(self, header);
+    else
+        try_in_order(self, &header->elect.timers);
 }
 
 void fault_search_describe(const struct fault_search *self, struct text *out) {
     int64_t at_us = 0;
     for (int i = 0; i < self->best.count; at_us = self->best.fault[i++].at_us) {
         const struct fault *fault = &self->best.fault[i];
-        if (i > 0) text_add(out, ", ");
+        if (i > 0)
+            text_add(out, ", ");
         if (fault->at_us > at_us)
             text_addf(out, "wait %s, ", short_time(fault->at_us - at_us).data);
         command_print(&fault->command, out);
     }
+
     const int64_t rest_us = self->broken_us - self->t_us - at_us - self->best.count;
-    if (self->best.count == 0) text_addf(out, "just wait %s", short_time(rest_us).data);
-    else if (rest_us > 0) text_addf(out, ", wait %s", short_time(rest_us).data);
+    if (self->best.count == 0)
+        text_addf(out, "just wait %s", short_time(rest_us).data);
+    else if (rest_us > 0)
+        text_addf(out, ", wait %s", short_time(rest_us).data);
 }

@@ -56,8 +56,10 @@ enum err follow_rebuild(struct follow *self, struct trace_header *header) {
 }
 
 bool follow_next(struct follow *self, struct event *out) {
-    if (growing_next(self->growing, out)) return true;
-    if (self->taken) return false;
+    if (growing_next(self->growing, out))
+        return true;
+    if (self->taken)
+        return false;
 
     /* Schedule the next rebuild only now, so that the consumer's work counts too.  The very first
      * lines are shown at once. */
@@ -73,12 +75,17 @@ bool follow_describe(const struct follow *self, uint8_t selected, struct text *o
     int ended = 0;
     for (const struct feed *feed = self->feeds.feed; feed < self->feeds.feed + self->feeds.count;
          feed++) {
-        if (!feed->ended) continue;
+        if (!feed->ended)
+            continue;
         if (ended++ == 0 || growing_member(self->growing, feed->name) == selected)
             shown_feed = feed;
     }
-    if (ended > 1) text_addf(out, "%d have ended; ", ended);
-    if (shown_feed == NULL) return growing_describe_waiting(self->growing, out);
+
+    if (ended > 1)
+        text_addf(out, "%d have ended; ", ended);
+    if (shown_feed == NULL)
+        return growing_describe_waiting(self->growing, out);
+
     feeds_describe_end(shown_feed, out);
     return true;
 }
@@ -95,13 +102,15 @@ enum err follow_open(struct follow **out, const struct recording_source *source,
     static const struct feed_shell shell = { &programs_launcher, programs_open, programs_on_path };
     struct follow *self = calloc(1, sizeof *self);
     *out = self;
-    if (self == NULL) return ERR_NO_MEMORY;
+    if (self == NULL)
+        return ERR_NO_MEMORY;
 
     enum err err = logs_load(&self->reader, source->rules, NULL, 0, info);
     if (err == ERR_NONE)
         err =
             feeds_open(&self->feeds, self->reader, &shell, source->paths, source->path_count, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
 
     self->growing = growing_open(self->reader, &source->analysis);
     return self->growing != NULL ? follow_rebuild(self, header) : ERR_NO_MEMORY;

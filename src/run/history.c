@@ -49,15 +49,18 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     _Static_assert(sizeof events->kind == sizeof(uint32_t), "kind shares its word with nothing");
     static uint32_t last[EVENT_COUNT + 1][WORDS];
     memset(last, 0, sizeof last);
+
     for (int i = 0; i < HISTORY_BLOCK; i++) {
         const enum event_kind kind = events[i].kind;
         uint32_t word[WORDS], *before = last[kind];
         memcpy(word, &events[i], sizeof word);
+
         for (int j = 0; j < WORDS; j++) {
             const uint32_t was = word[j];
             word[j] = back ? was + before[j] : was - before[j];
             before[j] = back ? word[j] : was;
         }
+
         memcpy(&events[i], word, sizeof word);
         events[i].kind = kind;
     }
@@ -73,7 +76,9 @@ static const struct block *block_of(const struct history *self, size_t number) {
 /* False: no block is full. */
 static bool forget_oldest(struct history *self) {
     const struct block *oldest = block_of(self, self->first);
-    if (oldest == &self->store->filling) return false;
+    if (oldest == &self->store->filling)
+        return false;
+
     self->bytes -= oldest->bytes;
     free(oldest->packed);
     self->store->full.begin += sizeof *oldest;
@@ -87,13 +92,16 @@ static bool pack_block(struct history *self) {
     struct block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
     void *room = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
-    if (room == NULL) return false;
+    if (room == NULL)
+        return false;
+
     block.bytes = ZSTD_compress(room, most, &store->open, sizeof store->open, LEVEL);
     block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(room, block.bytes);
     if (block.packed == NULL) {
         free(room);
         return false;
     }
+
     self->bytes += block.bytes;
     return buffer_add(&store->full, &block, sizeof block); /* it has room */
 }
@@ -114,7 +122,9 @@ static void take_snapshot(const struct history *self) {
 static const struct contents *contents_of(const struct history *self, size_t number) {
     struct history_store *store = self->store;
     const struct block *block = block_of(self, number);
-    if (block == &store->filling) return &store->open;
+    if (block == &store->filling)
+        return &store->open;
+
     struct cached *cached = &store->cached[number / HISTORY_BLOCK % CACHED];
     const size_t end = number - number % HISTORY_BLOCK + HISTORY_BLOCK;
     if (cached->end != end) {
@@ -123,16 +133,21 @@ static const struct contents *contents_of(const struct history *self, size_t num
         subtract(cached->contents.event, true);
         cached->end = end;
     }
+
     return &cached->contents;
 }
 
 enum history_find history_kind(const struct event *event) {
     switch (event->kind) {
-    case EVENT_WRITE: return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
-    case EVENT_LOG: return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
-    case EVENT_SKIP: return HISTORY_LOSSES;
+    case EVENT_WRITE:
+        return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
+    case EVENT_LOG:
+        return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
+    case EVENT_SKIP:
+        return HISTORY_LOSSES;
     case EVENT_DROP:
-        if (event->message == MESSAGE_HOPACK || event->routine) return HISTORY_ROUTINE;
+        if (event->message == MESSAGE_HOPACK || event->routine)
+            return HISTORY_ROUTINE;
         return drop_table[event->reason].arrived ? HISTORY_REFUSALS : HISTORY_LOSSES;
     default:
         return (event_info[event->kind].traits & IS_ROUTINE) != 0 ? HISTORY_ROUTINE : HISTORY_TURNS;
@@ -143,7 +158,9 @@ bool history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
     struct history_store *store = calloc(1, sizeof *store);
     *self = (struct history){ .run = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
-    if (store == NULL) return false;
+    if (store == NULL)
+        return false;
+
     state_init(&store->state, header);
     view_init(&store->newest, header, &store->state);
     return true;
@@ -151,8 +168,11 @@ bool history_open(struct history *self, const struct trace_header *header) {
 
 void history_close(struct history *self) {
     struct history_store *store = self->store;
-    if (store == NULL) return;
-    while (forget_oldest(self)) continue;
+    if (store == NULL)
+        return;
+
+    while (forget_oldest(self))
+        continue;
     free(store->full.data);
     free(store);
     self->store = NULL;
@@ -165,18 +185,21 @@ void history_add(struct history *self, const struct event *event) {
         take_snapshot(self);
         store->filling.from_us = event->t_us;
     }
+
     self->count++;
     store->filling.kinds |= history_kind(event);
     store->open.event[at] = *event;
     view_event(&store->newest, event);
     state_event(&store->state, event);
-    if (at < HISTORY_BLOCK - 1) return;
+    if (at < HISTORY_BLOCK - 1)
+        return;
 
     subtract(store->open.event, false);
     while (self->first < self->count && !pack_block(self)) {
         if (!forget_oldest(self))
             self->first = self->count; /* no memory even for this block alone */
     }
+
     while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK < self->count)
         (void)forget_oldest(self);
     store->filling = (struct block){ 0 };
@@ -193,11 +216,16 @@ size_t history_until(const struct history *self, int64_t t_us) {
     while (low < high) { /* unpacks only the block that has the answer */
         const size_t half = low + (high - low) / 2;
         const size_t begin = half - half % HISTORY_BLOCK, end = begin + HISTORY_BLOCK;
-        if (block_of(self, half)->from_us > t_us) high = begin;
-        else if (end < self->count && block_of(self, end)->from_us <= t_us) low = end;
-        else if (contents_of(self, half)->event[half - begin].t_us <= t_us) low = half + 1;
-        else high = half;
+        if (block_of(self, half)->from_us > t_us)
+            high = begin;
+        else if (end < self->count && block_of(self, end)->from_us <= t_us)
+            low = end;
+        else if (contents_of(self, half)->event[half - begin].t_us <= t_us)
+            low = half + 1;
+        else
+            high = half;
     }
+
     return low;
 }
 
@@ -212,36 +240,46 @@ const struct view *history_newest(const struct history *self) {
 const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
     const size_t begin = number - number % HISTORY_BLOCK;
     REQUIRE(number >= self->first && number <= self->count);
+
     if (at->run != self->run || at->number < begin || at->number > number) {
-        if (begin == self->count) take_snapshot(self);
+        if (begin == self->count)
+            take_snapshot(self);
         *at = contents_of(self, begin)->before;
         at->view.state = &at->state;
     }
-    if (at->number == number) return &at->view;
+
+    if (at->number == number)
+        return &at->view;
+
     const struct event *events = contents_of(self, begin)->event;
     while (at->number < number) {
         const struct event *event = &events[at->number++ % HISTORY_BLOCK];
         view_event(&at->view, event);
         state_event(&at->state, event);
     }
+
     return &at->view;
 }
 
 size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
                     struct event *out) {
-    if (number < self->first) number = self->first;
+    if (number < self->first)
+        number = self->first;
     while (forward ? number < self->count : number > self->first) {
         const size_t at = forward ? number : number - 1;
         if ((block_of(self, at)->kinds & wanted) == 0) {
             number = at - at % HISTORY_BLOCK + (forward ? HISTORY_BLOCK : 0);
             continue;
         }
+
         const struct event *event = &contents_of(self, at)->event[at % HISTORY_BLOCK];
         if ((history_kind(event) & wanted) != 0) {
             *out = *event;
             return at;
         }
+
         number = forward ? at + 1 : at;
     }
+
     return self->count;
 }

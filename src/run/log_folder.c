@@ -19,7 +19,8 @@
 
 static void name_logs(struct log_folder logs, const char *run, struct text *out) {
     text_add(out, logs.path);
-    if (run != NULL) output_trace_name("/%", run, out);
+    if (run != NULL)
+        output_trace_name("/%", run, out);
 }
 
 /* The next file that a run may have left, also one of more nodes: A.log, A.sentinel.log. */
@@ -30,6 +31,7 @@ static const char *next_log(DIR *folder) {
             fnmatch("*.log", file->d_name, 0) == 0)
             return file->d_name;
     }
+
     return NULL;
 }
 
@@ -37,21 +39,25 @@ enum err log_folder_check(struct log_folder logs, const char *run,
                           const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     enum err err = ERR_NONE;
-    if (logs.path == NULL) return ERR_NONE;
+    if (logs.path == NULL)
+        return ERR_NONE;
     if (!subject_info[header->subject].has_sandbox)
         return err_describe(info, ERR_USAGE,
                             "--logs is about real systems (ringleader list systems)");
+
     name_logs(logs, run, &path);
     DIR *folder = opendir(path.data);
     if (folder == NULL)
         return errno == ENOENT ? ERR_NONE
                                : output_refuse(path.data, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                                strerror(errno), info);
+
     const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
         err = err_describe(info, ERR_USAGE,
                            "--logs: %.200s has %.60s already; name another folder, or add --force",
                            path.data, log);
+
     closedir(folder);
     return err;
 }
@@ -61,19 +67,24 @@ enum err log_folder_open(struct log_folder logs, const char *run, struct trace_h
     struct text path = text_local(PATH_MAX);
     char whole[PATH_MAX];
     enum err err = log_folder_check(logs, run, header, info);
-    if (err != ERR_NONE || logs.path == NULL) return err;
+    if (err != ERR_NONE || logs.path == NULL)
+        return err;
+
     name_logs(logs, run, &path);
     const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
                       (mkdir(path.data, 0777) == 0 || errno == EEXIST);
     DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;
-    if (folder == NULL) return output_refuse(path.data, ERR_WRITE, strerror(errno), info);
+    if (folder == NULL)
+        return output_refuse(path.data, ERR_WRITE, strerror(errno), info);
     if (strlen(whole) >= sizeof header->log_folder)
         err = output_refuse(path.data, ERR_WRITE, strerror(ENAMETOOLONG), info);
+
     for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
         if (unlinkat(dirfd(folder), log, 0) != 0)
             err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.data, log,
                                strerror(errno));
     }
+
     closedir(folder);
     text_copy(header->log_folder, sizeof header->log_folder, whole);
     return err;

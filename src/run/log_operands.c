@@ -16,7 +16,8 @@
 /* Can the path be read only once?  What does not exist gets its error as a file. */
 static bool is_pipe(const char *path) {
     struct stat about;
-    if (text_equal(path, "-")) return true;
+    if (text_equal(path, "-"))
+        return true;
     return stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode);
 }
 
@@ -51,14 +52,17 @@ enum err log_operands_read(struct log_reader **reader, const struct recording_so
 
         enum content content;
         err = trace_or_logs_peek(pipe, path, &content, info);
-        if (err != ERR_NONE) return err;
+        if (err != ERR_NONE)
+            return err;
         if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
             *trace = pipe->path;
-            if (i == 0) return ERR_NONE;
+            if (i == 0)
+                return ERR_NONE;
             return err_describe(info, ERR_USAGE,
                                 "%.150s is a trace and %.150s is not: name either a trace or logs",
                                 *trace, source->paths[0]);
         }
+
         err = read_pipe(*reader, source, i, pipe, info);
     }
 

@@ -39,15 +39,19 @@ static bool is_executable(const char *path) {
 
 bool programs_on_path(const char *word) {
     const char *folder = getenv("PATH");
-    if (folder == NULL) return true; /* the shell has a default */
+    if (folder == NULL)
+        return true; /* the shell has a default */
     while (*folder != '\0') {
         char path[2 * PATH_MAX];
         const int length = (int)strcspn(folder, ":");
         const int written =
             snprintf(path, sizeof path, "%.*s/%s", length, length > 0 ? folder : ".", word);
-        if (written < (int)sizeof path && is_executable(path)) return true;
+        if (written < (int)sizeof path && is_executable(path))
+            return true;
+
         folder += length + (folder[length] == ':');
     }
+
     return false;
 }
 
@@ -60,9 +64,12 @@ static bool program_name(const char *command, char word[PATH_MAX]) {
     struct text text = text_in(word, PATH_MAX);
     command += strspn(command, " \t\n");
     text_add_n(&text, command, strcspn(command, " \t\n"));
+
     for (size_t i = 0; i < COUNT_OF(of_shell); i++) {
-        if (text_equal(word, of_shell[i])) return false;
+        if (text_equal(word, of_shell[i]))
+            return false;
     }
+
     return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
@@ -88,11 +95,15 @@ static enum err check_file(const char *path, struct err_info *info) {
 
     /* Without "#!" the shell would run a Python file as its own script. */
     FILE *file = is_python(path) ? fopen(path, "re") : NULL;
-    if (file == NULL) return ERR_NONE;
+    if (file == NULL)
+        return ERR_NONE;
+
     char begin[3];
     const bool shebang = fgets(begin, sizeof begin, file) != NULL && text_equal(begin, "#!");
     fclose(file);
-    if (shebang) return ERR_NONE;
+    if (shebang)
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE,
                         "`%s` does not say what runs it: its first line should be "
                         "`#!/usr/bin/env python3` (or run `python3 %s`)",
@@ -104,18 +115,24 @@ enum err programs_find(const char *command, struct err_info *info) {
     char word[PATH_MAX];
     if (program != NULL) {
         const char *tool = is_c(program) ? "cc" : "python3";
-        if (programs_on_path(tool)) return ERR_NONE;
+        if (programs_on_path(tool))
+            return ERR_NONE;
         return err_describe(info, ERR_USAGE, "`%s` needs %s, which is not installed", program->name,
                             tool);
     }
-    if (!program_name(command, word)) return ERR_NONE;
-    if (strchr(word, '/') != NULL) return check_file(word, info);
+
+    if (!program_name(command, word))
+        return ERR_NONE;
+    if (strchr(word, '/') != NULL)
+        return check_file(word, info);
     if (programs_on_path(word)) { /* in `python3 raft.py` the script may be missing */
         const char *script = strstr(command, word) + strlen(word);
         const bool python = text_starts(word, "python") && program_name(script, word);
-        if (!python || !is_python(word) || access(word, F_OK) == 0) return ERR_NONE;
+        if (!python || !is_python(word) || access(word, F_OK) == 0)
+            return ERR_NONE;
         return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
     }
+
     if (access(word, F_OK) == 0)
         return err_describe(info, ERR_USAGE,
                             "there is no program `%s`; the file in this folder is `./%s`", word,
@@ -127,10 +144,13 @@ enum err programs_find(const char *command, struct err_info *info) {
         names[count++] = i < gallery_count ? gallery[i].name : systems[i - gallery_count].name;
     const char *near = text_nearest(word, names, (size_t)count);
     for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) { /* postgres */
-        if (strcasestr(systems[i].title, word) != NULL) near = systems[i].name;
+        if (strcasestr(systems[i].title, word) != NULL)
+            near = systems[i].name;
     }
+
     if (near == NULL || text_equal(near, word))
         return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
+
     return err_describe(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word,
                         near, gallery_find(near) != NULL ? " (ringleader list nodes)" : "");
 }
@@ -146,7 +166,8 @@ void programs_from_trace(const char *command) {
 }
 
 enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
-    if (!text_equal(command, untrusted) || text_equal(command, trusted)) return ERR_NONE;
+    if (!text_equal(command, untrusted) || text_equal(command, trusted))
+        return ERR_NONE;
     return err_describe(info, ERR_USAGE,
                         "a trace does not choose what is run here: ringleader replay TRACE -- %s",
                         command);
@@ -163,9 +184,12 @@ enum err programs_refuse_system(struct err_info *info) {
 enum err programs_open(struct err_info *info) {
     const char *folder = getenv("TMPDIR");
     enum err err = ERR_NONE;
-    if (folder == NULL || folder[0] != '/') folder = "/tmp";
+    if (folder == NULL || folder[0] != '/')
+        folder = "/tmp";
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    if (programs_launcher.folder[0] == '\0') err = launcher_open(&programs_launcher, folder, info);
+    if (programs_launcher.folder[0] == '\0')
+        err = launcher_open(&programs_launcher, folder, info);
+
     ENSURE(pthread_mutex_unlock(&lock) == 0);
     return err;
 }
@@ -177,10 +201,12 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
     FILE *out = written ? NULL : fopen(path->data, "we");
+
     if (out != NULL) {
         print_lines(out, file->bytes);
         written = fclose(out) == 0;
     }
+
     ENSURE(pthread_mutex_unlock(&lock) == 0);
     return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
 }
@@ -188,11 +214,16 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
-    if (subject_info[header->subject].runs_in_real_time) return programs_refuse_system(info);
-    if (wanted[0] == '\0') return programs_refuse_untrusted(named, info);
+    if (subject_info[header->subject].runs_in_real_time)
+        return programs_refuse_system(info);
+    if (wanted[0] == '\0')
+        return programs_refuse_untrusted(named, info);
+
     enum err err = programs_find(wanted, info);
-    if (err == ERR_NONE) err = programs_open(info);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = programs_open(info);
+    if (err != ERR_NONE)
+        return err;
 
     const struct builtin *program = gallery_find(wanted);
     if (program == NULL) { /* a simple command replaces the shell that starts it */
@@ -201,6 +232,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
         snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", wanted);
         return ERR_NONE;
     }
+
     const char *folder = programs_launcher.folder, *name = program->name;
     const char *arguments = wanted + strlen(name);
     if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
@@ -215,6 +247,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
                  "exec \"$p\" -S '%s/%s.py'%s",
                  folder, folder, name, arguments);
     }
+
     struct text path = text_local(300);
     return programs_unpack(program, is_c(program) ? ".c" : ".py", &path, info);
 }
@@ -231,7 +264,8 @@ void programs_first_seed(uint64_t seed) {
 }
 
 void programs_end_twins(uint64_t seed) {
-    if (!twins.by_seed || seed != twins.seed) return;
+    if (!twins.by_seed || seed != twins.seed)
+        return;
     twins.done = true; /* first, so that no other run takes itself for the first */
     twins.by_seed = false;
 }

@@ -41,11 +41,16 @@ static bool means_settings(const char *words) {
     const char *known[SETTING_COUNT];
     struct text word = text_local(NAME_BYTES);
     text_add_n(&word, words, strcspn(words, " =,+"));
+
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         known[i] = setting_word((enum setting)i);
-        if (word.length == 0 || text_equal(known[i], word.data)) return true;
+        if (word.length == 0 || text_equal(known[i], word.data))
+            return true;
     }
-    if (gallery_find(words) != NULL || system_find(words) != NULL) return false;
+
+    if (gallery_find(words) != NULL || system_find(words) != NULL)
+        return false;
+
     return strpbrk(word.data, "/.") == NULL && !programs_on_path(word.data) &&
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
@@ -59,27 +64,33 @@ bool second_parse(struct settings *over, const char *words, struct statement_err
         settings_init(over);
         return settings_set(over, SETTING_PROGRAM, rest, error);
     }
+
     if (!settings_parse(over, rest, error)) {
         error->column += (uint32_t)(rest - words);
         return false;
     }
-    if (built_in) over->given |= 1u << SETTING_PROGRAM;
+
+    if (built_in)
+        over->given |= 1u << SETTING_PROGRAM;
     return true;
 }
 
 /* The settings of the first run's nodes that do not apply to the nodes of `all`. */
 static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
     const struct builtin *system = system_find(all->programs.command);
-    if (!settings_run_program(all)) return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS;
+    if (!settings_run_program(all))
+        return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS;
     if (system != NULL && system != system_find(first->programs.command))
         return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
                1u << SETTING_OVERLAP;
+
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
 
 bool second_header(const struct trace_header *first, struct settings *over,
                    struct trace_header *out, struct err_info *why) {
     const struct elect_config *elect = &first->elect;
+
     /* `quorum none` next to a program can only mean the built-in election. */
     if (first->subject == SUBJECT_PROGRAM && (over->given & SETTINGS_OF_ELECTION) != 0)
         over->given |= 1u << SETTING_PROGRAM;
@@ -98,6 +109,7 @@ bool second_header(const struct trace_header *first, struct settings *over,
     /* Keep the first run's timers, so that nothing else differs.  If they do not fit (another hop,
      * more nodes), derive all but the heartbeat, and then that, too. */
     struct diagnostics wrong;
+
     for (int attempt = 0; attempt < 3; attempt++) {
         struct settings all;
         struct timers *timers = &all.timers;
@@ -105,19 +117,26 @@ bool second_header(const struct trace_header *first, struct settings *over,
         if (attempt > 0)
             timers->hop_timeout_us = timers->lease_us = timers->promise_us =
                 timers->pre_vote_interval_us = 0;
-        if (attempt > 1) timers->heartbeat_us = 0;
-        if (settings_have(over, SETTING_NODES)) all.ring.count = 0;
+        if (attempt > 1)
+            timers->heartbeat_us = 0;
+        if (settings_have(over, SETTING_NODES))
+            all.ring.count = 0;
+
         settings_override(&all, over);
         all.given &= ~(not_inherited(first, &all) & ~over->given);
 
         if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
             return err_describe(
                 why, false, "a real system runs only beside a real one; see ringleader compare");
-        if (!setup_header(&all, NULL, NULL, out, &wrong)) continue;
+        if (!setup_header(&all, NULL, NULL, out, &wrong))
+            continue;
+
         text_copy(out->scenario, sizeof out->scenario, first->scenario);
-        if (!subject_info[first->subject].runs_in_real_time) out->engine = ENGINE_SIM;
+        if (!subject_info[first->subject].runs_in_real_time)
+            out->engine = ENGINE_SIM;
         return true;
     }
+
     *why = wrong.first;
     return false;
 }
@@ -132,9 +151,12 @@ void second_label(const struct second_run *self, bool second, struct text *out) 
     const size_t begin = out->length;
     if (settings_have(&self->over, SETTING_PROGRAM))
         text_addf(out, "%s", program ? all.programs.command : BUILT_IN);
+
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (((self->over.given & ~hidden) >> i & 1) == 0) continue;
-        if (out->length > begin) text_add(out, ", ");
+        if (((self->over.given & ~hidden) >> i & 1) == 0)
+            continue;
+        if (out->length > begin)
+            text_add(out, ", ");
         setting_print(&all, (enum setting)i, out);
     }
 }
@@ -148,7 +170,8 @@ static bool restart(struct second_run *self, struct err_info *why) {
     self->followed = 0;
     self->paired_us = TIME_PAST;
     self->impaired = SET_EMPTY;
-    for (uint8_t i = 0; i < NODES_MAX; i++) self->partners.of[i] = i;
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        self->partners.of[i] = i;
     if (!history_open(&self->history, &self->header))
         return err_describe(why, false, "out of memory");
 
@@ -164,19 +187,23 @@ struct second_run *second_open(const struct trace_header *first, const struct se
                                struct err_info *why) {
     struct second_run *self = calloc(1, sizeof *self);
     err_info_describe(why, "out of memory");
-    if (self == NULL) return NULL;
+    if (self == NULL)
+        return NULL;
+
     self->first = *first;
     self->over = *over;
     if (!second_header(first, &self->over, &self->header, why) || !restart(self, why)) {
         second_close(self);
         return NULL;
     }
+
     self->left = self->header.elect.policy == QUORUM_NONE && first->elect.policy != QUORUM_NONE;
     return self;
 }
 
 void second_close(struct second_run *self) {
-    if (self == NULL) return;
+    if (self == NULL)
+        return;
     (void)session_close(&self->session);
     history_close(&self->history);
     free(self);
@@ -189,16 +216,21 @@ static void pair(const struct second_run *self, const struct state *second, uint
                  uint8_t partner, struct partners *partners) {
     const struct node_set healthy = set_minus(state_awake(second), self->impaired);
     const uint8_t old = partners->of[node];
-    if (!set_has(healthy, old) || !set_has(healthy, partner)) return;
+    if (!set_has(healthy, old) || !set_has(healthy, partner))
+        return;
+
     for (uint8_t i = 0; i < second->elect.nodes; i++) {
         uint8_t swapped = i == old ? partner : i;
-        if (i == partner) swapped = old;
+        if (i == partner)
+            swapped = old;
         if (state_reaches(second, old, i) != state_reaches(second, partner, swapped) ||
             state_reaches(second, i, old) != state_reaches(second, swapped, partner))
             return;
     }
+
     uint8_t other = 0;
-    while (partners->of[other] != partner) other++;
+    while (partners->of[other] != partner)
+        other++;
     partners->of[other] = old;
     partners->of[node] = partner;
 }
@@ -209,25 +241,30 @@ struct partners second_partners(const struct second_run *self, const struct stat
     struct partners partners = self->partners;
     const int64_t its_us = second_time_us(self, now_us);
     const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
-    for (uint8_t i = 0; i < second->elect.nodes; i++) pair(self, second, i, i, &partners);
+    for (uint8_t i = 0; i < second->elect.nodes; i++)
+        pair(self, second, i, i, &partners);
     if (leader != NODE_NONE && its_leader != NODE_NONE &&
         !state_leads(second, partners.of[leader], its_us))
         pair(self, second, leader, its_leader, &partners);
+
     return partners;
 }
 
 static struct node_set partners_of(const struct partners *self, struct node_set nodes) {
     struct node_set partners = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(nodes, i)) partners = set_with(partners, self->of[i]);
+        if (set_has(nodes, i))
+            partners = set_with(partners, self->of[i]);
     }
     return partners;
 }
 
 void partners_apply(const struct partners *self, struct command *command) {
     command->who = partners_of(self, command->who);
-    if (command->from < NODES_MAX) command->from = self->of[command->from];
-    if (command->to < NODES_MAX) command->to = self->of[command->to];
+    if (command->from < NODES_MAX)
+        command->from = self->of[command->from];
+    if (command->to < NODES_MAX)
+        command->to = self->of[command->to];
     for (uint8_t i = 0; i < command->group_count; i++)
         command->group[i] = partners_of(self, command->group[i]);
 }
@@ -242,6 +279,7 @@ static void repeat(struct second_run *self, const struct history *first, struct 
         self->partners = second_partners(self, then, &self->session.monitor.state, event->t_us);
         self->paired_us = event->t_us;
     }
+
     partners_apply(&self->partners, command);
     engine_submit(&self->session.engine, command, 1);
 
@@ -250,10 +288,12 @@ static void repeat(struct second_run *self, const struct history *first, struct 
                        command->ppm != 0 || command->drift_ppm != 0;
     if (command_affects_links(command->kind) && command->from < NODES_MAX &&
         command->to < NODES_MAX) {
-        if (fault) who = set_with(set_of(command->from), command->to);
+        if (fault)
+            who = set_with(set_of(command->from), command->to);
     } else if (command->kind != COMMAND_DISK && command->kind != COMMAND_DRIFT) {
         return;
     }
+
     self->impaired = fault ? set_or(self->impaired, who) : set_minus(self->impaired, who);
 }
 
@@ -266,6 +306,7 @@ static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
             return self->session.err == ERR_NONE;
         history_add(&self->history, &event);
     }
+
     return false;
 }
 
@@ -274,25 +315,35 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     const bool real = subject_info[self->header.subject].runs_in_real_time;
     int budget = subject_info[self->header.subject].speaks_node_protocol ? PROGRAM_EVENTS_PER_TURN
                                                                          : EVENTS_PER_TURN;
-    if (real) self->behind_us = to_us - engine_now_us(&self->session.engine);
+    if (real)
+        self->behind_us = to_us - engine_now_us(&self->session.engine);
+
     for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
         struct event event;
         self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);
-        if (self->followed == first->count || event.t_us > to_us) break;
-        if (event.kind != EVENT_COMMAND || (real && event.command.kind == COMMAND_NOTE)) continue;
-        if (!real && !run_until(self, event.t_us, &budget)) return false;
+        if (self->followed == first->count || event.t_us > to_us)
+            break;
+        if (event.kind != EVENT_COMMAND || (real && event.command.kind == COMMAND_NOTE))
+            continue;
+        if (!real && !run_until(self, event.t_us, &budget))
+            return false;
+
         repeat(self, first, &event);
     }
+
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
 bool second_follow(struct second_run *self, const struct history *first, int64_t to_us,
                    struct err_info *why) {
-    if (self->run != 0 && self->run != first->run && !restart(self, why)) return false;
+    if (self->run != 0 && self->run != first->run && !restart(self, why))
+        return false;
+
     self->run = first->run;
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
         return err_describe(why, false, "the beginning of the run is forgotten");
+
     self->caught_up = catch_up(self, first, to_us);
     *why = self->session.info;
     return self->session.err == ERR_NONE;
@@ -300,6 +351,7 @@ bool second_follow(struct second_run *self, const struct history *first, int64_t
 
 const struct view *second_view(struct second_run *self, int64_t now_us) {
     const int64_t its_us = second_time_us(self, now_us);
-    if (its_us >= self->session.now_us) return history_newest(&self->history);
+    if (its_us >= self->session.now_us)
+        return history_newest(&self->history);
     return history_view(&self->history, &self->moment, history_until(&self->history, its_us));
 }

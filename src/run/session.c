@@ -39,7 +39,8 @@
 /* A closed pipe ends the run quietly; a full disk is an error. */
 static void check_trace(struct session *self) {
     const int failure = self->trace.failure;
-    if (failure == 0 || self->err != ERR_NONE) return;
+    if (failure == 0 || self->err != ERR_NONE)
+        return;
     self->err = err_describe(&self->info, failure == EPIPE ? ERR_PIPE_CLOSED : ERR_WRITE,
                              "cannot write the trace: %s", strerror(failure));
 }
@@ -48,7 +49,8 @@ static void check_trace(struct session *self) {
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct session *self = (struct session *)sink; /* its first member */
     trace_file_event(&self->trace, event);
-    if (self->to != NULL) self->to->put(self->to, event);
+    if (self->to != NULL)
+        self->to->put(self->to, event);
     check_trace(self);
     ENSURE(self->pending_count < 1 + VIOLATIONS_MAX);
     self->pending[self->pending_count++] = *event;
@@ -60,14 +62,19 @@ static void fold(struct session *self, const struct event *event, bool judged) {
     ENSURE(event->t_us >= self->now_us);
     self->now_us = event->t_us;
     player_time(&self->player, event->t_us);
-    for (int i = 0; i < self->expect_count; i++) player_time(&self->expect[i].player, event->t_us);
+    for (int i = 0; i < self->expect_count; i++)
+        player_time(&self->expect[i].player, event->t_us);
 
-    if (self->recorded) on_event(&self->sink, event);
-    if (judged) monitor_replay(&self->monitor, event);
-    else monitor_event(&self->monitor, event);
+    if (self->recorded)
+        on_event(&self->sink, event);
+    if (judged)
+        monitor_replay(&self->monitor, event);
+    else
+        monitor_event(&self->monitor, event);
 
     player_event(&self->player, event);
-    for (int i = 0; i < self->expect_count; i++) player_event(&self->expect[i].player, event);
+    for (int i = 0; i < self->expect_count; i++)
+        player_event(&self->expect[i].player, event);
 }
 
 /* ---- playing a scenario ----------------------------------------------------------------- */
@@ -75,7 +82,9 @@ static void fold(struct session *self, const struct event *event, bool judged) {
 /* NULL: it plays nothing. */
 static void begin_playing(struct session *self, const struct scenario *scenario) {
     player_begin(&self->player, NULL, 0, &self->monitor.state, self->now_us);
-    if (scenario == NULL) return;
+    if (scenario == NULL)
+        return;
+
     player_begin(&self->player, scenario->line, scenario->count, &self->monitor.state,
                  self->now_us);
     self->monitor.expected |= scenario_expected(scenario);
@@ -94,9 +103,13 @@ static void report_expectation(struct session *self, const struct player_action 
 /* Gives the line a player of its own.  NULL: too many are open. */
 static struct player *open_expect(struct session *self, const struct scenario_line *line) {
     int slot = 0;
-    while (slot < self->expect_count && self->expect[slot].player.count > 0) slot++;
-    if (slot == SESSION_EXPECTS_MAX) return NULL;
-    if (slot == self->expect_count) self->expect_count++;
+    while (slot < self->expect_count && self->expect[slot].player.count > 0)
+        slot++;
+    if (slot == SESSION_EXPECTS_MAX)
+        return NULL;
+    if (slot == self->expect_count)
+        self->expect_count++;
+
     struct session_expect *expect = &self->expect[slot];
     expect->line = *line;
     expect->line.relative = true;
@@ -117,11 +130,14 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         else if (action.kind != PLAYER_BACKGROUND || open_expect(self, action.background) == NULL)
             break;
     }
-    if (action.kind == PLAYER_DONE) return false;
+
+    if (action.kind == PLAYER_DONE)
+        return false;
     if (action.kind == PLAYER_WAIT) {
         *until_us = time_min(*until_us, action.until_us);
         return true;
     }
+
     if (action.kind == PLAYER_BACKGROUND) {
         struct text text = text_in(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
@@ -129,6 +145,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         action.line = action.background->line;
         action.met = false;
     }
+
     report_expectation(self, &action);
     *until_us = self->now_us;
     return true;
@@ -140,25 +157,31 @@ static int64_t wind_down(struct session *self) {
     const bool reads_back = self->header.has_clients && !self->recorded;
     if (self->over_us == TIME_NEVER) {
         self->over_us = self->now_us;
-        if (reads_back) engine_submit(&self->engine, &(struct command){ .kind = COMMAND_READ }, 1);
+        if (reads_back)
+            engine_submit(&self->engine, &(struct command){ .kind = COMMAND_READ }, 1);
     }
+
     if (reads_back &&
         (state->writes.asked_us < self->over_us || state->writes.asked_us == TIME_NEVER))
         return TIME_NEVER; /* that command's event comes next */
 
     const int64_t open_us = monitor_open_us(&self->monitor, self->over_us);
-    if (self->now_us <= open_us) return open_us + 1;
+    if (self->now_us <= open_us)
+        return open_us + 1;
 
     /* What had to hold to the end has held. */
     for (int i = 0; i < self->expect_count; i++) {
         struct player *expect = &self->expect[i].player;
         struct player_action result;
-        if (expect->count == 0) continue;
+        if (expect->count == 0)
+            continue;
+
         player_end(expect, self->now_us, &result);
         expect->count = expect->index = 0;
         report_expectation(self, &result);
         return self->now_us;
     }
+
     engine_stop(&self->engine, true);
     return TIME_NEVER;
 }
@@ -169,17 +192,22 @@ static int64_t play(struct session *self) {
     int64_t until_us = TIME_NEVER;
     if (!self->interactive && !writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0)
         session_end(self, 0); /* a real system that will never start */
-    if (self->engine.stopped) return TIME_NEVER;
+    if (self->engine.stopped)
+        return TIME_NEVER;
 
     self->player.reader = self->interactive;
     bool plays = run_player(self, &self->player, &until_us);
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
         struct player *expect = &self->expect[i].player;
-        if (!run_player(self, expect, &until_us)) expect->count = expect->index = 0;
+        if (!run_player(self, expect, &until_us))
+            expect->count = expect->index = 0;
         plays |= self->pending_count > 0 || /* its result is handed out first */
                  (expect->count > 0 && !condition_is_endless(&expect->line->statement.condition));
     }
-    if (plays || self->interactive) return until_us;
+
+    if (plays || self->interactive)
+        return until_us;
+
     return self->now_us < self->for_us ? self->for_us : wind_down(self);
 }
 
@@ -190,6 +218,7 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
         return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
+
     self->replaced_us = time_min(self->replaced_us, self->now_us);
     begin_playing(self, scenario);
     return true;
@@ -197,10 +226,14 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
 
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
     REQUIRE(statement->kind == STATEMENT_EXPECT);
-    if (self->recorded) return err_describe(why, false, "a recording has no future to check");
+
+    if (self->recorded)
+        return err_describe(why, false, "a recording has no future to check");
+
     struct player *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
         return err_describe(why, false, "too many expectations are open: wait for one of them");
+
     condition_forget_outages(&expect->watch, 0); /* asked by hand, it is about the whole run */
     expect->watch.outage = self->monitor.state.availability.longest;
     self->monitor.expected |= condition_expected(&statement->condition);
@@ -218,17 +251,20 @@ enum err session_open(struct session *self, const struct session_options *option
     self->for_us = options->for_us;
     self->interactive = options->interactive;
     self->recorded = options->recording != NULL;
+
     if (self->recorded) {
         self->err = engine_open_trace_source(&self->engine, options->recording, &self->header);
     } else {
         self->header = *options->header;
         self->err = engine_open(&self->engine, &self->header, options->clock);
     }
+
     if (self->err != ERR_NONE) {
         self->info = self->engine.info;
         self->ended = true;
         return session_close(self);
     }
+
     monitor_init(&self->monitor, &self->header, &self->sink);
     begin_playing(self, self->scenario);
     return ERR_NONE;
@@ -245,10 +281,13 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
     if (self->err == ERR_NONE) {
-        if (answer == ENGINE_FAILED) self->err = self->engine.err;
+        if (answer == ENGINE_FAILED)
+            self->err = self->engine.err;
         self->info = self->engine.info;
     }
-    if (verdict->exit == EXIT_HOLDS) verdict->exit = err_exit_code(self->err);
+
+    if (verdict->exit == EXIT_HOLDS)
+        verdict->exit = err_exit_code(self->err);
     trace_file_end(&self->trace, verdict);
     check_trace(self);
     return answer;
@@ -257,52 +296,68 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
 enum engine_answer session_next(struct session *self, bool wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = self->pending_count = 0;
-        if (self->ended) return self->err == ERR_NONE ? ENGINE_END : ENGINE_FAILED;
-        if (self->err != ERR_NONE) return finish(self, ENGINE_FAILED);
-        if (!self->interactive && signals_pending() != 0) session_end(self, signals_pending());
+        if (self->ended)
+            return self->err == ERR_NONE ? ENGINE_END : ENGINE_FAILED;
+        if (self->err != ERR_NONE)
+            return finish(self, ENGINE_FAILED);
+        if (!self->interactive && signals_pending() != 0)
+            session_end(self, signals_pending());
 
         const int64_t played_us = play(self), until_us = time_min(played_us, self->until_us);
-        if (self->pending_count > 0) continue;
+        if (self->pending_count > 0)
+            continue;
 
         /* Read first: if no event is left afterwards, time has come at least this far. */
         const int64_t present_us = self->interactive ? engine_now_us(&self->engine) : 0;
         const enum engine_answer answer = engine_next(&self->engine, until_us, wait, out);
+
         switch (answer) {
-        case ENGINE_EVENT: fold(self, out, self->recorded); break;
+        case ENGINE_EVENT:
+            fold(self, out, self->recorded);
+            break;
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
-            if (until_us < played_us) return ENGINE_TIME;
+            if (until_us < played_us)
+                return ENGINE_TIME;
             monitor_time(&self->monitor, self->now_us);
             break;
         case ENGINE_IDLE:
             if (self->interactive && self->engine.sim != NULL)
                 self->now_us = engine_now_us(&self->engine); /* it cannot have run on */
-            else self->now_us = time_max(self->now_us, present_us);
+            else
+                self->now_us = time_max(self->now_us, present_us);
             return ENGINE_IDLE;
         case ENGINE_END:
-        case ENGINE_FAILED: return finish(self, answer);
+        case ENGINE_FAILED:
+            return finish(self, answer);
         }
     }
+
     *out = self->pending[self->pending_next++];
     return ENGINE_EVENT;
 }
 
 void session_end(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
-    if (signal != 0 && verdict->exit == EXIT_HOLDS) verdict->exit = EXIT_SIGNAL_BASE + signal;
+    if (signal != 0 && verdict->exit == EXIT_HOLDS)
+        verdict->exit = EXIT_SIGNAL_BASE + signal;
     engine_stop(&self->engine, false);
 }
 
 enum err session_close(struct session *self) {
     struct event event;
-    if (self->sink.put == NULL) return self->err;
-    while (self->engine.stopped && !self->ended) (void)session_next(self, true, &event);
+    if (self->sink.put == NULL)
+        return self->err;
+
+    while (self->engine.stopped && !self->ended)
+        (void)session_next(self, true, &event);
     engine_close(&self->engine);
     self->sink.put = NULL;
     if (self->file != NULL && self->file != stdout && fclose(self->file) != 0 &&
         self->err == ERR_NONE)
         self->err =
             err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
+
     return self->err;
 }
 
@@ -313,18 +368,27 @@ static void skip_players_to(struct session *self, const struct event *event) {
     const bool by_player = event->kind == EVENT_COMMAND || event->kind == EVENT_EXPECT;
     struct player_action action;
     int64_t now_us = self->now_us;
+
     for (int i = 0; i < self->expect_count; i++) {
         struct player *expect = &self->expect[i].player;
         player_next(expect, now_us, &action);
-        if (action.kind == PLAYER_EXPECT) expect->count = expect->index = 0;
+        if (action.kind == PLAYER_EXPECT)
+            expect->count = expect->index = 0;
     }
+
     for (;;) {
         player_next(&self->player, now_us, &action);
-        if (action.kind == PLAYER_DONE) return;
-        if (action.kind == PLAYER_BACKGROUND) (void)open_expect(self, action.background);
-        if (action.kind != PLAYER_WAIT) continue;
-        if (action.until_us <= now_us || action.until_us > event->t_us) return;
-        if (action.until_us == event->t_us && !by_player) return;
+        if (action.kind == PLAYER_DONE)
+            return;
+        if (action.kind == PLAYER_BACKGROUND)
+            (void)open_expect(self, action.background);
+        if (action.kind != PLAYER_WAIT)
+            continue;
+        if (action.until_us <= now_us || action.until_us > event->t_us)
+            return;
+        if (action.until_us == event->t_us && !by_player)
+            return;
+
         now_us = action.until_us;
     }
 }
@@ -332,11 +396,15 @@ static void skip_players_to(struct session *self, const struct event *event) {
 /* The scenario that goes on in a branch at t_us.  Not one that was replaced by then, and no lesson:
  * its pages would have to be read twice. */
 static const struct scenario *scenario_of_branch(const struct session *self, int64_t t_us) {
-    if (self->scenario == NULL || t_us >= self->replaced_us) return NULL;
+    if (self->scenario == NULL || t_us >= self->replaced_us)
+        return NULL;
+
     for (int i = 0; i < self->scenario->count; i++) {
         const enum statement_kind kind = self->scenario->line[i].statement.kind;
-        if (kind >= STATEMENT_SAY && kind != STATEMENT_END) return NULL;
+        if (kind >= STATEMENT_SAY && kind != STATEMENT_END)
+            return NULL;
     }
+
     return self->scenario;
 }
 
@@ -344,12 +412,14 @@ bool session_fork(struct session *self, const struct session *parent, const stru
                   size_t count, int64_t t_us) {
     struct trace_header header = parent->header;
     REQUIRE(header.engine != ENGINE_CHECK && past->first == 0 && count <= past->count);
+
     header.engine = ENGINE_SIM;
     const struct session_options options = { .header = &header,
                                              .scenario = scenario_of_branch(parent, t_us),
                                              .clock = CLOCK_RETRACED,
                                              .interactive = true };
-    if (session_open(self, &options) != ERR_NONE) return false;
+    if (session_open(self, &options) != ERR_NONE)
+        return false;
 
     for (size_t i = 0; i < count; i++) {
         struct event was, is;
@@ -359,6 +429,7 @@ bool session_fork(struct session *self, const struct session *parent, const stru
             field = engine_retrace(&self->engine, &was, &is)
                         ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
                         : "event";
+
         if (field != NULL) {
             const bool ours = text_equal(header.program, program_version);
             (void)session_close(self);
@@ -367,9 +438,11 @@ bool session_fork(struct session *self, const struct session *parent, const stru
                                 i + 1, event_name(kind), field, ours ? "" : "; it was recorded by ",
                                 ours ? "" : header.program);
         }
+
         skip_players_to(self, &was);
         fold(self, &was, true);
     }
+
     engine_jump(&self->engine, t_us);
     return true;
 }
@@ -384,12 +457,16 @@ void session_detour(struct session *self, const struct session *from) {
 
 bool session_renew(struct session *self) {
     struct engine *engine = &self->engine;
-    if (engine->err != ERR_NONE || engine->stopped) return false;
+    if (engine->err != ERR_NONE || engine->stopped)
+        return false;
 
     engine->err = follow_read(engine->follow, &engine->behind, &engine->info);
-    if (engine->err != ERR_NONE || !follow_is_due(engine->follow)) return false;
+    if (engine->err != ERR_NONE || !follow_is_due(engine->follow))
+        return false;
+
     engine->err = follow_rebuild(engine->follow, &self->header);
-    if (engine->err != ERR_NONE) return false;
+    if (engine->err != ERR_NONE)
+        return false;
 
     self->now_us = 0;
     self->pending_next = 0;

@@ -43,7 +43,8 @@
 
 uint64_t sweep_seed_count(const struct sweep_request *request) {
     const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
-    if (request->shard - 1 > span) return 0;
+    if (request->shard - 1 > span)
+        return 0;
     return (span - (request->shard - 1)) / request->shards + 1;
 }
 
@@ -53,15 +54,19 @@ static void keep_worst(struct sweep_worst *worst, struct sweep_worst other) {
 }
 
 static void add_counts(struct sweep_counts *to, const struct sweep_counts *part) {
-    if (to->runs == 0) to->unjudged = part->unjudged;
-    else if (part->runs > 0) unjudged_add(&to->unjudged, &part->unjudged);
+    if (to->runs == 0)
+        to->unjudged = part->unjudged;
+    else if (part->runs > 0)
+        unjudged_add(&to->unjudged, &part->unjudged);
     to->runs += part->runs;
     to->failed += part->failed;
     to->events += part->events;
     to->elections += part->elections;
     to->faults += part->faults;
     to->cluster_us += part->cluster_us;
-    for (int i = 0; i < SOMETIMES_COUNT; i++) to->sometimes[i] += part->sometimes[i];
+    for (int i = 0; i < SOMETIMES_COUNT; i++)
+        to->sometimes[i] += part->sometimes[i];
+
     keep_worst(&to->recovery, part->recovery);
     keep_worst(&to->outage, part->outage);
     keep_worst(&to->split, part->split);
@@ -69,10 +74,13 @@ static void add_counts(struct sweep_counts *to, const struct sweep_counts *part)
 
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure) {
     struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
-    if (all == NULL) return false;
+    if (all == NULL)
+        return false;
+
     sum->failures = all;
     size_t i = sum->described++;
-    for (; i > 0 && all[i - 1].seed > failure->seed; i--) all[i] = all[i - 1];
+    for (; i > 0 && all[i - 1].seed > failure->seed; i--)
+        all[i] = all[i - 1];
     all[i] = *failure;
     return true;
 }
@@ -84,21 +92,25 @@ bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
         sum->outages[i] += shard->outages[i];
         sum->splits[i] += shard->splits[i];
     }
+
     size_t added = 0;
-    while (added < shard->described && sweep_add_failure(sum, &shard->failures[added])) added++;
+    while (added < shard->described && sweep_add_failure(sum, &shard->failures[added]))
+        added++;
     return added == shard->described;
 }
 
 int histogram_bucket(int64_t us) {
     int64_t digits = us / US_PER_MS;
     int bucket = 0;
-    for (; digits >= 1000; digits /= 10) bucket += 900;
+    for (; digits >= 1000; digits /= 10)
+        bucket += 900;
     return bucket + digits < HISTOGRAM_BUCKETS ? bucket + (int)digits : HISTOGRAM_BUCKETS - 1;
 }
 
 int64_t histogram_us(int bucket) {
     int64_t digits = bucket, unit_us = US_PER_MS;
-    for (; digits >= 1000; digits -= 900) unit_us *= 10;
+    for (; digits >= 1000; digits -= 900)
+        unit_us *= 10;
     return digits * unit_us;
 }
 
@@ -123,13 +135,18 @@ struct injector {
 enum { REVIVE_WITHIN_HOPS = 8 };
 
 static void submit(struct injector *self, const struct command *command) {
-    if (self->time_passed) monitor_time(&self->session.monitor, self->session.now_us);
+    if (self->time_passed)
+        monitor_time(&self->session.monitor, self->session.now_us);
     self->time_passed = false;
-    if (self->trial->failed) return;
+    if (self->trial->failed)
+        return;
+
     self->given++;
     if (command->kind == COMMAND_KILL && command->mid_answer)
         self->dying = set_or(self->dying, command->who);
-    if (command->kind == COMMAND_REVIVE) self->dying = set_minus(self->dying, command->who);
+    if (command->kind == COMMAND_REVIVE)
+        self->dying = set_minus(self->dying, command->who);
+
     engine_submit(&self->session.engine, command, 1);
 }
 
@@ -156,14 +173,20 @@ static void revive_and_kill_again(struct injector *self, uint8_t revived) {
         submit_to(self, COMMAND_KILL, live);
         return;
     }
+
     const bool plan_is_full =
         self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
-    if (set_is_empty(live) || plan_is_full) return;
+    if (set_is_empty(live) || plan_is_full)
+        return;
+
     uint32_t nth = rng_below(&self->chance, set_count(live));
     uint8_t node = 0;
-    while (!set_has(live, node) || nth-- > 0) node++;
+    while (!set_has(live, node) || nth-- > 0)
+        node++;
     const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
-    if (leader != NODE_NONE && rng_below(&self->chance, 2) == 0) node = leader;
+    if (leader != NODE_NONE && rng_below(&self->chance, 2) == 0)
+        node = leader;
+
     submit_to(self, COMMAND_KILL, set_of(node));
 }
 
@@ -172,23 +195,31 @@ static int64_t inject(struct injector *self) {
     const struct fault_plan *plan = self->plan;
     const struct state *state = &self->session.monitor.state;
     const int64_t now_us = self->session.now_us;
+
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (self->revive_us[node] > now_us) continue;
+        if (self->revive_us[node] > now_us)
+            continue;
         self->revive_us[node] = TIME_NEVER;
-        if (!set_has(live_nodes(self), node)) revive_and_kill_again(self, node);
+        if (!set_has(live_nodes(self), node))
+            revive_and_kill_again(self, node);
     }
+
     while (self->next < plan->count && plan->fault[self->next].at_us <= now_us) {
         const struct fault *fault = &plan->fault[self->next++];
         struct command command = fault->command;
         const uint8_t leader = fault->at_leader ? state_leader(state, now_us) : NODE_NONE;
-        if (leader != NODE_NONE) command.who = set_of(leader);
+        if (leader != NODE_NONE)
+            command.who = set_of(leader);
+
         /* a repair that would change nothing is left out */
         const bool spares_dying = command.kind == COMMAND_REVIVE && !set_is_empty(self->dying);
         if (!fault->cure || spares_dying || !state_reflects(state, &fault->command))
             submit(self, &command);
     }
+
     int64_t next_us = self->next < plan->count ? plan->fault[self->next].at_us : TIME_NEVER;
-    for (int node = 0; node < NODES_MAX; node++) next_us = time_min(next_us, self->revive_us[node]);
+    for (int node = 0; node < NODES_MAX; node++)
+        next_us = time_min(next_us, self->revive_us[node]);
     return next_us;
 }
 
@@ -198,8 +229,10 @@ static void inject_to_end(struct injector *self) {
     struct trial *trial = self->trial;
     struct event event;
     enum engine_answer answer;
+
     do {
         const int64_t next_us = trial->failed ? TIME_NEVER : inject(self);
+
         /* a plan that is being shortened need not wait for what is still open at its end */
         if (trial->failed || (plan->as_done && session->now_us > plan->end_us))
             session_end(session, 0);
@@ -208,18 +241,23 @@ static void inject_to_end(struct injector *self) {
         if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
             if (set_is_empty(state_leaders(&session->monitor.state, session->now_us)))
                 session->for_us = plan->calm_us + plan_recovery_us(plan) + 1;
-            else if (trial->recovered_us < 0) trial->recovered_us = session->now_us - plan->calm_us;
+            else if (trial->recovered_us < 0)
+                trial->recovered_us = session->now_us - plan->calm_us;
         }
 
         answer = session_next(session, true, &event);
         self->time_passed = answer == ENGINE_TIME;
         if (answer != ENGINE_EVENT || event.kind != EVENT_STOP || !set_has(self->dying, event.node))
             continue;
+
         self->dying = set_without(self->dying, event.node);
-        if (plan->as_done) continue;
+        if (plan->as_done)
+            continue;
+
         const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
         const int64_t at_us = event.t_us + rng_below(&self->chance, (uint32_t)span_us);
-        if (at_us < plan->calm_us) self->revive_us[event.node] = at_us;
+        if (at_us < plan->calm_us)
+            self->revive_us[event.node] = at_us;
     } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
 }
 
@@ -230,11 +268,14 @@ static void play_programs(struct trial *trial, const struct trace_header *header
         trial->broken_off = true;
         return;
     }
+
     struct session *session = &self->session;
     self->trial = trial;
     self->plan = trial->plan;
     rng_init(&self->chance, header->seed);
-    for (int i = 0; i < NODES_MAX; i++) self->revive_us[i] = TIME_NEVER;
+    for (int i = 0; i < NODES_MAX; i++)
+        self->revive_us[i] = TIME_NEVER;
+
     if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
         session->to = &trial->sink;
         trial->state = &session->monitor.state;
@@ -242,6 +283,7 @@ static void play_programs(struct trial *trial, const struct trace_header *header
             submit_to(self, COMMAND_KILL, live_nodes(self));
         inject_to_end(self);
     }
+
     trial->err = session_close(session);
     trial->info = session->info;
     trial->monitor = session->monitor;
@@ -287,7 +329,8 @@ struct worker {
 
 /* Keeps the first one. */
 static void note_error(struct work *work, enum err err, const struct err_info *info) {
-    if (work->err != ERR_NONE) return;
+    if (work->err != ERR_NONE)
+        return;
     work->err = err;
     work->info = *info;
 }
@@ -300,12 +343,15 @@ static void write_event(struct event_sink *sink, const struct event *event) {
 static enum err write_trace(struct worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
-    if (file == NULL) return ERR_WRITE;
+    if (file == NULL)
+        return ERR_WRITE;
+
     trace_file_begin(&self->trace, &header, file);
     (void)trial_run(&self->trial, &self->plan, &self->sink);
     trace_file_end(&self->trace, &self->trial.monitor.verdict);
     const enum err err = output_close(file, path, info);
-    if (err == ERR_NONE && self->trial.broken_off) (void)unlink(path); /* it is incomplete */
+    if (err == ERR_NONE && self->trial.broken_off)
+        (void)unlink(path); /* it is incomplete */
     return err;
 }
 
@@ -317,16 +363,20 @@ static enum err write_scenario(const struct worker *self, const char *path, stru
     struct text head = text_local(1200);
     struct settings settings;
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_FOUND, info);
-    if (file == NULL) return ERR_WRITE;
+    if (file == NULL)
+        return ERR_WRITE;
+
     settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
     settings_print(&settings, &head);
     print(file, "# found by a sweep: %s\n", violation->detail);
     print_lines(file, head.data);
+
     for (int i = 0; i < plan->count; i++) {
         struct text command = text_local(256);
         command_print(&plan->fault[i].command, &command);
         print(file, "%" PRId64 "us %s\n", plan->fault[i].at_us, command.data);
     }
+
     /* A timeout shows at its very moment.  An event may be one of several at its time. */
     const bool exact = plan->programs != NULL && self->trial.by_time;
     print(file, "%" PRId64 "us note the property is violated by now\n", violation->t_us + !exact);
@@ -339,19 +389,25 @@ static enum err write_failure(struct worker *self, struct sweep_failure *failure
     const char *folder = self->work->options->out_folder;
     const enum property property = self->trial.violation.property;
     char path[SWEEP_PATH_BYTES];
-    if (folder == NULL) return ERR_NONE;
+    if (folder == NULL)
+        return ERR_NONE;
+
     snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".jsonl", folder, failure->seed);
     enum err err = write_trace(self, path, info);
-    if (err != ERR_NONE) return err;
-    if (!self->trial.broken_off) text_copy(failure->trace, sizeof failure->trace, path);
+    if (err != ERR_NONE)
+        return err;
+    if (!self->trial.broken_off)
+        text_copy(failure->trace, sizeof failure->trace, path);
 
     /* A scenario names its nodes and has no random ties, so it may not fail in the same way. */
     self->scratch = self->trial.done;
     if (trial_run(&self->trial, &self->scratch, NULL) || self->trial.violation.property != property)
         return ERR_NONE;
+
     snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
     err = write_scenario(self, path, info);
-    if (err == ERR_NONE) text_copy(failure->scenario, sizeof failure->scenario, path);
+    if (err == ERR_NONE)
+        text_copy(failure->scenario, sizeof failure->scenario, path);
     return err;
 }
 
@@ -363,15 +419,21 @@ static void describe_failure(struct worker *self) {
     struct fault_plan *plan = &self->plan;
     const struct violation *violation = &self->trial.violation;
     struct err_info info = { "" };
-    if (plan->programs != NULL) *plan = self->trial.done;
-    if (violation->property != PROPERTY_N1) programs_end_twins(plan->seed);
+    if (plan->programs != NULL)
+        *plan = self->trial.done;
+    if (violation->property != PROPERTY_N1)
+        programs_end_twins(plan->seed);
+
     const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
-    if (!request->as_found) (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
+    if (!request->as_found)
+        (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
 
     struct sweep_failure failure = { .seed = plan->seed,
                                      .t_us = (uint64_t)violation->t_us,
                                      .nodes = plan->config.nodes };
-    for (int i = 0; i < plan->count; i++) failure.faults += !plan->fault[i].cure;
+    for (int i = 0; i < plan->count; i++)
+        failure.faults += !plan->fault[i].cure;
+
     text_copy(failure.property, sizeof failure.property, property_name(violation->property));
     text_copy(failure.detail, sizeof failure.detail, violation->detail);
     snprintf(failure.replay, sizeof failure.replay,
@@ -380,7 +442,8 @@ static void describe_failure(struct worker *self) {
     enum err err = write_failure(self, &failure, &info);
 
     pthread_mutex_lock(&work->lock);
-    if (!sweep_add_failure(work->sum, &failure) && err == ERR_NONE) err = ERR_NO_MEMORY;
+    if (!sweep_add_failure(work->sum, &failure) && err == ERR_NONE)
+        err = ERR_NO_MEMORY;
     note_error(work, err, &info);
     pthread_mutex_unlock(&work->lock);
 }
@@ -407,6 +470,7 @@ static struct sweep_counts counts_of(const struct worker *self) {
         counts.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT; /* it was stopped amid its faults */
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++)
         counts.sometimes[kind] = sometimes_saw(&trial->sometimes, kind);
+
     return counts;
 }
 
@@ -418,7 +482,9 @@ static void add_seed(struct sweep_totals *sum, const struct sweep_counts *seed) 
 
 /* Takes the result of a seed, and adds all whose turn has come to the sum.  The lock is held. */
 static void count_seed(struct work *work, uint64_t nth, struct sweep_counts counts) {
-    if (work->counted == UINT64_MAX) return;
+    if (work->counted == UINT64_MAX)
+        return;
+
     const size_t begun = (size_t)(work->next - work->counted);
     struct sweep_counts *early = realloc(work->early, begun * sizeof *early);
     if (early == NULL) {
@@ -426,9 +492,12 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
         work->end = 0;
         return;
     }
+
     work->early = early;
-    while (work->early_count < begun) early[work->early_count++] = (struct sweep_counts){ 0 };
+    while (work->early_count < begun)
+        early[work->early_count++] = (struct sweep_counts){ 0 };
     early[nth - work->counted] = counts;
+
     while (work->early_count > 0 && early->runs > 0) {
         add_seed(work->sum, early);
         if (early->failed > 0 &&
@@ -437,6 +506,7 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
             work->counted = UINT64_MAX;
             return;
         }
+
         memmove(early, early + 1, --work->early_count * sizeof *early);
         work->counted++;
     }
@@ -447,7 +517,9 @@ static void show_progress(struct work *work) {
     const uint64_t seeds = sweep_seed_count(&work->sum->request), runs = work->sum->counts.runs;
     const int64_t passed_us = clock_now_us() - work->began_us;
     struct text pace = text_local(100);
-    if (passed_us - work->shown_us < 200 * US_PER_MS) return;
+    if (passed_us - work->shown_us < 200 * US_PER_MS)
+        return;
+
     work->shown_us = passed_us;
     if (runs > 0 && passed_us >= US_PER_S) { /* before that it means little */
         const double per_second = (double)runs * US_PER_S / (double)passed_us;
@@ -455,6 +527,7 @@ static void show_progress(struct work *work) {
         text_addf(&pace, ", %.*f a second, %s left", per_second < 10 ? 1 : 0, per_second,
                   words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).data);
     }
+
     print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
           work->sum->counts.failed, pace.data);
 }
@@ -464,6 +537,7 @@ static void *work_through_seeds(void *argument) {
     struct work *work = self->work;
     const struct sweep_totals *sum = work->sum;
     pthread_mutex_lock(&work->lock);
+
     while (work->next < work->end && signals_pending() == 0) {
         const uint64_t nth = work->next++;
         pthread_mutex_unlock(&work->lock);
@@ -472,23 +546,31 @@ static void *work_through_seeds(void *argument) {
         pthread_mutex_lock(&work->lock);
 
         note_error(work, self->trial.err, &self->trial.info);
-        if (self->trial.err != ERR_NONE) work->end = 0;
-        if (self->trial.broken_off) break;
+        if (self->trial.err != ERR_NONE)
+            work->end = 0;
+        if (self->trial.broken_off)
+            break;
+
         count_seed(work, nth, counts_of(self));
-        if (work->shows_progress) show_progress(work);
-        if (holds) continue;
+        if (work->shows_progress)
+            show_progress(work);
+        if (holds)
+            continue;
         if (!work->options
                  ->keep_going) { /* the worker keeps its failure, in case it is the first of all */
             work->end = 0;
             break;
         }
+
         if (sum->described >= DESCRIBED_MAX &&
             sum->failures[DESCRIBED_MAX - 1].seed < self->plan.seed)
             continue;
+
         pthread_mutex_unlock(&work->lock);
         describe_failure(self);
         pthread_mutex_lock(&work->lock);
     }
+
     pthread_mutex_unlock(&work->lock);
     return NULL;
 }
@@ -499,7 +581,9 @@ static bool start_worker(struct work *work, struct worker *worker) {
     worker->work = work;
     worker->trial.interrupted = signals_interrupt;
     worker->trial.play = play_programs;
-    if (sys_thread(&worker->thread, work_through_seeds, worker)) return true;
+    if (sys_thread(&worker->thread, work_through_seeds, worker))
+        return true;
+
     work->err = err_describe(&work->info, ERR_NO_THREAD,
                              "cannot start a job: %s; try fewer (--jobs)", strerror(errno));
     work->end = 0;
@@ -520,28 +604,37 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
     struct worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
     int started = 0;
     text_copy(sum->version, sizeof sum->version, program_version);
-    if (workers == NULL && jobs > 0) return ERR_NO_MEMORY;
+    if (workers == NULL && jobs > 0)
+        return ERR_NO_MEMORY;
 
     pthread_mutex_lock(&work.lock);
-    while (started < jobs && start_worker(&work, &workers[started])) started++;
+    while (started < jobs && start_worker(&work, &workers[started]))
+        started++;
     pthread_mutex_unlock(&work.lock);
+
     for (int i = 0; i < started; i++) {
         ENSURE(pthread_join(workers[i].thread, NULL) == 0);
         if (workers[i].trial.failed && (first == NULL || workers[i].plan.seed < first->plan.seed))
             first = &workers[i];
     }
+
     if (first != NULL && !options->keep_going) {
         if (work.shows_progress)
             print(stderr, "\rseed %" PRIu64 ": %s; shortening it\033[K", first->plan.seed,
                   first->trial.violation.detail);
         describe_failure(first);
     }
-    if (work.shows_progress && (work.shown_us > 0 || first != NULL)) fputs("\r\033[K", stderr);
 
-    for (size_t i = 0; i < work.early_count; i++) add_seed(sum, &work.early[i]);
+    if (work.shows_progress && (work.shown_us > 0 || first != NULL))
+        fputs("\r\033[K", stderr);
+
+    for (size_t i = 0; i < work.early_count; i++)
+        add_seed(sum, &work.early[i]);
     free(work.early);
     free(workers);
-    if (sum->described > DESCRIBED_MAX) sum->described = DESCRIBED_MAX;
+    if (sum->described > DESCRIBED_MAX)
+        sum->described = DESCRIBED_MAX;
+
     sum->seconds = (double)(clock_now_us() - work.began_us) / US_PER_S;
     *info = work.info;
     return work.err;

@@ -49,7 +49,9 @@ static struct value value_of(const struct system_file *file, const char *key) {
     struct text begin = text_local(32), text = text_in(value.at, sizeof value.at);
     text_addf(&begin, "\n# %s: ", key);
     const char *line = strstr(file->head, begin.data);
-    if (line != NULL) text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
+    if (line != NULL)
+        text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
+
     return value;
 }
 
@@ -61,6 +63,7 @@ static bool find_file(const char *command, struct system_file *out) {
         out->options += strlen(out->builtin->name);
         return true;
     }
+
     /* A built-in program takes precedence over a file of the same name. */
     for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
         struct text path = text_local(PATH_MAX);
@@ -68,17 +71,24 @@ static bool find_file(const char *command, struct system_file *out) {
         out->options += strspn(out->options, " ");
         for (bool quoted = false; *out->options != '\0' && (quoted || *out->options != ' ');
              out->options++) {
-            if (*out->options == '\'') quoted = !quoted;
-            else text_add_char(&path, *out->options);
+            if (*out->options == '\'')
+                quoted = !quoted;
+            else
+                text_add_char(&path, *out->options);
         }
+
         FILE *file = stat(path.data, &status) == 0 && S_ISREG(status.st_mode)
                          ? fopen(path.data, "re")
                          : NULL;
-        if (file == NULL) continue;
+        if (file == NULL)
+            continue;
+
         out->head[fread(out->head, 1, sizeof out->head - 1, file)] = '\0';
         fclose(file);
-        if (value_of(out, "system").at[0] != '\0') return true;
+        if (value_of(out, "system").at[0] != '\0')
+            return true;
     }
+
     out->head[0] = '\0';
     return false;
 }
@@ -93,13 +103,16 @@ bool systems_meant(const struct programs *programs) {
 static void add_path(const struct system_file *file, struct text *out) {
     const struct value install = value_of(file, "install");
     const char *folder = strstr(install.at, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
-    if (folder != NULL) folder += strlen(" -p ");
+    if (folder != NULL)
+        folder += strlen(" -p ");
     if (folder != NULL && home != NULL) {
-        if (folder[0] == '~') text_add(out, home);
+        if (folder[0] == '~')
+            text_add(out, home);
         folder += folder[0] == '~';
         text_add_n(out, folder, strcspn(folder, " "));
         text_add(out, "/bin:");
     }
+
     text_add(out, path != NULL ? path : "/usr/bin:/bin");
     text_add(out, ":/usr/sbin:/sbin");
 }
@@ -118,8 +131,10 @@ static enum err write_call(const struct system_file *file, const char *command, 
     } else {
         text_add_n(&text, command, (size_t)(file->options - command));
     }
+
     text_addf(&text, " %s", verb);
-    if (!text_equal(verb, "version")) text_add(&text, file->options);
+    if (!text_equal(verb, "version"))
+        text_add(&text, file->options);
     return err;
 }
 
@@ -134,9 +149,12 @@ static enum err find_version(const struct system_file *file, struct programs *pr
     text_add(&path, "PATH=");
     add_path(file, &path);
     enum err err = programs_open(info);
-    if (err == ERR_NONE) err = write_call(file, programs->command, "version", call, info);
-    if (err == ERR_NONE) err = process_start(&process, &programs_launcher, call, info);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = write_call(file, programs->command, "version", call, info);
+    if (err == ERR_NONE)
+        err = process_start(&process, &programs_launcher, call, info);
+    if (err != ERR_NONE)
+        return err;
 
     const int64_t until_ns = sys_real_ns() + VERSION_NS;
     enum process_read got = PROCESS_NOTHING;
@@ -144,9 +162,12 @@ static enum err find_version(const struct system_file *file, struct programs *pr
         const char *line;
         size_t length;
         got = process_read_line(&process, &line, &length);
-        if (got == PROCESS_LINE && said.length == 0) text_add_n(&said, line, length);
-        if (got == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
+        if (got == PROCESS_LINE && said.length == 0)
+            text_add_n(&said, line, length);
+        if (got == PROCESS_NOTHING)
+            (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
+
     if (got == PROCESS_ENDED && process.status == 0 && said.length > 0) {
         text_copy(programs->system, sizeof programs->system, said.data);
         process_close(&process);
@@ -159,6 +180,7 @@ static enum err find_version(const struct system_file *file, struct programs *pr
     process_close(&process);
     if (file->builtin != NULL)
         return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
+
     return err_describe(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.at,
                         said.length > 0 ? said.data : "it prints nothing",
                         install.at[0] != '\0' ? "; to install it: " : "", install.at);
@@ -186,6 +208,7 @@ static enum err read_default(const struct system_file *file, enum setting settin
     if (word[0] == '\0' ||
         settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
         return ERR_NONE;
+
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
                         setting_word(setting), value.at, error.message);
 }
@@ -203,22 +226,30 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
 #ifndef __linux__
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
-    if (settings->engine != ENGINE_THREADS) return programs_refuse_system(info);
+    if (settings->engine != ENGINE_THREADS)
+        return programs_refuse_system(info);
     enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE && file.builtin == NULL) err = programs_find(programs->command, info);
-    if (err == ERR_NONE) err = programs_find(programs->state, info);
+    if (err == ERR_NONE && file.builtin == NULL)
+        err = programs_find(programs->command, info);
+    if (err == ERR_NONE)
+        err = programs_find(programs->state, info);
     if (err == ERR_NONE && !text_equal(programs->client, "none"))
         err = programs_find(programs->client, info);
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = read_default(&file, defaults[i], shipped, &own, info);
-    if (err != ERR_NONE) return err;
-    if (!settings_have(settings, SETTING_NODES)) settings->nodes = own.nodes;
+    if (err != ERR_NONE)
+        return err;
+    if (!settings_have(settings, SETTING_NODES))
+        settings->nodes = own.nodes;
     if (settings_have(&own, SETTING_NODES) && settings->nodes < own.nodes)
         return err_describe(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
                             value_of(&file, "system").at, own.nodes, own.nodes);
-    if (programs->failover_us == 0) programs->failover_us = own.programs.failover_us;
-    if (programs->overlap_us == 0) programs->overlap_us = own.programs.overlap_us;
-    if (!shipped) text_copy(programs->timeouts, sizeof programs->timeouts, "short");
+    if (programs->failover_us == 0)
+        programs->failover_us = own.programs.failover_us;
+    if (programs->overlap_us == 0)
+        programs->overlap_us = own.programs.overlap_us;
+    if (!shipped)
+        text_copy(programs->timeouts, sizeof programs->timeouts, "short");
     return has_file ? find_version(&file, programs, info) : ERR_NONE;
 }
 
@@ -235,8 +266,11 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                                      programs->state, programs->client, programs->client };
     add_path(&file, &path);
     text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").at);
+
     enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE) err = programs_open(info);
+    if (err == ERR_NONE)
+        err = programs_open(info);
+
     for (int i = 0; err == ERR_NONE && i < (header->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
         if (given[i][0] == '\0')
             err = write_call(&file, programs->command, verbs[i], config.command[i], info);
@@ -244,6 +278,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
             snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", given[i],
                      i >= JOB_WRITE ? verbs[i] : "");
     }
+
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
 }
 
@@ -257,27 +292,34 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
     text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
               (long)getpid(), node_name(node), (long)getpid());
+
     /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
      * and cannot fill the disk.  The status goes round the pipe. */
     text_add_argument(&line,
                       "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
     text_add_char(&line, ' ');
     text_add_argument(&line, command);
+
     struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
     err_info_describe(info, "no room for this command");
     if (self != NULL && programs_open(info) == ERR_NONE &&
         process_start(&self->process, &programs_launcher, line.data, info) == ERR_NONE)
         return self;
+
     exec_job_close(self);
     return NULL;
 }
 
 void exec_job_close(struct exec_job *self) {
-    if (self == NULL) return;
+    if (self == NULL)
+        return;
+
     const pid_t group = self->process.pid;
     process_close(&self->process);
+
     /* The shell is our orphan now.  Its node cannot end before it is waited for. */
-    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR)) continue;
+    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR))
+        continue;
     free(self);
 }
 

@@ -22,14 +22,16 @@ static void write_line(struct trace_file *self, const struct text *line) {
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file) {
     struct text line = text_local(TRACE_LINE_BYTES);
     *self = (struct trace_file){ .file = file, .header = header };
-    if (file == NULL) return;
+    if (file == NULL)
+        return;
     write_header_line(header, &line);
     write_line(self, &line);
 }
 
 void trace_file_event(struct trace_file *self, const struct event *event) {
     char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
-    if (self->file == NULL) return;
+    if (self->file == NULL)
+        return;
     struct text line = text_in(buffer, sizeof buffer);
     write_event_line(event, self->header, &line);
     write_line(self, &line);
@@ -37,7 +39,8 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
 
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict) {
     struct text line = text_local(TRACE_LINE_BYTES);
-    if (self->file == NULL) return;
+    if (self->file == NULL)
+        return;
     write_verdict_line(verdict, self->header, &line);
     write_line(self, &line);
 }

@@ -36,22 +36,31 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
     for (;;) {
         const char *line = NULL;
         size_t bytes = 0;
-        if (self->no_wait && lines_wait(&self->lines)) return ENGINE_IDLE;
+        if (self->no_wait && lines_wait(&self->lines))
+            return ENGINE_IDLE;
+
         *err = lines_next(&self->lines, &line, &bytes, info);
-        if (*err != ERR_NONE) return ENGINE_FAILED;
-        if (bytes == 0) return ENGINE_END;
+        if (*err != ERR_NONE)
+            return ENGINE_FAILED;
+        if (bytes == 0)
+            return ENGINE_END;
 
         const bool whole = line[bytes - 1] == '\n';
         if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
             line += 3;
             bytes -= 3;
         }
-        while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL) bytes--;
-        if (bytes == 0) continue;
+
+        while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL)
+            bytes--;
+        if (bytes == 0)
+            continue;
 
         int column;
         *err = read_trace_line(line, bytes, &self->header, out, &column, info);
-        if (*err == ERR_NONE) return ENGINE_EVENT;
+        if (*err == ERR_NONE)
+            return ENGINE_EVENT;
+
         (void)lines_refuse(&self->lines, column, info->text, info);
         return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
     }
@@ -64,13 +73,16 @@ static enum err read_header(struct trace_source *self, struct err_info *info) {
     self->of_trace = true;
     self->header.elect.nodes = NODES_MAX;
     if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
-        if (err != ERR_NONE) return err;
+        if (err != ERR_NONE)
+            return err;
         self->lines.line_no = 1;
         return lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
                             info);
     }
+
     if (record.kind != LINE_HEADER)
         return lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+
     self->header = record.header;
     return ERR_NONE;
 }
@@ -78,8 +90,11 @@ static enum err read_header(struct trace_source *self, struct err_info *info) {
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
     *self = (struct trace_source){ .of_trace = true };
     enum err err = lines_open(&self->lines, path, TRACE_LINE_READ_BYTES, info);
-    if (err == ERR_NONE) err = read_header(self, info);
-    if (err != ERR_NONE) trace_source_close(self);
+    if (err == ERR_NONE)
+        err = read_header(self, info);
+    if (err != ERR_NONE)
+        trace_source_close(self);
+
     return err;
 }
 
@@ -87,10 +102,12 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
 static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
                         struct err_info *why) {
     const struct event *event = &record->event;
-    if (record->kind == LINE_HEADER) return err_describe(why, false, "a second header");
+    if (record->kind == LINE_HEADER)
+        return err_describe(why, false, "a second header");
     if (record->kind == LINE_VERDICT)
         return !self->has_verdict || err_describe(why, false, "a second verdict");
-    if (self->has_verdict) return err_describe(why, false, "an event after the verdict");
+    if (self->has_verdict)
+        return err_describe(why, false, "an event after the verdict");
     if (event->t_us < self->t_us)
         return err_describe(why, false,
                             "time falls: t_us %" PRId64 " after %" PRId64
@@ -99,6 +116,7 @@ static bool is_in_order(const struct trace_source *self, const struct trace_line
     if (event->seq <= self->seq)
         return err_describe(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
                             event->seq, self->seq);
+
     return true;
 }
 
@@ -111,13 +129,16 @@ static enum engine_answer next_of_trace(struct trace_source *self, struct event 
             *err = lines_refuse(&self->lines, 1, info->text, info);
             return ENGINE_FAILED;
         }
+
         if (record.kind == LINE_EVENT) {
             *out = record.event;
             return ENGINE_EVENT;
         }
+
         self->has_verdict = true;
         self->verdict = record.verdict;
     }
+
     if (answer == ENGINE_END && !self->has_verdict) {
         err_info_describe(
             info, "the trace ends %s: it was cut short, and is taken as far as it goes",
@@ -125,6 +146,7 @@ static enum engine_answer next_of_trace(struct trace_source *self, struct event 
         (void)lines_refuse(&self->lines, 1, info->text, info);
         *err = ERR_CUT_SHORT;
     }
+
     return answer;
 }
 
@@ -142,13 +164,16 @@ enum err trace_source_make_events(struct trace_source *self) {
 /* False: there are no more events, and the verdict is set. */
 static bool next_of_logs(struct trace_source *self, struct event *out) {
     self->has_verdict = !to_events_next(self->events, out);
-    if (self->has_verdict) self->verdict = self->events->verdict;
-    else self->lines.line_no = out->seq + 1;
+    if (self->has_verdict)
+        self->verdict = self->events->verdict;
+    else
+        self->lines.line_no = out->seq + 1;
     return !self->has_verdict;
 }
 
 static void close_logs(struct trace_source *self) {
-    if (self->events != NULL) to_events_close(self->events);
+    if (self->events != NULL)
+        to_events_close(self->events);
     free(self->events);
     analysis_free(self->analysis);
     log_reader_close(self->reader);
@@ -163,26 +188,35 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
                                         const struct recording_source *source, bool empty_is_trace,
                                         const char **trace, struct err_info *info) {
     REQUIRE(source->path_count > 0);
+
     memset(self, 0, sizeof *self);
 
     *trace = empty_is_trace ? source->paths[0] : NULL;
     for (int i = 0; i < source->path_count; i++) {
         enum content content;
-        if (!trace_or_logs_sniff(source->paths[i], &content)) return ERR_NO_MEMORY;
-        if (content == CONTENT_OTHER) *trace = NULL;
-        if (content != CONTENT_TRACE) continue;
+        if (!trace_or_logs_sniff(source->paths[i], &content))
+            return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER)
+            *trace = NULL;
+        if (content != CONTENT_TRACE)
+            continue;
+
         *trace = source->paths[i];
         break;
     }
-    if (*trace != NULL) return ERR_NONE;
+
+    if (*trace != NULL)
+        return ERR_NONE;
 
     const enum err err =
         log_operands_read(&self->reader, source, empty_is_trace, &self->lines, trace, info);
-    if (err != ERR_NONE || *trace != NULL) return err;
+    if (err != ERR_NONE || *trace != NULL)
+        return err;
 
     struct text name = text_in(self->name, sizeof self->name);
     text_addf(&name, "%.40s", text_equal(source->paths[0], "-") ? "stdin" : source->paths[0]);
-    if (source->path_count > 1) text_addf(&name, " and %d more", source->path_count - 1);
+    if (source->path_count > 1)
+        text_addf(&name, " and %d more", source->path_count - 1);
     self->lines.path = self->name;
 
     return analysis_new(&self->analysis, self->reader, &source->analysis, info);
@@ -198,7 +232,8 @@ enum err trace_source_take_logs(struct trace_source *self, const struct recordin
                            "`ringleader replay` shows it",
                            trace);
 
-    if (err != ERR_NONE) trace_source_close(self);
+    if (err != ERR_NONE)
+        trace_source_close(self);
     return err;
 }
 
@@ -208,7 +243,8 @@ enum err trace_source_take_logs(struct trace_source *self, const struct recordin
 static enum err take_in_browser(struct trace_source *self, const struct recording_source *source,
                                 struct err_info *info) {
     enum content content;
-    if (!trace_or_logs_sniff(source->paths[0], &content)) return ERR_NO_MEMORY;
+    if (!trace_or_logs_sniff(source->paths[0], &content))
+        return ERR_NO_MEMORY;
     if (content == CONTENT_OTHER || source->path_count > 1 || source->follow)
         return err_describe(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
     return trace_source_open(self, source->paths[0], info);
@@ -216,7 +252,8 @@ static enum err take_in_browser(struct trace_source *self, const struct recordin
 
 enum err trace_source_take(struct trace_source *self, const struct recording_source *source,
                            struct err_info *info) {
-    if (IN_BROWSER) return take_in_browser(self, source, info);
+    if (IN_BROWSER)
+        return take_in_browser(self, source, info);
 
     const char *trace;
     enum err err = find_trace_or_read_logs(self, source, true, &trace, info);
@@ -228,11 +265,13 @@ enum err trace_source_take(struct trace_source *self, const struct recording_sou
                          source->command, trace);
     } else if (err == ERR_NONE) {
         close_logs(self);
-        if (self->lines.unread.data == NULL) return trace_source_open(self, source->paths[0], info);
+        if (self->lines.unread.data == NULL)
+            return trace_source_open(self, source->paths[0], info);
         err = read_header(self, info); /* of a pipe that is open already */
     }
 
-    if (err != ERR_NONE) trace_source_close(self);
+    if (err != ERR_NONE)
+        trace_source_close(self);
     return err;
 }
 
@@ -241,10 +280,12 @@ enum engine_answer trace_source_next(struct trace_source *self, struct event *ou
     *err = ERR_NONE;
     if (IN_BROWSER || self->reader == NULL) {
         const enum engine_answer answer = next_of_trace(self, out, err, info);
-        if (answer != ENGINE_EVENT) return answer;
+        if (answer != ENGINE_EVENT)
+            return answer;
     } else if (!next_of_logs(self, out)) {
         return ENGINE_END;
     }
+
     self->t_us = out->t_us;
     self->seq = out->seq;
     return ENGINE_EVENT;
@@ -252,17 +293,22 @@ enum engine_answer trace_source_next(struct trace_source *self, struct event *ou
 
 void trace_source_close(struct trace_source *self) {
     lines_close(&self->lines);
-    if (!IN_BROWSER) close_logs(self);
+    if (!IN_BROWSER)
+        close_logs(self);
 }
 
 void trace_source_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
-    if (subject_info[header->subject].has_wall_clock) logs_add_moment(&header->logs, t_us, out);
-    else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
+    if (subject_info[header->subject].has_wall_clock)
+        logs_add_moment(&header->logs, t_us, out);
+    else
+        text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
 }
 
 int64_t trace_source_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                            const char *command, FILE *out) {
-    if (at_us <= last_us) return at_us;
+    if (at_us <= last_us)
+        return at_us;
+
     struct text time = text_local(64);
     trace_source_add_time(header, last_us, &time);
     print(out, "ringleader: %s: the %s at %s: as of then\n", command,
@@ -272,10 +318,14 @@ int64_t trace_source_until(const struct trace_header *header, int64_t last_us, i
 
 enum err trace_source_moment(const struct trace_header *header, const char *option,
                              const char *text, int64_t *us, struct err_info *info) {
-    if (text == NULL || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
-    if (*us < 0) *us = 0;
+    if (text == NULL || !logs_parse_time(&header->logs, text, us))
+        return ERR_NONE;
+    if (*us < 0)
+        *us = 0;
 
-    if (subject_info[header->subject].has_wall_clock) return ERR_NONE;
+    if (subject_info[header->subject].has_wall_clock)
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
                         option, text, DURATION_SYNTAX);
 }

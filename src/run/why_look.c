@@ -20,15 +20,18 @@ enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message 
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
     switch (event->kind) {
-    case EVENT_SEND: return event->from == node;
-    case EVENT_DELIVER: return event->to == node;
+    case EVENT_SEND:
+        return event->from == node;
+    case EVENT_DELIVER:
+        return event->to == node;
     case EVENT_DROP:
         return drop_table[event->reason].arrived ? event->node == node
                                                  : event->from == node || event->to == node;
     case EVENT_COMMAND:
         return (set_is_empty(command->who) && command->from == NODE_NONE) ||
                set_has(command->who, node) || command->from == node || command->to == node;
-    default: return event->node == node || (event_info[event->kind].traits & OF_RING) != 0;
+    default:
+        return event->node == node || (event_info[event->kind].traits & OF_RING) != 0;
     }
 }
 
@@ -36,10 +39,15 @@ static bool concerns(const struct event *event, uint8_t node) {
  * death or a revival, and matters only under its own policy. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
-    if (event->kind == EVENT_FOLLOW && !follows) return steps == WHY_STEPS_EACH;
-    if (event->kind == EVENT_LOG) return logged_weight(event) > WEIGHT_NONE;
-    if (event->kind == EVENT_READ) return steps != WHY_STEPS_TURNS;
-    if (event->kind == EVENT_MEMBERSHIP) return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
+    if (event->kind == EVENT_FOLLOW && !follows)
+        return steps == WHY_STEPS_EACH;
+    if (event->kind == EVENT_LOG)
+        return logged_weight(event) > WEIGHT_NONE;
+    if (event->kind == EVENT_READ)
+        return steps != WHY_STEPS_TURNS;
+    if (event->kind == EVENT_MEMBERSHIP)
+        return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
+
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
 }
 
@@ -52,9 +60,11 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
         [WHY_STEPS_EACH] = HISTORY_NEWS | HISTORY_ROUTINE,
     };
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+
     for (size_t at = from;; at += forward) {
         at = history_find(history, wanted[steps], at, forward, &event);
-        if (at >= end) return end;
+        if (at >= end)
+            return end;
         if (is_step(policy, &event, steps) && (node == NODE_NONE || concerns(&event, node)))
             return at;
     }
@@ -63,7 +73,8 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
 /* What may come between the events of one step of a node: verdicts about them, and the HOPACK,
  * which in the explorer arrives at once. */
 static bool is_in_between(const struct event *event, uint8_t node) {
-    if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT) return true;
+    if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
+        return true;
     return event->message == MESSAGE_HOPACK && event->node != node;
 }
 
@@ -71,19 +82,28 @@ static bool is_in_between(const struct event *event, uint8_t node) {
  * number of that event, or `number` if there is none. */
 static size_t find_cause(const struct history *history, size_t number, const struct event *event,
                          struct event *cause) {
-    if ((event_info[event->kind].traits & OF_STEP) == 0) return number;
+    if ((event_info[event->kind].traits & OF_STEP) == 0)
+        return number;
+
     for (size_t at = number; at > history->first;) {
         history_get(history, --at, cause);
-        if (cause->t_us != event->t_us) break;
-        if (is_in_between(cause, event->node)) continue;
-        if (cause->node != event->node) break;
+        if (cause->t_us != event->t_us)
+            break;
+        if (is_in_between(cause, event->node))
+            continue;
+        if (cause->node != event->node)
+            break;
+
         /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
-        if (cause->kind == EVENT_VOTE && cause->leader == cause->node) break;
+        if (cause->kind == EVENT_VOTE && cause->leader == cause->node)
+            break;
         if (cause->kind == EVENT_SKIP || cause->kind == EVENT_PRE_VOTE ||
             cause->kind == EVENT_ALARM)
             return at;
-        if (cause->kind == EVENT_DELIVER) return cause->message != MESSAGE_HOPACK ? at : number;
+        if (cause->kind == EVENT_DELIVER)
+            return cause->message != MESSAGE_HOPACK ? at : number;
     }
+
     return number;
 }
 
@@ -92,32 +112,44 @@ static size_t find_cause(const struct history *history, size_t number, const str
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
     const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
-    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_HOPACK)) return false;
+    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_HOPACK))
+        return false;
+
     while (++number < history->count) {
         history_get(history, number, answer);
         const bool same = answer->message == event->message && answer->origin == event->origin;
-        if (is_in_between(answer, event->node)) continue;
-        if (answer->t_us != event->t_us || answer->node != event->node) return false;
+        if (is_in_between(answer, event->node))
+            continue;
+        if (answer->t_us != event->t_us || answer->node != event->node)
+            return false;
+
         switch (answer->kind) {
-        case EVENT_VOTE: return answer->leader != answer->node; /* else rule 5 */
+        case EVENT_VOTE:
+            return answer->leader != answer->node; /* else rule 5 */
         case EVENT_LEASE:
-        case EVENT_RELEASE: return true;
+        case EVENT_RELEASE:
+            return true;
         case EVENT_ROLE:
             if (reason_table[answer->why].rule == 2 || reason_table[answer->why].rule == 4)
                 return true;
             break;
         case EVENT_SEND:
-            if (same) return true;
+            if (same)
+                return true;
             break;
         case EVENT_DROP:
-            if (same && answer->id == event->id) return answer->reason != DROP_UNANSWERED;
+            if (same && answer->id == event->id)
+                return answer->reason != DROP_UNANSWERED;
             break;
         case EVENT_PRE_VOTE:
         case EVENT_SKIP:
-        case EVENT_DELIVER: return false;
-        default: break;
+        case EVENT_DELIVER:
+            return false;
+        default:
+            break;
         }
     }
+
     return false;
 }
 
@@ -127,13 +159,17 @@ static bool find_sent(const struct history *history, size_t before, const struct
     const bool skip = about->kind == EVENT_SKIP;
     const size_t first =
         before > history->first + SEND_LOOKBACK ? before - SEND_LOOKBACK : history->first;
+
     for (size_t at = before; at > first;) {
-        if (history_get(history, --at, sent)->kind != EVENT_SEND) continue;
-        if (!skip && about->id != 0 && sent->id == about->id) return true;
+        if (history_get(history, --at, sent)->kind != EVENT_SEND)
+            continue;
+        if (!skip && about->id != 0 && sent->id == about->id)
+            return true;
         if (skip && sent->message != MESSAGE_HOPACK && sent->from == about->node &&
             sent->skipped == about->skipped)
             return true;
     }
+
     return false;
 }
 
@@ -143,7 +179,9 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
                            const struct event *event) {
     static struct event first;
     const size_t end = event->kind == EVENT_DELIVER ? history->count : number;
-    if (cause + 1 >= end) return cause;
+    if (cause + 1 >= end)
+        return cause;
+
     history_get(history, cause + 1, &first);
     const bool stepped = first.kind == EVENT_ROLE && reason_gives_up(first.why);
     const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
@@ -159,14 +197,20 @@ void why_look(const struct history *history, size_t number, struct why *out) {
         why_logged(&history_newest(history)->header, &event, out);
         return;
     }
+
     const bool is_polled = subject_info[history_newest(history)->header.subject]
                                .is_polled; /* has no steps that we see */
     const size_t at = is_polled ? number : find_cause(history, number, &event, &cause);
-    if (at != number) about.cause = &cause;
+    if (at != number)
+        about.cause = &cause;
+
     const struct event *message =
         event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : about.cause;
-    if (message != NULL && find_sent(history, number, message, &sent)) about.sent = &sent;
-    if (find_answer(history, number, &event, &answer)) about.answer = &answer;
+    if (message != NULL && find_sent(history, number, message, &sent))
+        about.sent = &sent;
+    if (find_answer(history, number, &event, &answer))
+        about.answer = &answer;
+
     const size_t end = state_before(history, at, number, &event);
     why_event(history_view(history, &before, end)->state, &about, out);
 }

@@ -67,12 +67,14 @@ static bool asks_for(const struct condition *self, enum node_status status) {
 }
 
 uint32_t condition_expected(const struct condition *self) {
-    if (self->kind != CONDITION_VIOLATION) return 0;
+    if (self->kind != CONDITION_VIOLATION)
+        return 0;
     return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
 }
 
 struct node_set condition_may_end(const struct condition *self) {
-    if (!asks_for(self, STATUS_DOWN)) return SET_EMPTY;
+    if (!asks_for(self, STATUS_DOWN))
+        return SET_EMPTY;
     return (self->words.who[WHO] >> WHO_ALL & 1) != 0 ? set_all(NODES_MAX) : self->who;
 }
 
@@ -81,7 +83,8 @@ bool condition_needs_read(const struct condition *self, const struct state *stat
 }
 
 const char *condition_unsuitable(const struct condition *self, const struct trace_header *run) {
-    if (subject_info[run->subject].has_known_rules) return NULL;
+    if (subject_info[run->subject].has_known_rules)
+        return NULL;
     if (self->kind == CONDITION_WRITE_REFUSED)
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
@@ -90,7 +93,9 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
-    if (run->subject == SUBJECT_SYSTEM) return "this property is not judged in real systems";
+    if (run->subject == SUBJECT_SYSTEM)
+        return "this property is not judged in real systems";
+
     return "this property is judged only in the built-in election; the nodes run programs";
 }
 
@@ -101,60 +106,79 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     uint8_t node;
     while ((several || set_is_empty(out->who)) && reader_node(in, &node))
         out->who = set_with(out->who, node);
-    if (!set_is_empty(out->who)) return true;
+    if (!set_is_empty(out->who))
+        return true;
+
     const int who = reader_choice(in, who_words, WHO_COUNT);
-    if (who >= 0) out->words.who[WHO] = (uint8_t)(1u << who);
+    if (who >= 0)
+        out->words.who[WHO] = (uint8_t)(1u << who);
     return who >= 0;
 }
 
 static bool read_arguments(struct reader *in, struct condition *out) {
     int64_t term;
     switch (rows[out->kind].shape) {
-    case TAKES_NOTHING: return true;
-    case TAKES_LEADER: (void)read_who(in, false, out); /* fall through */
+    case TAKES_NOTHING:
+        return true;
+    case TAKES_LEADER:
+        (void)read_who(in, false, out); /* fall through */
     case TAKES_GROUP:
-        if (!reader_word(in, "in")) return true;
+        if (!reader_word(in, "in"))
+            return true;
         in->named = SET_EMPTY; /* `leader A in A B` is fine */
         return who_read(in, AMONG, &out->words, &out->among);
     case TAKES_ROLE:
-        if (!read_who(in, true, out)) return false;
+        if (!read_who(in, true, out))
+            return false;
         for (out->role = 0; out->role < (int)COUNT_OF(roles); out->role++) {
-            if (reader_word(in, roles[out->role].word)) return true;
+            if (reader_word(in, roles[out->role].word))
+                return true;
         }
         return false;
     case TAKES_TERM:
-        if (read_who(in, true, out) && !reader_word(in, ">=")) return false;
-        if (!reader_int(in, "a term from 1 to 4294967295", 1, UINT32_MAX, &term)) return false;
+        if (read_who(in, true, out) && !reader_word(in, ">="))
+            return false;
+        if (!reader_int(in, "a term from 1 to 4294967295", 1, UINT32_MAX, &term))
+            return false;
         out->term = (uint32_t)term;
         return true;
-    case TAKES_LIMIT: return reader_word(in, "<") && reader_counted(in, &out->limit);
+    case TAKES_LIMIT:
+        return reader_word(in, "<") && reader_counted(in, &out->limit);
     case TAKES_PROPERTY:
         while (out->property < PROPERTY_COUNT && !reader_word(in, property_name(out->property)))
             out->property++;
         return true;
-    case TAKES_DURATION: return reader_counted(in, &out->limit);
+    case TAKES_DURATION:
+        return reader_counted(in, &out->limit);
     }
+
     UNREACHABLE();
 }
 
 /* `for D` or `within D`. */
 static bool read_span(struct reader *in, bool within, struct condition *out) {
-    if (out->kind == CONDITION_OUTAGE) return true;
+    if (out->kind == CONDITION_OUTAGE)
+        return true;
     if (out->kind == CONDITION_KEPT) {
         out->span = (struct duration){ 20000, DURATION_PROMISE };
         return !reader_word(in, "within") || reader_counted(in, &out->span);
     }
+
     if (out->kind == CONDITION_NEVER) {
         out->lasting = true;
-        if (!reader_word(in, "for")) return true;
+        if (!reader_word(in, "for"))
+            return true;
         return reader_counted(in, &out->span) &&
                (out->span.amount > 0 || reader_fail_with(in, "expected a time longer than 0"));
     }
+
     if (!within && reader_is(in, "within"))
         return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
 
     const bool hard_state = out->kind == CONDITION_STABLE;
-    if (within && !hard_state && reader_word(in, "within")) return reader_counted(in, &out->span);
+    if (within && !hard_state && reader_word(in, "within"))
+        return reader_counted(in, &out->span);
+
     out->lasting = reader_word(in, "for");
     return out->lasting ? reader_counted(in, &out->span) : !within && !hard_state;
 }
@@ -162,14 +186,17 @@ static bool read_span(struct reader *in, bool within, struct condition *out) {
 bool condition_read(struct reader *in, bool within, struct condition *out) {
     memset(out, 0, sizeof *out);
     for (unsigned kind = 1; kind < CONDITION_COUNT; kind++) {
-        if ((rows[kind].expect_only && !within) || !reader_word(in, rows[kind].words)) continue;
+        if ((rows[kind].expect_only && !within) || !reader_word(in, rows[kind].words))
+            continue;
         out->kind = (enum condition_kind)kind;
         return (read_arguments(in, out) && read_span(in, within, out)) || reader_fail(in);
     }
+
     /* `A leads` is the same as `leader A` */
     uint8_t node;
     if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
         return reader_fail(in);
+
     out->kind = CONDITION_LEADER;
     out->who = set_of(node);
     return read_span(in, within, out) || reader_fail(in);
@@ -194,12 +221,17 @@ void condition_print(const struct condition *self, struct text *out) {
         text_add(out, " in");
         who_print(self->among, self->words.who[AMONG], out);
     }
-    if (shape == TAKES_ROLE) text_addf(out, " %s", roles[self->role].word);
-    if (shape == TAKES_TERM) text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
+
+    if (shape == TAKES_ROLE)
+        text_addf(out, " %s", roles[self->role].word);
+    if (shape == TAKES_TERM)
+        text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
     if (shape == TAKES_PROPERTY && self->property != PROPERTY_COUNT)
         text_addf(out, " %s", property_name(self->property));
-    if (shape == TAKES_LIMIT) text_addf(out, " < %s", short_counted(self->limit).data);
-    if (shape == TAKES_DURATION) text_addf(out, " %s", short_counted(self->limit).data);
+    if (shape == TAKES_LIMIT)
+        text_addf(out, " < %s", short_counted(self->limit).data);
+    if (shape == TAKES_DURATION)
+        text_addf(out, " %s", short_counted(self->limit).data);
     if (self->lasting && !condition_is_endless(self))
         text_addf(out, " for %s", short_counted(self->span).data);
 }
@@ -224,7 +256,8 @@ void condition_event(struct condition_watch *self, const struct state *state) {
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
     last.from_us += too_early_us;
     last.length_us -= too_early_us;
-    if (last.length_us > self->outage.length_us) self->outage = last;
+    if (last.length_us > self->outage.length_us)
+        self->outage = last;
 }
 
 void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
@@ -235,7 +268,8 @@ void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
 void condition_pin(struct condition_watch *self, const struct unresolved *words,
                    const struct state *state, int64_t now_us) {
     for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
-        if ((words->who[i] & ~(1u << WHO_ALL)) != 0) self->first = state_leader(state, now_us);
+        if ((words->who[i] & ~(1u << WHO_ALL)) != 0)
+            self->first = state_leader(state, now_us);
     }
 }
 
@@ -243,7 +277,8 @@ void condition_pin(struct condition_watch *self, const struct unresolved *words,
 static struct node_set resolve(const struct condition *self, int i,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
-    if (!is_given(self, i)) return set_all(state->elect.nodes);
+    if (!is_given(self, i))
+        return set_all(state->elect.nodes);
     const struct who_context context = { &state->elect, state_leader(state, now_us), watch->first };
     return set_or(i == WHO ? self->who : self->among, who_nodes(&context, self->words.who[i]));
 }
@@ -260,9 +295,13 @@ static bool is_read_back(const struct condition_watch *watch, const struct state
 /* The longest of the outages that count, including one that still goes on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
-    if (state->has_clients) return state_write_outage(state, watch->outages_from_us, now_us);
+    if (state->has_clients)
+        return state_write_outage(state, watch->outages_from_us, now_us);
+
     const struct availability availability = state_availability(state, now_us);
-    if (!set_is_empty(availability.leaders)) return watch->outage;
+    if (!set_is_empty(availability.leaders))
+        return watch->outage;
+
     struct outage open = availability.last;
     open.from_us = time_max(open.from_us, watch->outages_from_us);
     open.length_us = now_us - open.from_us;
@@ -281,9 +320,12 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     watch->again_us = TIME_NEVER;
 
     switch (self->kind) {
-    case CONDITION_LEADER: return !set_is_empty(set_and(leaders, who));
-    case CONDITION_NO_LEADER: return set_is_empty(leaders) && !set_is_empty(among);
-    case CONDITION_NEVER: return set_is_empty(leaders); /* also while its words mean nobody */
+    case CONDITION_LEADER:
+        return !set_is_empty(set_and(leaders, who));
+    case CONDITION_NO_LEADER:
+        return set_is_empty(leaders) && !set_is_empty(among);
+    case CONDITION_NEVER:
+        return set_is_empty(leaders); /* also while its words mean nobody */
     case CONDITION_STABLE:
         return watch->leader != NODE_NONE && state_leads(state, watch->leader, now_us);
     case CONDITION_AGREEMENT: {
@@ -295,7 +337,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_ROLE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const bool has_role = roles[self->role].statuses >> status_of(state, node, now_us) & 1u;
-            if (set_has(who, node) && !has_role) return false;
+            if (set_has(who, node) && !has_role)
+                return false;
         }
         return !set_is_empty(who);
     case CONDITION_TERM:
@@ -308,8 +351,10 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_LEASE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const int64_t lease_us = state->node[node].lease_us;
-            if (lease_us == TIME_PAST || lease_us == TIME_NEVER) continue;
-            if (lease_us - now_us < limit_us) return true;
+            if (lease_us == TIME_PAST || lease_us == TIME_NEVER)
+                continue;
+            if (lease_us - now_us < limit_us)
+                return true;
             watch->again_us = time_min(watch->again_us, lease_us - limit_us + 1);
         }
         return false;
@@ -319,23 +364,30 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
                 return true;
         }
         return false;
-    case CONDITION_WRITE_REFUSED: return state->refused > watch->refused;
-    case CONDITION_KEPT: return is_read_back(watch, state) && state->writes.gone == 0;
+    case CONDITION_WRITE_REFUSED:
+        return state->refused > watch->refused;
+    case CONDITION_KEPT:
+        return is_read_back(watch, state) && state->writes.gone == 0;
     case CONDITION_OUTAGE: {
         if (state->has_clients) {
             watch->again_us = now_us + WRITES_GAP_US;
             return is_read_back(watch, state) &&
                    longest_outage(watch, state, now_us).length_us < limit_us;
         }
+
         const struct availability current = state_availability(state, now_us);
-        if (!set_is_empty(current.leaders)) return watch->outage.length_us < limit_us;
+        if (!set_is_empty(current.leaders))
+            return watch->outage.length_us < limit_us;
+
         /* the outage goes on, and may yet become too long */
         watch->again_us = time_plus(time_max(current.since_us, watch->outages_from_us), limit_us);
         return false;
     }
     case CONDITION_NONE:
-    case CONDITION_COUNT: break;
+    case CONDITION_COUNT:
+        break;
     }
+
     UNREACHABLE();
 }
 
@@ -343,17 +395,23 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
                        const struct state *state, int64_t now_us) {
     int64_t for_us =
         condition->lasting ? timers_duration_us(&state->elect.timers, condition->span) : 0;
-    if (condition_is_endless(condition)) for_us = TIME_NEVER;
+    if (condition_is_endless(condition))
+        for_us = TIME_NEVER;
     condition_pin(self, &condition->words, state, now_us);
-    if (self->begun_us == TIME_NEVER) self->begun_us = now_us;
+    if (self->begun_us == TIME_NEVER)
+        self->begun_us = now_us;
 
     int64_t true_us = time_plus(self->since_us, for_us); /* it has held until now */
     if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
         self->since_us = holds(condition, self, state, now_us) ? now_us : TIME_NEVER;
-        if (true_us > now_us) true_us = time_plus(self->since_us, for_us);
+        if (true_us > now_us)
+            true_us = time_plus(self->since_us, for_us);
     }
-    if (true_us <= now_us) return true_us;
+
+    if (true_us <= now_us)
+        return true_us;
+
     self->again_us = time_min(self->again_us, true_us);
     return TIME_NEVER;
 }
@@ -381,19 +439,24 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
     const uint8_t leader = state_leader(state, now_us);
     struct node_set asked = set_and(among, state_awake(state));
     if (met) {
-        if (set_is_empty(silent)) return;
+        if (set_is_empty(silent))
+            return;
         if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
             text_add(out, " (no node tells whom it follows)");
         else
             text_addf(out, " (not asked, as they never tell whom they follow: %s)",
                       short_set(silent).data);
+
         return;
     }
-    if (set_is_empty(asked)) text_add(out, "; nobody who is asked runs");
+
+    if (set_is_empty(asked))
+        text_add(out, "; nobody who is asked runs");
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(silent, node) || state_acknowledged(state, node, now_us) == leader)
             asked = set_without(asked, node);
     }
+
     if (leader != NODE_NONE && !set_is_empty(asked))
         text_addf(out, "; not acknowledged by %s", short_set(asked).data);
 }
@@ -402,29 +465,37 @@ void condition_explain(const struct condition *self, const struct condition_watc
                        const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
     const struct node_set leaders = state_leaders(state, now_us);
-    if (!met) text_add(out, set_is_empty(leaders) ? " (nobody leads" : " (");
+    if (!met)
+        text_add(out, set_is_empty(leaders) ? " (nobody leads" : " (");
+
     for (uint8_t node = 0; node < state->elect.nodes && !met; node++) {
-        if (!set_has(leaders, node)) continue;
+        if (!set_has(leaders, node))
+            continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
         term_describe(" in ", state->node[node].lease_term, out);
     }
+
     if (self->kind == CONDITION_AGREEMENT)
         explain_agreement(resolve(self, AMONG, watch, state, now_us), met, state, now_us, out);
-    if (met) return;
+    if (met)
+        return;
 
     if (condition_needs_read(self, state)) {
         text_add(out, is_read_back(watch, state) ? "; " : "; not read back: ");
         writes_describe(&state->writes, out);
     }
+
     if (self->kind == CONDITION_OUTAGE) {
         const struct outage longest = longest_outage(watch, state, now_us);
         text_addf(out, "; nobody could act for %s", short_time(longest.length_us).data);
         outage_describe(&longest, out);
     }
+
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *n = &state->node[node];
         const char *name = node_name(node);
-        if (!set_has(who, node)) continue;
+        if (!set_has(who, node))
+            continue;
         if (self->kind == CONDITION_LEASE && set_has(leaders, node) && n->lease_us != TIME_NEVER)
             text_addf(out, "; its lease lasts %s", short_time(n->lease_us - now_us).data);
         else if (self->kind == CONDITION_ROLE)
@@ -434,5 +505,6 @@ void condition_explain(const struct condition *self, const struct condition_watc
         else if (self->kind == CONDITION_TERM)
             text_addf(out, "; %s is in term %s", name, short_term(n->term).data);
     }
+
     text_add_char(out, ')');
 }

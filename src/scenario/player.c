@@ -46,12 +46,18 @@ static int commands_of(const struct player *self, uint8_t leader,
 static enum event_kind effect_of(enum command_kind kind) {
     switch (kind) {
     case COMMAND_KILL:
-    case COMMAND_SHUTDOWN: return EVENT_STOP;
-    case COMMAND_REVIVE: return EVENT_START;
-    case COMMAND_STALL: return EVENT_STALL;
-    case COMMAND_WAKE: return EVENT_WAKE;
-    case COMMAND_RESIGN: return EVENT_ROLE;
-    default: return EVENT_COUNT;
+    case COMMAND_SHUTDOWN:
+        return EVENT_STOP;
+    case COMMAND_REVIVE:
+        return EVENT_START;
+    case COMMAND_STALL:
+        return EVENT_STALL;
+    case COMMAND_WAKE:
+        return EVENT_WAKE;
+    case COMMAND_RESIGN:
+        return EVENT_ROLE;
+    default:
+        return EVENT_COUNT;
     }
 }
 
@@ -98,15 +104,21 @@ static int64_t deadline_us(const struct player *self) {
         return end_us + length_us(self, condition->limit) + patience_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
         return TIME_NEVER - 1;
-    if (current(self)->kind == STATEMENT_EXPECT) return end_us;
+    if (current(self)->kind == STATEMENT_EXPECT)
+        return end_us;
+
     return self->reader ? TIME_NEVER - 1 : end_us + patience_us;
 }
 
 /* After the deadline, only what was true at the deadline counts. */
 static void watch(struct player *self, int64_t now_us) {
-    if (self->stage != STAGE_WATCH || self->held_us != TIME_NEVER) return;
+    if (self->stage != STAGE_WATCH || self->held_us != TIME_NEVER)
+        return;
+
     const int64_t end_us = deadline_us(self);
-    if (self->state->now_us > end_us) return;
+    if (self->state->now_us > end_us)
+        return;
+
     self->held_us = condition_look(&self->watch, &current(self)->condition, self->state,
                                    time_min(now_us, end_us));
 }
@@ -121,33 +133,43 @@ static bool reader_has_acted(const struct player *self, const struct event *even
             event != NULL && event->kind == EVENT_COMMAND &&
             (effect_of(asked[i].kind) == EVENT_COUNT || command_is_midway(&asked[i])) &&
             is_same(&event->command, &asked[i]);
-        if (!given && !state_reflects(self->state, &asked[i])) return false;
+        if (!given && !state_reflects(self->state, &asked[i]))
+            return false;
     }
+
     return count > 0;
 }
 
 void player_time(struct player *self, int64_t now_us) {
-    if (is_suspended(self)) return;
+    if (is_suspended(self))
+        return;
+
     watch(self, now_us);
-    if (self->stage != STAGE_ASK) return;
+    if (self->stage != STAGE_ASK)
+        return;
+
     /* `leader` means who led before the event, which may be its kill */
     const uint8_t leader = state_leader(self->state, now_us);
-    if (leader != NODE_NONE) self->asked_leader = leader;
+    if (leader != NODE_NONE)
+        self->asked_leader = leader;
     condition_pin(&self->watch, &current(self)->words, self->state, now_us);
 }
 
 void player_event(struct player *self, const struct event *event) {
     const struct state *state = self->state;
-    if (is_suspended(self)) return;
+    if (is_suspended(self))
+        return;
     if (event->kind == EVENT_READY) {
         self->began_us = self->done_us = event->t_us;
         condition_forget_outages(&self->watch, event->t_us);
     }
+
     condition_event(&self->watch, state);
     watch(self, event->t_us);
     if (self->stage == STAGE_ASK && self->held_us == TIME_NEVER && reader_has_acted(self, event))
         self->held_us = event->t_us;
-    if (self->stage != STAGE_EFFECT) return;
+    if (self->stage != STAGE_EFFECT)
+        return;
 
     if (event->kind == EVENT_COMMAND && event->command.kind == self->submitted) {
         self->pending--;
@@ -157,6 +179,7 @@ void player_event(struct player *self, const struct event *event) {
             self->awaited = set_or(self->awaited, set_and(event->command.who, leaders));
         }
     }
+
     /* a node that has stopped, for whatever reason, will have no more events */
     if (event->kind == effect_of(self->submitted) || event->kind == EVENT_STOP)
         self->awaited = set_without(self->awaited, event->node);
@@ -193,12 +216,15 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     out->line = self->line[self->index].line;
     statement_print(current(self), &text);
     condition_explain(condition, &self->watch, met, self->state, now_us, &text);
+
     if (!met) {
         remark(self, true, "not so: ", out->text);
         self->eventful = true;
     }
+
     self->watch.refused = self->state->refused;
-    if (condition->kind == CONDITION_OUTAGE) condition_forget_outages(&self->watch, now_us);
+    if (condition->kind == CONDITION_OUTAGE)
+        condition_forget_outages(&self->watch, now_us);
     (void)next_line(self, done_us);
     return true;
 }
@@ -214,8 +240,10 @@ static bool is_hopeless(const struct player *self) {
     if (!subject_info[state->subject].runs_command || self->reader ||
         current(self)->condition.kind == CONDITION_OUTAGE)
         return false;
+
     bool started = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
+    for (uint8_t node = 0; node < state->elect.nodes; node++)
+        started |= state->node[node].started;
     return started && set_is_empty(state_live(state));
 }
 
@@ -228,6 +256,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     const bool lost = (expects && condition->lasting && self->watch.since_us != self->start_us) ||
                       condition_is_lost(&self->watch, condition, self->state, now_us);
     const int64_t end_us = deadline_us(self);
+
     if (!met && !lost && !self->pressed && !is_hopeless(self) && now_us <= end_us) {
         const int64_t again_us = condition_again_us(&self->watch, self->state, now_us);
         return wait_until(time_min(again_us, end_us + 1), out);
@@ -241,6 +270,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
         self->index = scenario_solution(self->line, self->count, self->index);
         self->detour = false;
     }
+
     return expects ? report(self, met, now_us, done_us, out) : next_line(self, done_us);
 }
 
@@ -249,6 +279,7 @@ static bool begin_watch(struct player *self, int64_t now_us, struct player_actio
     condition_next(&self->watch);
     if (!condition_needs_read(&current(self)->condition, self->state))
         return judge(self, now_us, out);
+
     out->kind = PLAYER_SUBMIT;
     out->command_count = 1;
     out->command[0] = (struct command){ .kind = COMMAND_READ };
@@ -266,6 +297,7 @@ static struct node_set affected_by(const struct command *command, const struct s
             (command->kind == COMMAND_WAKE && n->frozen))
             affected = set_with(affected, node);
     }
+
     return set_and(affected, command->who);
 }
 
@@ -282,9 +314,12 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
                                                      ? PATIENCE_PROMISES * t->promise_us
                                                      : bound_us);
         self->stage = STAGE_LEADER;
-        if (now_us <= end_us && !is_hopeless(self)) return wait_until(end_us + 1, out);
+        if (now_us <= end_us && !is_hopeless(self))
+            return wait_until(end_us + 1, out);
+
         return report(self, false, now_us, time_min(now_us, end_us), out);
     }
+
     out->kind = PLAYER_SUBMIT;
     self->stage = STAGE_EFFECT;
     self->pending = out->command_count;
@@ -297,13 +332,16 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
 /* ASK, KEY and CHOICE. */
 static bool await_reader(struct player *self, int64_t now_us, struct player_action *out) {
     const bool done = self->held_us != TIME_NEVER;
-    if (!done && !self->pressed) return wait_until(TIME_NEVER, out);
+    if (!done && !self->pressed)
+        return wait_until(TIME_NEVER, out);
+
     self->read = true;
     self->eventful = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
         return submit(self, now_us, out); /* Enter: do it for me */
     if (self->stage == STAGE_CHOICE)
         self->index += scenario_choices(self->line, self->count, self->index) - 1;
+
     return next_line(self, now_us);
 }
 
@@ -312,11 +350,15 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
     self->start_us = now_us;
     self->held_us = TIME_NEVER;
     self->pressed = false;
+
     switch (statement->kind) {
-    case STATEMENT_COMMAND: return submit(self, now_us, out);
-    case STATEMENT_WAIT: return begin_watch(self, now_us, out);
+    case STATEMENT_COMMAND:
+        return submit(self, now_us, out);
+    case STATEMENT_WAIT:
+        return begin_watch(self, now_us, out);
     case STATEMENT_RIDDLE:
-        if (self->reader) return begin_watch(self, now_us, out);
+        if (self->reader)
+            return begin_watch(self, now_us, out);
         break;
     case STATEMENT_EXPECT:
         if (self->in_background || statement->condition.kind != CONDITION_NEVER)
@@ -326,11 +368,13 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         (void)next_line(self, now_us);
         return true;
     case STATEMENT_ASK:
-        if (!self->reader) return submit(self, now_us, out);
+        if (!self->reader)
+            return submit(self, now_us, out);
         self->stage = STAGE_ASK;
         self->asked_leader = NODE_NONE;
         player_time(self, now_us);
-        if (reader_has_acted(self, NULL)) break;
+        if (reader_has_acted(self, NULL))
+            break;
         self->watch.refused = self->state->refused;
         return wait_until(TIME_NEVER, out);
     case STATEMENT_SAY:
@@ -340,23 +384,35 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         self->read = self->eventful = false;
         memset(&self->this_page, 0, sizeof self->this_page);
         break;
-    case STATEMENT_CHOICE: self->question = self->index; self->guess = 0; /* fall through */
+    case STATEMENT_CHOICE:
+        self->question = self->index;
+        self->guess = 0; /* fall through */
     case STATEMENT_KEY:
         self->stage = statement->kind == STATEMENT_KEY ? STAGE_KEY : STAGE_CHOICE;
-        if (!self->reader) self->held_us = now_us;
+        if (!self->reader)
+            self->held_us = now_us;
         return await_reader(self, now_us, out);
     case STATEMENT_ANSWER: {
         const char *right = self->line[self->question + statement->right_choice - 1].statement.text;
-        if (self->guess == statement->right_choice) remark(self, false, "✓ you were right", "");
-        else if (self->guess == 0) remark(self, false, "the answer: ", right);
-        else remark(self, true, "✗ no; the answer: ", right);
+        if (self->guess == statement->right_choice)
+            remark(self, false, "✓ you were right", "");
+        else if (self->guess == 0)
+            remark(self, false, "the answer: ", right);
+        else
+            remark(self, true, "✗ no; the answer: ", right);
         break;
     }
-    case STATEMENT_PAUSE: self->this_page.pauses = true; break;
-    case STATEMENT_SLOW: self->this_page.slower = statement->slow_factor; break;
+    case STATEMENT_PAUSE:
+        self->this_page.pauses = true;
+        break;
+    case STATEMENT_SLOW:
+        self->this_page.slower = statement->slow_factor;
+        break;
     case STATEMENT_END:
-    case STATEMENT_KIND_COUNT: break;
+    case STATEMENT_KIND_COUNT:
+        break;
     }
+
     return next_line(self, now_us);
 }
 
@@ -371,8 +427,11 @@ static bool page_ends(const struct player *self) {
 }
 
 bool player_waits_for_turning(const struct player *self) {
-    if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0) return false;
-    if (page_ends(self)) return !self->read || self->eventful;
+    if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0)
+        return false;
+    if (page_ends(self))
+        return !self->read || self->eventful;
+
     /* Lines that are shown below the page may begin while it is still being read. */
     const enum statement_kind kind = current(self)->kind;
     const bool shown_below = kind == STATEMENT_PAUSE || kind == STATEMENT_SLOW ||
@@ -382,25 +441,34 @@ bool player_waits_for_turning(const struct player *self) {
 
 static bool await_line(struct player *self, int64_t now_us, struct player_action *out) {
     const struct elect_config *elect = &self->state->elect;
-    if (player_waits_for_turning(self)) return wait_until(TIME_NEVER, out);
-    if (self->turned) self->done_us = now_us; /* reading takes none of the scenario's time */
+    if (player_waits_for_turning(self))
+        return wait_until(TIME_NEVER, out);
+    if (self->turned)
+        self->done_us = now_us; /* reading takes none of the scenario's time */
     self->turned = false;
+
     if (self->index == self->count) {
         out->kind = PLAYER_DONE;
         return true;
     }
+
     if (self->line[self->index].built_in && !subject_info[self->state->subject].has_known_rules) {
         /* Its delay gives a fault time to act, and a real system takes a failover to notice one. */
         if (subject_info[self->state->subject].runs_in_real_time &&
             !is_immediate(&self->line[self->index])) {
             const int64_t over_us = due_us(self) + elect->timers.promise_us;
-            if (now_us < over_us) return wait_until(over_us, out);
+            if (now_us < over_us)
+                return wait_until(over_us, out);
             self->done_us = now_us;
         }
+
         self->index++;
         return false;
     }
-    if (now_us >= due_us(self)) return begin_line(self, now_us, out);
+
+    if (now_us >= due_us(self))
+        return begin_line(self, now_us, out);
+
     self->eventful |= !page_ends(self);
     return wait_until(due_us(self), out);
 }
@@ -409,18 +477,28 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
     bool decided = false;
     if (!writes_ready(&self->state->writes) || is_suspended(self))
         decided = wait_until(TIME_NEVER, out);
+
     while (!decided) {
         switch (self->stage) {
-        case STAGE_NEXT: decided = await_line(self, now_us, out); break;
-        case STAGE_LEADER: decided = submit(self, now_us, out); break;
-        case STAGE_WATCH: decided = judge(self, now_us, out); break;
+        case STAGE_NEXT:
+            decided = await_line(self, now_us, out);
+            break;
+        case STAGE_LEADER:
+            decided = submit(self, now_us, out);
+            break;
+        case STAGE_WATCH:
+            decided = judge(self, now_us, out);
+            break;
         case STAGE_ASK:
         case STAGE_CHOICE:
-        case STAGE_KEY: decided = await_reader(self, now_us, out); break;
+        case STAGE_KEY:
+            decided = await_reader(self, now_us, out);
+            break;
         case STAGE_EFFECT:
             if (self->pending <= 0 && set_is_empty(self->awaited))
                 decided = next_line(self, now_us);
-            else decided = wait_until(TIME_NEVER, out);
+            else
+                decided = wait_until(TIME_NEVER, out);
         }
     }
 }
@@ -428,7 +506,8 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
 const char *player_next_text(struct player *self) {
     while (self->printed < self->index) {
         const struct statement *statement = &self->line[self->printed++].statement;
-        if (statement->kind == STATEMENT_SAY) return statement->text;
+        if (statement->kind == STATEMENT_SAY)
+            return statement->text;
     }
     return NULL;
 }
@@ -437,17 +516,23 @@ const char *player_next_text(struct player *self) {
 
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {
     const bool turning = player_waits_for_turning(self);
-    if (self->index == self->count && !turning) return false;
+    if (self->index == self->count && !turning)
+        return false;
+
     *out = (struct player_page){ .due_us = TIME_NEVER };
     for (int i = 0; i < self->count; i += scenario_page_lines(self->line, self->count, i)) {
-        if (self->line[i].statement.kind != STATEMENT_SAY) continue;
+        if (self->line[i].statement.kind != STATEMENT_SAY)
+            continue;
         out->steps++;
-        if (i < self->index || out->step == 0) out->step = out->steps;
+        if (i < self->index || out->step == 0)
+            out->step = out->steps;
     }
+
     if (out->steps == 0) {
         out->steps = self->count;
         out->step = self->index + 1;
     }
+
     for (; out->line_count < self->page_lines; out->line_count++)
         out->line[out->line_count] = self->line[self->page + out->line_count].statement.text;
 
@@ -463,7 +548,8 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         /* show a partition with the names that the reader is going to see */
         if (current(self)->command.kind == COMMAND_PARTITION && player_asked(self, asked) == 1)
             command_print(&asked[0], &text);
-        else command_print_unresolved(&current(self)->command, &current(self)->words, &text);
+        else
+            command_print_unresolved(&current(self)->command, &current(self)->words, &text);
     } else if (self->stage == STAGE_CHOICE) {
         out->wants = PAGE_GUESS;
         out->choice_count = scenario_choices(self->line, self->count, self->index);
@@ -473,47 +559,64 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         const struct condition *condition = &current(self)->condition;
         out->wants = is_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
         out->by_itself = current(self)->kind == STATEMENT_EXPECT;
-        if (self->stage == STAGE_LEADER) text_add(&text, "leader");
-        else condition_print(condition, &text);
+        if (self->stage == STAGE_LEADER)
+            text_add(&text, "leader");
+        else
+            condition_print(condition, &text);
         if (!self->detour)
             condition_explain(condition, &self->watch, false, self->state, now_us, &text);
     }
+
     return true;
 }
 
 bool player_page_has_key(const struct player *self, const char *name) {
     for (int i = self->page + self->page_lines; i < self->count; i++) {
         const struct statement *statement = &self->line[i].statement;
-        if (statement->kind == STATEMENT_SAY) break;
-        if (statement->kind == STATEMENT_KEY && text_equal(statement->text, name)) return true;
+        if (statement->kind == STATEMENT_SAY)
+            break;
+        if (statement->kind == STATEMENT_KEY && text_equal(statement->text, name))
+            return true;
     }
+
     return false;
 }
 
 bool player_key(struct player *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
-    if (self->detour) return false;
+    if (self->detour)
+        return false;
+
     switch (self->stage) {
     case STAGE_NEXT:
-        if (!enter || !player_waits_for_turning(self)) return false;
+        if (!enter || !player_waits_for_turning(self))
+            return false;
         self->turned = self->read = true;
         self->eventful = false;
         return true;
     case STAGE_WATCH:
-        if (!enter || current(self)->kind == STATEMENT_EXPECT) return false;
+        if (!enter || current(self)->kind == STATEMENT_EXPECT)
+            return false;
         self->pressed = self->read = true;
         break;
-    case STAGE_ASK: self->pressed = enter; break;
-    case STAGE_KEY: self->pressed = enter || text_equal(name, current(self)->text); break;
+    case STAGE_ASK:
+        self->pressed = enter;
+        break;
+    case STAGE_KEY:
+        self->pressed = enter || text_equal(name, current(self)->text);
+        break;
     case STAGE_CHOICE:
         self->pressed =
             digit >= 1 && digit <= scenario_choices(self->line, self->count, self->index);
-        if (self->pressed) self->guess = digit;
+        if (self->pressed)
+            self->guess = digit;
         self->pressed |= enter;
         break;
-    default: return false;
+    default:
+        return false;
     }
+
     return self->pressed;
 }
 
@@ -522,21 +625,30 @@ int player_asked(const struct player *self, struct command out[STATEMENT_COMMAND
 }
 
 bool player_allows(const struct player *self, const struct command *command) {
-    if (!command_disturbs(command->kind)) return true;
-    if (self->stage == STAGE_WATCH) return current(self)->kind == STATEMENT_WAIT;
+    if (!command_disturbs(command->kind))
+        return true;
+    if (self->stage == STAGE_WATCH)
+        return current(self)->kind == STATEMENT_WAIT;
+
     struct command asked[STATEMENT_COMMANDS_MAX];
     const int count = player_asked(self, asked);
     struct cuts given = self->state->cuts, wanted = given;
+
     for (int i = 0; i < count; i++) {
         struct command part = asked[i]; /* the same for only some of its nodes */
         part.who = set_and(part.who, command->who);
-        if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command)) return true;
+        if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command))
+            return true;
     }
+
     if (count == 0 || !cuts_command(&wanted, &asked[0]) || !cuts_command(&given, command))
         return false;
+
     for (uint8_t i = 0; i < given.nodes; i++) { /* it may change only links that are to change */
         const unsigned now = self->state->cuts.blocked[i].bits;
-        if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0) return false;
+        if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0)
+            return false;
     }
+
     return true;
 }

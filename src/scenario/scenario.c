@@ -34,7 +34,8 @@ struct errors {
 };
 
 static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
-    if (errors->count == errors->max) return;
+    if (errors->count == errors->max)
+        return;
     (void)statement_fail(&errors->at[errors->count], column, "%s", message);
     errors->at[errors->count++].line = line;
 }
@@ -51,30 +52,39 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
         return reader_fail_with(in, "nothing can come after `end`");
     if (out->count == SCENARIO_LINES_MAX)
         return reader_fail_with(in, "too many timed lines: a scenario holds at most 2048");
+
     struct scenario_line *next = &out->line[out->count];
     *next = (struct scenario_line){ .line = line, .relative = true };
     if (!statement_needs_no_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
+
     next->built_in = take(in, "built-in");
     next->begins_step = out->exercise.step[out->exercise.step_count].first == out->count;
     next->column = reader_column(in);
-    if (!statement_read(in, &next->statement)) return false;
+    if (!statement_read(in, &next->statement))
+        return false;
+
     out->count++;
     return true;
 }
 
 static bool read_points(struct reader *in, uint32_t line, struct exercise *self) {
     int64_t count;
-    if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count)) return false;
+    if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count))
+        return false;
     if (count == 0 && (reader_is(in, criterion_words[CRITERION_SWEEP]) ||
                        reader_is(in, criterion_words[CRITERION_RECOVERY])))
         return reader_fail_with(in,
                                 "a sweep and a check belong to every exercise: at least 1 point");
+
     const int criterion = reader_choice(in, criterion_words, CRITERION_COUNT);
     struct points *points =
         criterion >= 0 ? &self->points[criterion] : &self->step[self->step_count].points;
-    if (!reader_end(in)) return false;
-    if (points->line > 0) return reader_fail_with(in, "these points are given twice");
+    if (!reader_end(in))
+        return false;
+    if (points->line > 0)
+        return reader_fail_with(in, "these points are given twice");
+
     *points = (struct points){ .line = line, .count = (int)count, .step = self->step_count };
     return true;
 }
@@ -89,9 +99,12 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
         return (reader_name(in, header->programs.command, NAME_BYTES) && !reader_more(in)) ||
                reader_fail_with(in, SCENARIO_ONLY_GALLERY);
     }
+
     if (out->beside_line > 0 && reader_is(in, "beside"))
         return reader_fail_with(in, "`beside` is given twice");
-    if (!take(in, "beside")) return settings_read(header, in, line);
+    if (!take(in, "beside"))
+        return settings_read(header, in, line);
+
     out->beside_line = line;
     out->beside_column = reader_column(in);
     return reader_text(in, out->beside, sizeof out->beside);
@@ -108,24 +121,34 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
         return take(in, "speaker") &&
                (!reader_more(in) || reader_text(in, note->text, sizeof note->text));
     }
+
     if (reader_is(in, "step")) {
-        if (exercise->step_count == STEPS_MAX) return reader_fail_with(in, "at most 16 steps");
+        if (exercise->step_count == STEPS_MAX)
+            return reader_fail_with(in, "at most 16 steps");
         if (exercise->step[0].points.line > 0)
             return reader_fail_with(in, "`points N` must come after its `step`");
+
         struct exercise_step *step = &exercise->step[++exercise->step_count];
         step->first = out->count;
         return take(in, "step") && reader_text(in, step->title, sizeof step->title);
     }
-    if (take(in, "points")) return read_points(in, line, exercise);
+
+    if (take(in, "points"))
+        return read_points(in, line, exercise);
     if (reader_word(in, "needs")) {
         out->needs_line = line;
         return reader_text(in, out->needs, sizeof out->needs);
     }
-    if (reader_word(in, "suits")) return reader_text(in, out->suits, sizeof out->suits);
+
+    if (reader_word(in, "suits"))
+        return reader_text(in, out->suits, sizeof out->suits);
 
     const struct reader before = *in;
-    if (!read_header(in, line, out)) return false;
-    if (!late) return true;
+    if (!read_header(in, line, out))
+        return false;
+    if (!late)
+        return true;
+
     *in = before;
     return reader_fail_with(in, "header statements must come before the first timed line");
 }
@@ -140,12 +163,14 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from) 
             !next->relative || next->time.amount != 0 || next->line != last->line + 1)
             break;
     }
+
     return end - from;
 }
 
 int scenario_choices(const struct scenario_line *lines, int count, int from) {
     int end = from;
-    while (end < count && lines[end].statement.kind == STATEMENT_CHOICE) end++;
+    while (end < count && lines[end].statement.kind == STATEMENT_CHOICE)
+        end++;
     return end - from;
 }
 
@@ -153,11 +178,14 @@ int scenario_solution(const struct scenario_line *lines, int count, int riddle) 
     struct text wanted = text_local(EVENT_TEXT_BYTES);
     condition_print(&lines[riddle].statement.condition, &wanted);
     for (int i = riddle + 1; i < count; i++) {
-        if (lines[i].statement.kind != STATEMENT_EXPECT) continue;
+        if (lines[i].statement.kind != STATEMENT_EXPECT)
+            continue;
         struct text expected = text_local(EVENT_TEXT_BYTES);
         condition_print(&lines[i].statement.condition, &expected);
-        if (text_equal(wanted.data, expected.data)) return i;
+        if (text_equal(wanted.data, expected.data))
+            return i;
     }
+
     return -1;
 }
 
@@ -166,12 +194,16 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
     for (int i = 0, choices = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const char *problem = NULL;
+
         switch (line->statement.kind) {
-        case STATEMENT_SAY: has_page = true; break;
+        case STATEMENT_SAY:
+            has_page = true;
+            break;
         case STATEMENT_CHOICE:
             choices = scenario_choices(self->line, self->count, i);
             i += choices - 1;
-            if (!has_page) problem = "a `say` has to ask the question first";
+            if (!has_page)
+                problem = "a `say` has to ask the question first";
             else if (choices < 2 || choices > CHOICES_MAX)
                 problem = "a question has 2 to 4 choices";
             break;
@@ -182,14 +214,18 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
                 problem = "the last question has fewer choices";
             break;
         case STATEMENT_RIDDLE:
-            if (!has_page) problem = "a `say` has to pose the riddle first";
+            if (!has_page)
+                problem = "a `say` has to pose the riddle first";
             else if (scenario_solution(self->line, self->count, i) < 0)
                 problem = "a riddle needs its solution below, ending with an `expect` of the same "
                           "condition";
             break;
-        default: break;
+        default:
+            break;
         }
-        if (problem != NULL) add_error(errors, line->line, line->column, problem);
+
+        if (problem != NULL)
+            add_error(errors, line->line, line->column, problem);
     }
 }
 
@@ -199,12 +235,15 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
                    struct statement_error *errors_out, int max) {
     struct errors errors = { .at = errors_out, .max = max };
     REQUIRE(max >= 1);
+
     memset(out, 0, sizeof *out);
     settings_init(&out->header);
+
     /* the name becomes part of other files' names */
     text_copy(out->header.name, sizeof out->header.name, name);
     for (char *c = out->header.name; *c != '\0'; c++) {
-        if (strchr("/\\%\x7f", *c) != NULL || (unsigned char)*c < ' ') *c = '_';
+        if (strchr("/\\%\x7f", *c) != NULL || (unsigned char)*c < ' ')
+            *c = '_';
     }
 
     bool late = false;
@@ -214,18 +253,24 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         size_t size;
         const char *text = text_next_line(&at, bytes + length, &size);
         reader_init(&in, text, size, NODES_MAX);
-        if (!in.failed && !reader_more(&in)) continue;
+        if (!in.failed && !reader_more(&in))
+            continue;
 
         const bool timed = reader_starts(&in, "0123456789+-.") || statement_needs_no_time(&in);
         if (!in.failed) {
             late |= timed;
-            if (timed ? read_timed(&in, line, out) : read_untimed(&in, line, late, out)) continue;
+            if (timed ? read_timed(&in, line, out) : read_untimed(&in, line, late, out))
+                continue;
         }
+
         (void)reader_fail(&in);
         add_error(&errors, line, in.error.column, in.error.message);
-        if (timed && out->count == SCENARIO_LINES_MAX) break;
+        if (timed && out->count == SCENARIO_LINES_MAX)
+            break;
     }
-    if (errors.count == 0) check_questions(out, &errors);
+
+    if (errors.count == 0)
+        check_questions(out, &errors);
     return errors.count;
 }
 
@@ -238,9 +283,11 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
                   text_temp("needs %s; the nodes run programs", self->needs));
         return errors.count;
     }
+
     if (!subject_info[run->subject].has_known_rules && settings_have(&self->header, SETTING_BREAK))
         add_error(&errors, self->header.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
+
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const bool skipped = !subject_info[run->subject].has_known_rules && line->built_in;
@@ -249,6 +296,7 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }
+
     return errors.count;
 }
 
@@ -265,16 +313,20 @@ struct node_set scenario_may_end(const struct scenario *self) {
         const struct statement *statement = &self->line[i].statement;
         const bool acts = statement->kind == STATEMENT_COMMAND || statement->kind == STATEMENT_ASK;
         may_end = set_or(may_end, condition_may_end(&statement->condition));
-        if (!acts || statement->command.kind != COMMAND_KILL) continue;
-        if (statement->words.who[0] != 0) return SET_EMPTY; /* it may hit any node */
+        if (!acts || statement->command.kind != COMMAND_KILL)
+            continue;
+        if (statement->words.who[0] != 0)
+            return SET_EMPTY; /* it may hit any node */
         killed = set_or(killed, statement->command.who);
     }
+
     return set_minus(may_end, killed);
 }
 
 bool exercise_plays(const struct exercise *self, int step, int index) {
     int owner = self->step_count;
-    while (owner > 0 && index < self->step[owner].first) owner--;
+    while (owner > 0 && index < self->step[owner].first)
+        owner--;
     return owner == 0 || owner == step;
 }
 
@@ -284,7 +336,8 @@ char scenario_line_end(const char *word) {
 
 const char *scenario_next_line(const char *at, char end, struct text *out) {
     for (; *at != '\0' && *at != end; at++) {
-        if (end == ';' && at[0] == '\\' && at[1] == ';') at++;
+        if (end == ';' && at[0] == '\\' && at[1] == ';')
+            at++;
         text_add_char(out, *at);
     }
     return *at == '\0' ? at : at + 1;

@@ -43,16 +43,20 @@ const char *setting_word(enum setting setting) {
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
     int count = 0;
     if (setting == SETTING_QUORUM) {
-        for (; count < QUORUM_COUNT; count++) words[count] = quorum_table[count].name;
+        for (; count < QUORUM_COUNT; count++)
+            words[count] = quorum_table[count].name;
     } else if (setting == SETTING_ENGINE) {
-        for (; count <= ENGINE_SIM; count++) words[count] = engine_name((enum engine_kind)count);
+        for (; count <= ENGINE_SIM; count++)
+            words[count] = engine_name((enum engine_kind)count);
     } else if (setting == SETTING_TIMEOUTS) {
         words[count++] = "short";
         words[count++] = "shipped";
     } else if (setting == SETTING_BREAK) {
-        for (; count < RULE_COUNT; count++) words[count] = rule_table[count].name;
+        for (; count < RULE_COUNT; count++)
+            words[count] = rule_table[count].name;
         words[count++] = "none";
     }
+
     return count;
 }
 
@@ -68,15 +72,21 @@ static bool read_rules(struct reader *in, struct settings *self) {
     const char *words[SETTING_WORDS_MAX];
     const int count = setting_words(SETTING_BREAK, words);
     int choice;
+
     while ((choice = reader_choice(in, words, count)) >= 0) {
         self->break_none |= choice == RULE_COUNT;
-        if (choice == RULE_COUNT) self->broken = (struct rule_set){ 0 };
-        else self->broken = rule_break(self->broken, (enum rule)choice);
-        if (!reader_more(in)) return true;
+        if (choice == RULE_COUNT)
+            self->broken = (struct rule_set){ 0 };
+        else
+            self->broken = rule_break(self->broken, (enum rule)choice);
+        if (!reader_more(in))
+            return true;
     }
 
     /* there are too many to list */
-    if (!reader_more(in)) return reader_fail_with(in, "expected a rule (ringleader list rules)");
+    if (!reader_more(in))
+        return reader_fail_with(in, "expected a rule (ringleader list rules)");
+
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
     const char *nearest = text_nearest(word.data, words, (size_t)count);
@@ -89,7 +99,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     uint8_t node;
     switch (setting) {
     case SETTING_NODES:
-        if (!reader_int(in, "a number from 2 to 10", NODES_MIN, NODES_MAX, &number)) return false;
+        if (!reader_int(in, "a number from 2 to 10", NODES_MIN, NODES_MAX, &number))
+            return false;
         self->nodes = (uint8_t)number;
         return true;
     case SETTING_DRIFT:
@@ -97,15 +108,21 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
                           &self->timers.drift_ppm);
     case SETTING_RING:
         self->ring.count = 0;
-        while (reader_node(in, &node)) self->ring.node[self->ring.count++] = node;
+        while (reader_node(in, &node))
+            self->ring.node[self->ring.count++] = node;
         memcpy(self->ring.column, in->column, sizeof self->ring.column);
         return self->ring.count >= NODES_MIN;
-    case SETTING_SEED: return reader_seed(in, &self->seed);
-    case SETTING_BREAK: return read_rules(in, self);
-    case SETTING_UNSAFE: self->unsafe = true; return true;
+    case SETTING_SEED:
+        return reader_seed(in, &self->seed);
+    case SETTING_BREAK:
+        return read_rules(in, self);
+    case SETTING_UNSAFE:
+        self->unsafe = true;
+        return true;
     case SETTING_MAX_LOST:
         return reader_int(in, "a number of writes", 0, UINT32_MAX, &self->programs.max_lost);
-    default: UNREACHABLE();
+    default:
+        UNREACHABLE();
     }
 }
 
@@ -122,13 +139,17 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     void *member = (char *)self + rows[setting].offset;
     const char *words[SETTING_WORDS_MAX], *problem = NULL;
     int choice;
+
     switch (rows[setting].type) {
     case TYPE_TIMER:
-        if (!reader_duration(in, member)) return reader_fail(in);
-        if (*(int64_t *)member <= 0) problem = "a timer must be longer than 0";
+        if (!reader_duration(in, member))
+            return reader_fail(in);
+        if (*(int64_t *)member <= 0)
+            problem = "a timer must be longer than 0";
         break;
     case TYPE_WORD:
-        if (!reader_name(in, member, rows[setting].bytes)) return reader_fail(in);
+        if (!reader_name(in, member, rows[setting].bytes))
+            return reader_fail(in);
         if (setting == SETTING_NAMES && !is_first_name(member))
             problem = "expected the name of the first node, such as n0";
         break;
@@ -137,15 +158,23 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         break;
     case TYPE_CHOICE:
         choice = reader_choice(in, words, setting_words(setting, words));
-        if (choice < 0) return reader_fail(in);
-        if (setting == SETTING_QUORUM) self->quorum = (enum quorum_policy)choice;
-        else if (setting == SETTING_ENGINE) self->engine = (enum engine_kind)choice;
-        else text_copy(member, rows[setting].bytes, words[choice]);
+        if (choice < 0)
+            return reader_fail(in);
+        if (setting == SETTING_QUORUM)
+            self->quorum = (enum quorum_policy)choice;
+        else if (setting == SETTING_ENGINE)
+            self->engine = (enum engine_kind)choice;
+        else
+            text_copy(member, rows[setting].bytes, words[choice]);
         break;
     case TYPE_OTHER:
-        if (!read_other(in, setting, self)) return reader_fail(in);
+        if (!read_other(in, setting, self))
+            return reader_fail(in);
     }
-    if (problem == NULL) return reader_end(in);
+
+    if (problem == NULL)
+        return reader_end(in);
+
     *in = before;
     return reader_fail_with(in, problem);
 }
@@ -156,8 +185,11 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         if (again && i != SETTING_BREAK && reader_is(in, rows[i].word))
             return reader_failf(in, "`%s` is given twice; first on line %u", rows[i].word,
                                 self->line[i]);
-        if (!reader_word(in, rows[i].word)) continue;
-        if (!again) self->line[i] = line;
+        if (!reader_word(in, rows[i].word))
+            continue;
+        if (!again)
+            self->line[i] = line;
+
         self->given |= 1u << i;
         return read_value(in, (enum setting)i, self);
     }
@@ -167,6 +199,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     text_add_n(&word, in->text + in->at, in->end - in->at);
     if (!text_equal(word.data, "expect") && command_by_word(word.data) == COMMAND_COUNT)
         return reader_fail(in);
+
     return reader_failf(in,
                         "`%s` needs a time before it: `2s %s ...` at that time, `+200ms %s ...` "
                         "that long after the line before",
@@ -178,14 +211,18 @@ static bool set_command(struct settings *self, enum setting setting, const char 
     struct text text = text_in((char *)self + rows[setting].offset, rows[setting].bytes);
     command += strspn(command, " ");
     size_t length = strlen(command);
-    while (length > 0 && command[length - 1] == ' ') length--;
+    while (length > 0 && command[length - 1] == ' ')
+        length--;
+
     text_add_n(&text, command, length);
     self->given |= 1u << setting;
     self->line[setting] = 0;
-    if (setting == SETTING_PROGRAM && text_equal(text.data, "none")) text.data[0] = '\0';
+    if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
+        text.data[0] = '\0';
     if (text.cut)
         return statement_fail(error, 1, "the program's command is longer than %d bytes",
                               PROGRAM_BYTES - 1);
+
     return length > 0 ||
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
 }
@@ -195,7 +232,9 @@ enum { LINE_BYTES = 600 }; /* enough to name all rules */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
-    if (rows[setting].type == TYPE_COMMAND) return set_command(self, setting, value, error);
+    if (rows[setting].type == TYPE_COMMAND)
+        return set_command(self, setting, value, error);
+
     text_add(&copy, value);
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
@@ -206,11 +245,14 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     reader_init(&in, copy.data, copy.length, NODES_MAX);
     if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
-    if (copy.cut) (void)reader_fail_with(&in, "the value is too long");
+    if (copy.cut)
+        (void)reader_fail_with(&in, "the value is too long");
+
     if (in.failed || !read_value(&in, setting, self)) {
         *error = in.error;
         return false;
     }
+
     self->given |= 1u << setting;
     self->line[setting] = 0;
     return true;
@@ -220,7 +262,9 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
     struct text copy = text_local(LINE_BYTES);
     text_add(&copy, line);
     settings_init(self);
-    if (copy.cut) return statement_fail(error, 1, "the line is too long");
+    if (copy.cut)
+        return statement_fail(error, 1, "the line is too long");
+
     for (size_t at = 0, end; at < copy.length; at = end + 1) {
         const char *word = copy.data + at + strspn(copy.data + at, " ");
         const char *after = word + strcspn(word, "= ");
@@ -228,13 +272,16 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
             return settings_set(self, SETTING_PROGRAM, *after == '\0' ? after : after + 1, error);
 
         for (end = at; end < copy.length && copy.data[end] != ','; end++) {
-            if (copy.data[end] == '=' || copy.data[end] == '+') copy.data[end] = ' ';
+            if (copy.data[end] == '=' || copy.data[end] == '+')
+                copy.data[end] = ' ';
         }
+
         struct reader in;
         reader_init(&in, copy.data + at, end - at, NODES_MAX);
         if ((in.failed || reader_more(&in)) && !settings_read(self, &in, 1))
             return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
     }
+
     memset(self->line, 0, sizeof self->line); /* they come from no file */
     return true;
 }
@@ -244,10 +291,12 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 void settings_override(struct settings *self, const struct settings *over) {
     const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(over, (enum setting)i)) continue;
+        if (!settings_have(over, (enum setting)i))
+            continue;
         memcpy((char *)self + rows[i].offset, (const char *)over + rows[i].offset, rows[i].bytes);
         self->line[i] = over->line[i];
     }
+
     self->broken.bits |= broken_before;
     self->break_none |= over->break_none;
     self->given |= over->given;
@@ -263,7 +312,10 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
                                   node_name(self->nodes - 1));
         missing = set_without(missing, node);
     }
-    if (ring->count == 0 || set_is_empty(missing)) return true;
+
+    if (ring->count == 0 || set_is_empty(missing))
+        return true;
+
     return statement_fail(error, ring->column[ring->node[0]],
                           "`ring` names %u of %u nodes; missing: %s", ring->count, self->nodes,
                           short_set(missing).data);
@@ -286,25 +338,41 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
     /* Zero or "" means "not given", except for these. */
     static const struct settings zero;
     out->given = 1u << SETTING_QUORUM | 1u << SETTING_SEED | 1u << SETTING_DRIFT;
+
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         const bool is_text = rows[i].type == TYPE_WORD || rows[i].type == TYPE_COMMAND;
         if (memcmp((char *)out + rows[i].offset, &zero, is_text ? 1 : rows[i].bytes) != 0)
             out->given |= 1u << i;
     }
-    if (!subject_info[header->subject].has_known_rules) out->given &= ~SETTINGS_OF_ELECTION;
+
+    if (!subject_info[header->subject].has_known_rules)
+        out->given &= ~SETTINGS_OF_ELECTION;
 }
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     const void *member = (const char *)self + rows[setting].offset;
     text_add(out, rows[setting].word);
     switch (setting) {
-    case SETTING_NODES: text_addf(out, " %u", self->nodes); break;
-    case SETTING_QUORUM: text_addf(out, " %s", quorum_table[self->quorum].name); break;
-    case SETTING_SEED: text_addf(out, " %llu", (unsigned long long)self->seed); break;
-    case SETTING_DRIFT: text_addf(out, " %d", (int)self->timers.drift_ppm); break;
-    case SETTING_ENGINE: text_addf(out, " %s", engine_name(self->engine)); break;
-    case SETTING_MAX_LOST: text_addf(out, " %lld", (long long)self->programs.max_lost); break;
-    case SETTING_UNSAFE: break;
+    case SETTING_NODES:
+        text_addf(out, " %u", self->nodes);
+        break;
+    case SETTING_QUORUM:
+        text_addf(out, " %s", quorum_table[self->quorum].name);
+        break;
+    case SETTING_SEED:
+        text_addf(out, " %llu", (unsigned long long)self->seed);
+        break;
+    case SETTING_DRIFT:
+        text_addf(out, " %d", (int)self->timers.drift_ppm);
+        break;
+    case SETTING_ENGINE:
+        text_addf(out, " %s", engine_name(self->engine));
+        break;
+    case SETTING_MAX_LOST:
+        text_addf(out, " %lld", (long long)self->programs.max_lost);
+        break;
+    case SETTING_UNSAFE:
+        break;
     case SETTING_PROGRAM:
         text_addf(out, " %s", settings_run_program(self) ? self->programs.command : "none");
         break;
@@ -313,23 +381,28 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
             text_addf(out, " %s", node_name(self->ring.node[i]));
         break;
     case SETTING_BREAK:
-        if (self->break_none) text_add(out, " none");
+        if (self->break_none)
+            text_add(out, " none");
         for (unsigned i = 0; i < RULE_COUNT; i++) {
-            if (rule_broken(self->broken, (enum rule)i)) text_addf(out, " %s", rule_table[i].name);
+            if (rule_broken(self->broken, (enum rule)i))
+                text_addf(out, " %s", rule_table[i].name);
         }
         break;
     default:
         text_add_char(out, ' ');
         if (rows[setting].type == TYPE_TIMER)
             text_add(out, short_duration(*(const int64_t *)member).data);
-        else if (rows[setting].type == TYPE_COMMAND) text_add_shell_word(out, member);
-        else text_addf(out, "%s", (const char *)member);
+        else if (rows[setting].type == TYPE_COMMAND)
+            text_add_shell_word(out, member);
+        else
+            text_addf(out, "%s", (const char *)member);
     }
 }
 
 void settings_print(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(self, (enum setting)i) || rows[i].type == TYPE_COMMAND) continue;
+        if (!settings_have(self, (enum setting)i) || rows[i].type == TYPE_COMMAND)
+            continue;
         setting_print(self, (enum setting)i, out);
         text_add_char(out, '\n');
     }
@@ -339,23 +412,30 @@ void settings_print(const struct settings *self, struct text *out) {
 static void join_values(char *line) {
     bool is_value = false;
     for (char *at = line; *at != '\0'; at++) {
-        if (*at != ' ') continue;
-        if (is_value) *at = '+';
+        if (*at != ' ')
+            continue;
+        if (is_value)
+            *at = '+';
         is_value = true;
     }
 }
 
 void settings_print_options(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM) continue;
+        if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM)
+            continue;
+
         struct text line = text_local(600);
         setting_print(self, (enum setting)i, &line);
+
         /* `break promise need`, as a file has it, is --break promise+need */
-        if (i == SETTING_BREAK || i == SETTING_RING) join_values(line.data);
+        if (i == SETTING_BREAK || i == SETTING_RING)
+            join_values(line.data);
         text_addf(out, " --%s", line.data);
     }
 }
 
 void settings_print_program(const struct settings *self, struct text *out) {
-    if (settings_run_program(self)) text_addf(out, " -- %s", self->programs.command);
+    if (settings_run_program(self))
+        text_addf(out, " -- %s", self->programs.command);
 }

@@ -99,7 +99,8 @@ static const struct synonym {
 /* The synonym that the current word is, or NULL. */
 static const struct synonym *find_synonym(const struct reader *in) {
     for (size_t i = 0; i < COUNT_OF(synonyms); i++) {
-        if (reader_is(in, synonyms[i].word)) return &synonyms[i];
+        if (reader_is(in, synonyms[i].word))
+            return &synonyms[i];
     }
     return NULL;
 }
@@ -119,10 +120,12 @@ static bool nodes_follow(const struct reader *in) {
 /* Fails the reader if the current word is a synonym, and names the command to use instead. */
 static void refuse_synonym(struct reader *in) {
     const struct synonym *synonym = find_synonym(in);
-    if (synonym == NULL) return;
+    if (synonym == NULL)
+        return;
 
     /* Without nodes, `pause` is a statement of lessons. */
-    if (reader_is(in, keywords[STATEMENT_PAUSE]) && !nodes_follow(in)) return;
+    if (reader_is(in, keywords[STATEMENT_PAUSE]) && !nodes_follow(in))
+        return;
 
     (void)reader_failf(in, "`%s` is no command for nodes; did you mean `%s`?", synonym->word,
                        command_word(synonym->meant));
@@ -140,18 +143,27 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     char *text = out->text;
     int64_t number = 0;
     bool read = true;
+
     switch (out->kind) {
-    case STATEMENT_EXPECT: return condition_read(in, true, &out->condition);
-    case STATEMENT_SAY: return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
-    case STATEMENT_ASK: refuse_synonym(in); return command_read(in, &out->command, &out->words);
+    case STATEMENT_EXPECT:
+        return condition_read(in, true, &out->condition);
+    case STATEMENT_SAY:
+        return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
+    case STATEMENT_ASK:
+        refuse_synonym(in);
+        return command_read(in, &out->command, &out->words);
     case STATEMENT_WAIT:
-        if (!reader_word(in, "key")) return condition_read(in, false, &out->condition);
+        if (!reader_word(in, "key"))
+            return condition_read(in, false, &out->condition);
         out->kind = STATEMENT_KEY;
-        if (reader_more(in)) return reader_text(in, text, NOTE_BYTES);
+        if (reader_more(in))
+            return reader_text(in, text, NOTE_BYTES);
         text_copy(text, NOTE_BYTES, "Enter");
         return true;
-    case STATEMENT_CHOICE: return reader_text(in, text, NOTE_BYTES);
-    case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
+    case STATEMENT_CHOICE:
+        return reader_text(in, text, NOTE_BYTES);
+    case STATEMENT_RIDDLE:
+        return condition_read(in, false, &out->condition);
     case STATEMENT_ANSWER:
         read = reader_int(in, "the number of a choice, from 1 to 4", 1, CHOICES_MAX, &number);
         out->right_choice = (int)number;
@@ -160,8 +172,10 @@ static bool read_arguments(struct reader *in, struct statement *out) {
         read = reader_int(in, "a factor from 1 to 100", 1, 100, &number);
         out->slow_factor = (int)number;
         break;
-    default: break;
+    default:
+        break;
     }
+
     return read;
 }
 
@@ -171,19 +185,23 @@ bool statement_read(struct reader *in, struct statement *out) {
 
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
-        if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind])) continue;
+        if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind]))
+            continue;
         out->kind = (enum statement_kind)kind;
         read = read_arguments(in, out) || reader_fail(in);
     }
+
     if (!read && reader_is(in, "until"))
         return reader_fail_with(in, "`until` stops the dashboard's clock; a scenario has `wait`");
+
     memcpy(out->name_column, in->column, sizeof out->name_column);
     return read ? reader_end(in) : reader_fail(in);
 }
 
 bool statement_needs_no_time(const struct reader *in) {
     for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
-        if (reader_is(in, keywords[kind])) return true;
+        if (reader_is(in, keywords[kind]))
+            return true;
     }
     return false;
 }
@@ -192,7 +210,8 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
                      struct statement_error *error) {
     struct reader in;
     reader_init(&in, text, length, nodes);
-    if (statement_read(&in, out)) return statement_check(out, nodes, error);
+    if (statement_read(&in, out))
+        return statement_check(out, nodes, error);
     *error = in.error;
     return false;
 }
@@ -200,16 +219,23 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
 void statement_print(const struct statement *self, struct text *out) {
     const struct condition *condition = &self->condition;
     if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
-        if (self->kind == STATEMENT_ASK) text_add(out, "ask ");
+        if (self->kind == STATEMENT_ASK)
+            text_add(out, "ask ");
         command_print_unresolved(&self->command, &self->words, out);
         return;
     }
+
     text_add(out, keywords[self->kind]);
-    if (self->kind == STATEMENT_ANSWER) text_addf(out, " %d", self->right_choice);
-    if (self->kind == STATEMENT_SLOW) text_addf(out, " %d", self->slow_factor);
-    if (self->text[0] != '\0' || condition->kind != CONDITION_NONE) text_add_char(out, ' ');
+    if (self->kind == STATEMENT_ANSWER)
+        text_addf(out, " %d", self->right_choice);
+    if (self->kind == STATEMENT_SLOW)
+        text_addf(out, " %d", self->slow_factor);
+    if (self->text[0] != '\0' || condition->kind != CONDITION_NONE)
+        text_add_char(out, ' ');
+
     text_add(out, self->text);
-    if (condition->kind != CONDITION_NONE) condition_print(condition, out);
+    if (condition->kind != CONDITION_NONE)
+        condition_print(condition, out);
     if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
         condition->kind != CONDITION_OUTAGE)
         text_addf(out, " within %s", short_counted(condition->span).data);
@@ -224,14 +250,17 @@ static bool has(uint8_t words, enum who who) {
 struct node_set who_nodes(const struct who_context *self, uint8_t words) {
     const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
     struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
-    if (has(words, WHO_LEADER) && self->leader != NODE_NONE) found = set_with(found, self->leader);
+    if (has(words, WHO_LEADER) && self->leader != NODE_NONE)
+        found = set_with(found, self->leader);
     uint8_t node = self->first;
+
     for (int place = 0; place < nodes && node != NODE_NONE; place++) {
         if ((has(words, WHO_NEXT) && place == 1) || (has(words, WHO_OTHERS) && place > 0) ||
             has(words, place < minority ? WHO_MINORITY : WHO_MAJORITY))
             found = set_with(found, node);
         node = self->elect->next[node];
     }
+
     return found;
 }
 
@@ -245,15 +274,20 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
     const enum command_shape shape = command_info[command->kind].shape;
     const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
+
     for (uint8_t x = 0; x < NODES_MAX; x++) {
         for (uint8_t y = 0; y < NODES_MAX; y++) {
-            if (x == y || !set_has(from, x) || !set_has(to, y)) continue;
-            if (both_ways && y < x && set_has(from, y) && set_has(to, x)) continue;
+            if (x == y || !set_has(from, x) || !set_has(to, y))
+                continue;
+            if (both_ways && y < x && set_has(from, y) && set_has(to, x))
+                continue;
+
             out[count] = *command;
             out[count].from = x;
             out[count++].to = y;
         }
     }
+
     return count;
 }
 
@@ -261,10 +295,13 @@ int statement_commands(const struct statement *self, const struct who_context *c
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const uint8_t *words = self->words.who;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
+
     for (int i = 0; i < NODES_MAX; i++) {
         const bool pinned = (words[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
-        if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE) return 0;
-        if (pinned && context->first == NODE_NONE) return 0;
+        if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE)
+            return 0;
+        if (pinned && context->first == NODE_NONE)
+            return 0;
     }
 
     struct command command = self->command;
@@ -272,16 +309,21 @@ int statement_commands(const struct statement *self, const struct who_context *c
         command.delay_us = timers_duration_us(&context->elect->timers, self->words.delay);
     if (command_affects_links(command.kind) && (words[0] != 0 || words[1] != 0))
         return resolve_links(&command, words, context, out);
-    if (command.group_count == 0) command.who = set_or(command.who, who_nodes(context, words[0]));
+    if (command.group_count == 0)
+        command.who = set_or(command.who, who_nodes(context, words[0]));
 
     /* A node belongs to the group that names it, or else to the first whose word includes it. */
     struct node_set taken = SET_EMPTY;
-    for (uint8_t i = 0; i < command.group_count; i++) taken = set_or(taken, command.group[i]);
+    for (uint8_t i = 0; i < command.group_count; i++)
+        taken = set_or(taken, command.group[i]);
+
     for (uint8_t i = 0; i < command.group_count; i++) {
         command.group[i] = set_or(command.group[i], set_minus(who_nodes(context, words[i]), taken));
         taken = set_or(taken, command.group[i]);
-        if (set_is_empty(command.group[i])) return 0;
+        if (set_is_empty(command.group[i]))
+            return 0;
     }
+
     *out = command;
     return 1;
 }
@@ -295,22 +337,27 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         if (column[node] > 0 && (leftmost == NODE_NONE || column[node] < column[leftmost]))
             leftmost = node;
     }
+
     if (leftmost != NODE_NONE)
         return statement_fail(error, column[leftmost], NO_SUCH_NODE, node_name(leftmost),
                               node_name(nodes - 1));
 
     /* Does a word mean nobody?  That does not depend on who leads, so take A. */
     struct elect_config ring = { .nodes = nodes };
-    for (uint8_t node = 0; node < nodes; node++) ring.next[node] = (node + 1) % nodes;
+    for (uint8_t node = 0; node < nodes; node++)
+        ring.next[node] = (node + 1) % nodes;
     const struct who_context context = { .elect = &ring, .leader = NODE_NONE, .first = 0 };
     const struct condition *condition = &self->condition;
     const bool is_command = condition->kind == CONDITION_NONE;
     const struct unresolved *words = is_command ? &self->words : &condition->words;
     struct node_set taken = SET_EMPTY;
+
     for (int i = 0; i < NODES_MAX; i++) {
         const struct node_set meant = who_nodes(&context, words->who[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;
-        if (is_command) named = set_or(self->command.who, self->command.group[i]);
+        if (is_command)
+            named = set_or(self->command.who, self->command.group[i]);
+
         const bool only_words =
             words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named);
         if (only_words && set_is_empty(meant))
@@ -318,8 +365,10 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         if (only_words && set_is_empty(set_minus(meant, taken)))
             return statement_fail(error, 1, "nobody is left for group %d: all are in those before",
                                   i + 1);
-        if (self->command.group_count > 0) taken = set_or(taken, meant);
+        if (self->command.group_count > 0)
+            taken = set_or(taken, meant);
     }
+
     return true;
 }
 
@@ -329,8 +378,10 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
     if (run->subject == SUBJECT_SYSTEM) {
-        if (writes && !run->has_clients) return "nobody writes: give --client COMMAND";
-        if (kind == COMMAND_DRIFT) return "a real system uses this machine's clock";
+        if (writes && !run->has_clients)
+            return "nobody writes: give --client COMMAND";
+        if (kind == COMMAND_DRIFT)
+            return "a real system uses this machine's clock";
         if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || command_is_midway(&self->command))
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
@@ -344,6 +395,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     } else if (kind == COMMAND_DISK) {
         return "the disks of the built-in election always work; those of programs can fail";
     }
+
     return condition_unsuitable(&self->condition, run);
 }
 
@@ -362,7 +414,8 @@ void candidates_offer(struct candidates *self, const char *word, const char *tex
 }
 
 static size_t word_start(const char *text, size_t cursor, const char *separators) {
-    while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL) cursor--;
+    while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL)
+        cursor--;
     return cursor;
 }
 
@@ -373,19 +426,29 @@ void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     const bool settings = syntax == SYNTAX_SETTINGS;
     const size_t from = settings ? word_start(text, cursor, ",") : 0;
     *out = (struct candidates){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
-    if (memchr(text, '#', out->start) != NULL) return;
-    reader_init(&in, text + from, out->start - from, nodes);
-    if (settings) (void)settings_read(&(struct settings){ 0 }, &in, 1);
-    else if (syntax == SYNTAX_STATEMENT) (void)statement_read(&in, &statement);
-    else if (condition_read(&in, false, &statement.condition)) (void)reader_end(&in);
+    if (memchr(text, '#', out->start) != NULL)
+        return;
 
-    if (reader_more(&in) || (in.failed && in.wanted_count == 0)) return;
+    reader_init(&in, text + from, out->start - from, nodes);
+    if (settings)
+        (void)settings_read(&(struct settings){ 0 }, &in, 1);
+    else if (syntax == SYNTAX_STATEMENT)
+        (void)statement_read(&in, &statement);
+    else if (condition_read(&in, false, &statement.condition))
+        (void)reader_end(&in);
+
+    if (reader_more(&in) || (in.failed && in.wanted_count == 0))
+        return;
+
     for (int i = 0; i < in.wanted_count; i++) {
-        if (in.wanted[i].kind == WANT_WORD) candidates_offer(out, in.wanted[i].words, text, cursor);
+        if (in.wanted[i].kind == WANT_WORD)
+            candidates_offer(out, in.wanted[i].words, text, cursor);
         for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {
-            if (!set_has(in.named, node)) candidates_offer(out, node_name(node), text, cursor);
+            if (!set_has(in.named, node))
+                candidates_offer(out, node_name(node), text, cursor);
         }
     }
+
     struct text hint = text_in(out->hint, sizeof out->hint);
     reader_describe_wanted(&in, &hint);
 }

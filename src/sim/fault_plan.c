@@ -54,18 +54,24 @@ static bool is_on(const struct fault_plan *plan, enum fault_kind kind) {
 static uint8_t any_of(struct generator *self, struct node_set set) {
     uint32_t nth = pick(self, set_count(set));
     for (uint8_t node = 0;; node++) {
-        if (set_has(set, node) && nth-- == 0) return node;
+        if (set_has(set, node) && nth-- == 0)
+            return node;
     }
 }
 
 /* Mostly one of the set; sometimes several, or all. */
 static struct node_set some_of(struct generator *self, struct node_set set) {
     struct node_set some = set_of(any_of(self, set));
-    if (!one_in(self, 3)) return some;
-    if (one_in(self, 4)) return set;
+    if (!one_in(self, 3))
+        return some;
+    if (one_in(self, 4))
+        return set;
+
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (set_has(set, node) && one_in(self, 2)) some = set_with(some, node);
+        if (set_has(set, node) && one_in(self, 2))
+            some = set_with(some, node);
     }
+
     return some;
 }
 
@@ -79,8 +85,10 @@ static void draw_link(struct generator *self, uint8_t *from, uint8_t *to) {
  * fill in. */
 static struct fault *add(struct fault_plan *plan, int64_t at_us, enum command_kind kind) {
     REQUIRE(plan->count < FAULTS_MAX);
+
     struct fault *fault = &plan->fault[plan->count++];
-    for (; fault > plan->fault && fault[-1].at_us > at_us; fault--) *fault = fault[-1];
+    for (; fault > plan->fault && fault[-1].at_us > at_us; fault--)
+        *fault = fault[-1];
     memset(fault, 0, sizeof *fault);
     fault->at_us = at_us;
     fault->command.kind = kind;
@@ -94,12 +102,15 @@ static void draw_partition(struct generator *self, struct command *out) {
     const uint8_t nodes = self->plan->config.nodes;
     const uint8_t count = nodes > 3 && one_in(self, 3) ? 3 : 2;
     struct node_set groups[3] = { 0 };
+
     for (uint8_t node = 0; node < nodes; node++) {
         struct node_set *group = &groups[pick(self, count)];
         *group = set_with(*group, node);
     }
+
     for (uint8_t i = 0; i < count; i++) {
-        if (!set_is_empty(groups[i])) out->group[out->group_count++] = groups[i];
+        if (!set_is_empty(groups[i]))
+            out->group[out->group_count++] = groups[i];
     }
 }
 
@@ -114,12 +125,18 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
     };
     const bool off = self->active[kind] && one_in(self, 2);
     out->kind = kind;
-    if (one_in(self, 2)) draw_link(self, &out->from, &out->to);
+    if (one_in(self, 2))
+        draw_link(self, &out->from, &out->to);
+
     self->active[kind] = !off || out->from != NODE_NONE;
-    if (off) return;
-    if (kind == COMMAND_DELAY) out->delay_us = extremes_us[pick(self, COUNT_OF(extremes_us))];
-    else out->ppm = extremes_ppm[pick(self, COUNT_OF(extremes_ppm))];
-    if (self->plan->config.policy != QUORUM_NONE) return;
+    if (off)
+        return;
+    if (kind == COMMAND_DELAY)
+        out->delay_us = extremes_us[pick(self, COUNT_OF(extremes_us))];
+    else
+        out->ppm = extremes_ppm[pick(self, COUNT_OF(extremes_ppm))];
+    if (self->plan->config.policy != QUORUM_NONE)
+        return;
 
     /* No live node may be skipped: there and back within a timeout, on clocks rho apart. */
     const int64_t timeout_us =
@@ -132,7 +149,8 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
 /* Exact, or at one of the limits that rho allows. */
 static int32_t draw_drift_ppm(struct generator *self) {
     const int32_t rho = (int32_t)self->plan->config.timers.drift_ppm;
-    if (one_in(self, 5)) return 0;
+    if (one_in(self, 5))
+        return 0;
     return one_in(self, 2) ? rho : -rho;
 }
 
@@ -143,6 +161,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
     struct fault *fault = add(self->plan, at_us, COMMAND_HEAL);
     struct command *command = &fault->command;
     bool may_aim = false, ends;
+
     switch (kind) {
     case FAULT_CRASH:
         ends = config->policy != QUORUM_NONE && !set_is_empty(self->dead) &&
@@ -164,27 +183,38 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         break;
     case FAULT_PARTITION:
         self->cut = !self->cut || !one_in(self, 3);
-        if (!self->cut) break;
+        if (!self->cut)
+            break;
         command->kind = COMMAND_PARTITION;
         draw_partition(self, command);
         break;
     case FAULT_ISOLATE:
         self->cut = may_aim = !self->cut || !one_in(self, 2);
-        if (!self->cut) break;
+        if (!self->cut)
+            break;
         command->kind = COMMAND_ISOLATE;
         command->who = set_of(any_of(self, all));
         break;
     case FAULT_CUT:
         ends = self->cut && one_in(self, 3);
         command->kind = ends ? COMMAND_HEAL : COMMAND_CUT;
-        if (!ends || one_in(self, 2)) draw_link(self, &command->from, &command->to);
+        if (!ends || one_in(self, 2))
+            draw_link(self, &command->from, &command->to);
         command->one_way = !ends && one_in(self, 2);
         self->cut = command->from != NODE_NONE;
         break;
-    case FAULT_DELAY: draw_message_fault(self, COMMAND_DELAY, command); break;
-    case FAULT_LOSS: draw_message_fault(self, COMMAND_LOSS, command); break;
-    case FAULT_DUPLICATE: draw_message_fault(self, COMMAND_DUPLICATE, command); break;
-    case FAULT_REORDER: draw_message_fault(self, COMMAND_REORDER, command); break;
+    case FAULT_DELAY:
+        draw_message_fault(self, COMMAND_DELAY, command);
+        break;
+    case FAULT_LOSS:
+        draw_message_fault(self, COMMAND_LOSS, command);
+        break;
+    case FAULT_DUPLICATE:
+        draw_message_fault(self, COMMAND_DUPLICATE, command);
+        break;
+    case FAULT_REORDER:
+        draw_message_fault(self, COMMAND_REORDER, command);
+        break;
     case FAULT_DRIFT:
         command->kind = COMMAND_DRIFT;
         command->who = set_of(any_of(self, all));
@@ -196,8 +226,10 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         command->who = all;
         break;
     case FAULT_HALF: /* see add_lasting_cuts() */
-    case FAULT_KIND_COUNT: UNREACHABLE();
+    case FAULT_KIND_COUNT:
+        UNREACHABLE();
     }
+
     fault->at_leader = may_aim && one_in(self, 2); /* where it hurts most */
 }
 
@@ -216,16 +248,21 @@ static void draw_swarm(struct generator *self) {
                                   t->lease_us, t->promise_us, recovery_scale_us(t) };
     enum fault_kind on[FAULT_KIND_COUNT];
     size_t count = 0;
+
     for (enum fault_kind kind = 0; kind < FAULT_KIND_COUNT; kind++) {
-        if (kind != FAULT_HALF && is_on(plan, kind)) on[count++] = kind;
+        if (kind != FAULT_HALF && is_on(plan, kind))
+            on[count++] = kind;
     }
-    if (count == 0) return;
+
+    if (count == 0)
+        return;
 
     int64_t at_us = one_in(self, 4) ? 0 : t->ring_us * 2; /* during the first election, or after */
     while (plan->count < FAULTS_MAX - CURE_MAX - LASTING_CUTS_MAX) {
         const int64_t scale_us = scales_us[pick(self, COUNT_OF(scales_us))];
         at_us += scale_us * pick(self, 1000) / 1000;
-        if (at_us >= plan->calm_us) return;
+        if (at_us >= plan->calm_us)
+            return;
         draw_fault(self, on[pick(self, count)], at_us);
     }
 }
@@ -236,15 +273,18 @@ static void draw_bad_links(struct generator *self) {
     static const enum fault_kind cuts[] = { FAULT_CUT, FAULT_ISOLATE, FAULT_PARTITION };
     static const enum fault_kind others[] = { FAULT_CUT, FAULT_DELAY, FAULT_LOSS, FAULT_REORDER };
     const int64_t length_us = self->plan->calm_us / PHASES;
+
     for (int64_t i = 0; i < PHASES; i++) {
         const int64_t at_us = i * length_us;
-        if (i > 0) (void)add(self->plan, at_us, COMMAND_HEAL);
+        if (i > 0)
+            (void)add(self->plan, at_us, COMMAND_HEAL);
         self->cut = false; /* so that it draws no heal */
         draw_fault(self, cuts[pick(self, COUNT_OF(cuts))], at_us);
         self->cut = false;
         for (uint32_t left = pick(self, 3); left > 0; left--)
             draw_fault(self, others[pick(self, COUNT_OF(others))], at_us);
-        if (!one_in(self, 2)) add(self->plan, at_us, COMMAND_DUPLICATE)->command.ppm = PPM_PER_ONE;
+        if (!one_in(self, 2))
+            add(self->plan, at_us, COMMAND_DUPLICATE)->command.ppm = PPM_PER_ONE;
         if (one_in(self, 2))
             draw_fault(self, FAULT_RESIGN, at_us + length_us / 1000 * pick(self, 1000));
     }
@@ -258,18 +298,27 @@ static void add_cure(struct fault_plan *plan, enum command_kind kind, struct nod
 
 static void cure_election(struct fault_plan *plan) {
     const struct node_set all = set_all(plan->config.nodes);
-    if (plan->config.policy == QUORUM_NONE) return; /* it must survive its faults as they are */
-    if (is_on(plan, FAULT_DELAY)) add_cure(plan, COMMAND_DELAY, SET_EMPTY);
-    if (is_on(plan, FAULT_LOSS)) add_cure(plan, COMMAND_LOSS, SET_EMPTY);
-    if (is_on(plan, FAULT_DUPLICATE)) add_cure(plan, COMMAND_DUPLICATE, SET_EMPTY);
-    if (is_on(plan, FAULT_REORDER)) add_cure(plan, COMMAND_REORDER, SET_EMPTY);
-    if (is_on(plan, FAULT_DRIFT)) add_cure(plan, COMMAND_DRIFT, all);
+    if (plan->config.policy == QUORUM_NONE)
+        return; /* it must survive its faults as they are */
+    if (is_on(plan, FAULT_DELAY))
+        add_cure(plan, COMMAND_DELAY, SET_EMPTY);
+    if (is_on(plan, FAULT_LOSS))
+        add_cure(plan, COMMAND_LOSS, SET_EMPTY);
+    if (is_on(plan, FAULT_DUPLICATE))
+        add_cure(plan, COMMAND_DUPLICATE, SET_EMPTY);
+    if (is_on(plan, FAULT_REORDER))
+        add_cure(plan, COMMAND_REORDER, SET_EMPTY);
+    if (is_on(plan, FAULT_DRIFT))
+        add_cure(plan, COMMAND_DRIFT, all);
+
     /* Cutting a whole link loses what is on it; else faults would last for the longest delay. */
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
     add_cure(plan, COMMAND_ISOLATE, all);
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
-    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_WRITE)) add_cure(plan, COMMAND_WAKE, all);
-    if (is_on(plan, FAULT_CRASH)) add_cure(plan, COMMAND_REVIVE, all);
+    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_WRITE))
+        add_cure(plan, COMMAND_WAKE, all);
+    if (is_on(plan, FAULT_CRASH))
+        add_cure(plan, COMMAND_REVIVE, all);
 }
 
 /* One-way cuts that stay, up to three a node.  A quorum that is drawn first keeps its links. */
@@ -278,10 +327,13 @@ static void add_lasting_cuts(struct generator *self) {
     struct node_set minority = set_all(nodes);
     while (2 * set_count(minority) >= nodes)
         minority = set_without(minority, any_of(self, minority));
+
     for (uint32_t left = 1 + pick(self, (size_t)3 * nodes); left > 0; left--) {
         uint8_t from, to;
         draw_link(self, &from, &to);
-        if (!set_has(minority, from) && !set_has(minority, to)) continue;
+        if (!set_has(minority, from) && !set_has(minority, to))
+            continue;
+
         struct command *cut = &add(self->plan, self->plan->calm_us, COMMAND_CUT)->command;
         cut->from = from;
         cut->to = to;
@@ -297,12 +349,15 @@ static void adapt_to_programs(struct generator *self) {
                                                COMMAND_WAKE,    COMMAND_REVIVE };
     struct fault_plan *plan = self->plan;
     const struct node_set all = set_all(plan->config.nodes);
-    for (size_t i = 0; i < COUNT_OF(cures); i++) add_cure(plan, cures[i], all);
+    for (size_t i = 0; i < COUNT_OF(cures); i++)
+        add_cure(plan, cures[i], all);
+
     /* They have no duty to stall in, but half of the crashes come in the middle of an answer. */
     for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
         fault->command.mid_answer = fault->command.kind == COMMAND_KILL && one_in(self, 2);
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
     }
+
     plan->config.policy = QUORUM_NONE;
     plan->config.broken = (struct rule_set){ 0 };
 
@@ -310,7 +365,9 @@ static void adapt_to_programs(struct generator *self) {
     const int64_t length_us = plan->calm_us / PHASES;
     uint64_t seed = ~plan->seed;
     rng_init(&self->chance, rng_splitmix64(&seed));
-    if (!one_in(self, 4)) return;
+    if (!one_in(self, 4))
+        return;
+
     for (int64_t i = 0; i < PHASES && plan->count + 2 <= FAULTS_MAX; i++) {
         const struct node_set who = some_of(self, all);
         const bool at_leader = one_in(self, 2);
@@ -343,12 +400,14 @@ static void draw_setup(struct generator *self, const struct plan_options *option
     struct fault_plan *plan = self->plan;
     const uint8_t nodes =
         (uint8_t)(options->nodes_min + pick(self, options->nodes_max - options->nodes_min + 1u));
-    for (uint8_t i = 0; i < nodes; i++) plan->ring[i] = i;
+    for (uint8_t i = 0; i < nodes; i++)
+        plan->ring[i] = i;
     for (uint8_t i = one_in(self, 2) ? (uint8_t)(nodes - 1) : 0; i > 0; i--) { /* Fisher-Yates */
         const uint8_t j = (uint8_t)pick(self, i + 1u), swapped = plan->ring[i];
         plan->ring[i] = plan->ring[j];
         plan->ring[j] = swapped;
     }
+
     elect_ring(&plan->config, plan->ring, nodes);
     plan->config.policy = options->policy;
     plan->config.broken = options->broken;
@@ -357,9 +416,12 @@ static void draw_setup(struct generator *self, const struct plan_options *option
     const int only = one_in(self, 4) ? (int)pick(self, FAULT_KIND_COUNT) : -1;
     for (int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
         const bool drawn = one_in(self, 2), on = only < 0 ? drawn : kind == only;
-        if (on && (survived_by[kind] >> options->policy & 1) != 0) plan->kinds |= 1u << kind;
+        if (on && (survived_by[kind] >> options->policy & 1) != 0)
+            plan->kinds |= 1u << kind;
     }
-    if (options->programs != NULL) plan->kinds &= ~(1u << FAULT_HALF); /* may need every link */
+
+    if (options->programs != NULL)
+        plan->kinds &= ~(1u << FAULT_HALF); /* may need every link */
     plan->shuffle = one_in(self, 2);
 }
 
@@ -384,27 +446,39 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
         (void)pick(&generator, self->config.nodes); /* as draw_fault() does */
         const int32_t ppm = draw_drift_ppm(&generator);
-        if (ppm == 0) continue;
+        if (ppm == 0)
+            continue;
+
         struct command *drift = &add(self, 0, COMMAND_DRIFT)->command;
         drift->who = set_of(node);
         drift->drift_ppm = ppm;
     }
-    if (programs && one_in(&generator, 2)) draw_bad_links(&generator);
-    else draw_swarm(&generator);
-    if (programs) adapt_to_programs(&generator);
-    else cure_election(self);
-    if (is_on(self, FAULT_HALF)) add_lasting_cuts(&generator);
-    if (options->message_count > 0) add_messages(&generator, options);
+
+    if (programs && one_in(&generator, 2))
+        draw_bad_links(&generator);
+    else
+        draw_swarm(&generator);
+    if (programs)
+        adapt_to_programs(&generator);
+    else
+        cure_election(self);
+    if (is_on(self, FAULT_HALF))
+        add_lasting_cuts(&generator);
+    if (options->message_count > 0)
+        add_messages(&generator, options);
 }
 
 /* ---- a finished plan ---------------------------------------------------------------- */
 
 int64_t plan_recovery_us(const struct fault_plan *self) {
     const struct timers *t = &self->config.timers;
-    if (self->programs != NULL) return self->programs->recover_us;
+    if (self->programs != NULL)
+        return self->programs->recover_us;
+
     const int64_t bound_us =
         is_on(self, FAULT_HALF) ? timers_half_connected_recovery_us(t) : timers_recovery_us(t);
-    if (self->config.policy != QUORUM_ACTIVE) return bound_us;
+    if (self->config.policy != QUORUM_ACTIVE)
+        return bound_us;
     return bound_us + self->config.nodes * timers_hold_off_us(t) + timers_join_us(t);
 }
 
@@ -417,16 +491,22 @@ static struct node_set close_gap(struct node_set set, uint8_t gone) {
 static bool remove_node(struct command *command, uint8_t gone) {
     if (set_equal(command->who, set_of(gone)) || command->from == gone || command->to == gone)
         return false;
+
     command->who = close_gap(command->who, gone);
-    if (command->from != NODE_NONE && command->from > gone) command->from--;
-    if (command->to != NODE_NONE && command->to > gone) command->to--;
+    if (command->from != NODE_NONE && command->from > gone)
+        command->from--;
+    if (command->to != NODE_NONE && command->to > gone)
+        command->to--;
+
     const uint8_t groups = command->group_count;
     command->group_count = 0;
     for (uint8_t i = 0; i < groups; i++) {
         const struct node_set group = close_gap(command->group[i], gone);
         command->group[i] = SET_EMPTY;
-        if (!set_is_empty(group)) command->group[command->group_count++] = group;
+        if (!set_is_empty(group))
+            command->group[command->group_count++] = group;
     }
+
     return command->kind != COMMAND_PARTITION || command->group_count > 0;
 }
 
@@ -434,22 +514,30 @@ bool plan_without_node(struct fault_plan *self, uint8_t gone) {
     const uint16_t count = self->count;
     uint8_t nodes = 0;
     REQUIRE(gone < self->config.nodes);
-    if (self->config.nodes == NODES_MIN) return false;
+
+    if (self->config.nodes == NODES_MIN)
+        return false;
+
     for (uint8_t i = 0; i < self->config.nodes; i++) {
         const uint8_t node = self->ring[i];
-        if (node != gone) self->ring[nodes++] = node > gone ? (uint8_t)(node - 1) : node;
+        if (node != gone)
+            self->ring[nodes++] = node > gone ? (uint8_t)(node - 1) : node;
     }
+
     self->ring[nodes] = 0;
     memset(self->config.next, 0, sizeof self->config.next);
     elect_ring(&self->config, self->ring, nodes);
+
     /* The timers that a user can set stay, so that the faults still fall where they fell. */
     self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
 
     self->count = 0;
     for (uint16_t i = 0; i < count; i++) {
         struct fault fault = self->fault[i];
-        if (remove_node(&fault.command, gone)) self->fault[self->count++] = fault;
+        if (remove_node(&fault.command, gone))
+            self->fault[self->count++] = fault;
     }
+
     return true;
 }
 
@@ -461,10 +549,12 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
     header.elect = self->config;
+
     if (self->programs != NULL) {
         header.subject = SUBJECT_PROGRAM;
         header.programs = *self->programs;
     }
+
     header.max_outage_us = self->max_outage_us;
     memcpy(header.ring, self->ring, sizeof header.ring);
     return header;

@@ -17,11 +17,13 @@ static void saw(struct sometimes *self, enum sometimes_kind kind, bool happened)
 }
 
 static void on_role(struct sometimes *self, const struct state *before, const struct event *event) {
-    if (event->role == ROLE_FOLLOWER) self->kept = set_without(self->kept, event->node);
+    if (event->role == ROLE_FOLLOWER)
+        self->kept = set_without(self->kept, event->node);
     if (event->why == WHY_LEASE_ENDED) {
         saw(self, SOMETIMES_MINORITY,
             !state_is_quorum(before, cuts_mutual(&before->cuts, event->node)));
     }
+
     saw(self, SOMETIMES_NEVER_LED, event->why == WHY_NEVER_LED);
     saw(self, SOMETIMES_TERM_NEEDED, event->why == WHY_TERM_NEEDED);
     for (uint8_t other = 0; other < before->elect.nodes && event->role == ROLE_CANDIDATE; other++) {
@@ -36,6 +38,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
     saw(self, SOMETIMES_NODE_DOWN, !set_equal(state_live(before), set_all(nodes)));
     saw(self, SOMETIMES_TWO_ROLES,
         !set_is_empty(set_without(state_claimants(before), event->node)));
+
     /* It still leads although its lease from before the cuts is over. */
     saw(self, SOMETIMES_HALF_CONNECTED,
         set_has(self->kept, event->node) && !cuts_are_clean(&before->cuts) &&
@@ -46,11 +49,15 @@ static void on_lease(struct sometimes *self, const struct state *before,
 
 static void on_deliver(struct sometimes *self, const struct event *event) {
     uint64_t *max = &self->delivered_max[event->from][event->to];
-    if (event->id < *max) saw(self, SOMETIMES_OVERTAKEN, true);
-    else *max = event->id;
+    if (event->id < *max)
+        saw(self, SOMETIMES_OVERTAKEN, true);
+    else
+        *max = event->id;
 
     struct sometimes_copy *copy = &self->copy[event->id % SOMETIMES_COPIES_MAX];
-    if (copy->id != event->id) return;
+    if (copy->id != event->id)
+        return;
+
     const struct sometimes_copy *other = &self->copy[copy->other % SOMETIMES_COPIES_MAX];
     copy->delivered = true;
     saw(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
@@ -63,11 +70,16 @@ static void on_command(struct sometimes *self, const struct state *before,
         self->kept = state_claimants(before);
         self->cut_us = event->t_us;
     }
-    if (command->kind != COMMAND_DRIFT) return;
+
+    if (command->kind != COMMAND_DRIFT)
+        return;
+
     self->fast = set_minus(self->fast, command->who);
     self->slow = set_minus(self->slow, command->who);
-    if (command->drift_ppm > 0) self->fast = set_or(self->fast, command->who);
-    if (command->drift_ppm < 0) self->slow = set_or(self->slow, command->who);
+    if (command->drift_ppm > 0)
+        self->fast = set_or(self->fast, command->who);
+    if (command->drift_ppm < 0)
+        self->slow = set_or(self->slow, command->who);
 }
 
 void sometimes_event(struct sometimes *self, const struct state *before,
@@ -94,7 +106,8 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             saw(self, SOMETIMES_LATE_RELEASE,
                 state_acknowledged(before, event->from, event->t_us) == event->origin);
         }
-        if (event->copy_of == 0) break;
+        if (event->copy_of == 0)
+            break;
         self->copy[event->id % SOMETIMES_COPIES_MAX] =
             (struct sometimes_copy){ .id = event->id, .other = event->copy_of };
         self->copy[event->copy_of % SOMETIMES_COPIES_MAX] =
@@ -115,12 +128,25 @@ void sometimes_event(struct sometimes *self, const struct state *before,
     case EVENT_SKIP:
         saw(self, SOMETIMES_SKIPPED_LIVE, set_has(state_awake(before), event->skipped));
         break;
-    case EVENT_WRITE: saw(self, SOMETIMES_LATE_WRITE, !event->accepted); break;
-    case EVENT_RELEASE: saw(self, SOMETIMES_HANDED_OVER, true); break;
-    case EVENT_ROLE: on_role(self, before, event); break;
-    case EVENT_LEASE: on_lease(self, before, event); break;
-    case EVENT_DELIVER: on_deliver(self, event); break;
-    case EVENT_COMMAND: on_command(self, before, event); break;
-    default: break;
+    case EVENT_WRITE:
+        saw(self, SOMETIMES_LATE_WRITE, !event->accepted);
+        break;
+    case EVENT_RELEASE:
+        saw(self, SOMETIMES_HANDED_OVER, true);
+        break;
+    case EVENT_ROLE:
+        on_role(self, before, event);
+        break;
+    case EVENT_LEASE:
+        on_lease(self, before, event);
+        break;
+    case EVENT_DELIVER:
+        on_deliver(self, event);
+        break;
+    case EVENT_COMMAND:
+        on_command(self, before, event);
+        break;
+    default:
+        break;
     }
 }

@@ -31,6 +31,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
                                                      .cure = event->t_us >= done->calm_us,
                                                      .command = event->command };
     }
+
     if (event->kind == EVENT_VIOLATION && !self->failed) {
         self->failed = true;
         self->by_time = event->t_us > self->state->now_us;
@@ -38,9 +39,11 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->violation.t_us = event->t_us;
         memcpy(self->violation.detail, event->detail, sizeof self->violation.detail);
     }
+
     self->lives += event->kind == EVENT_START;
     sometimes_event(&self->sometimes, self->state, event);
-    if (self->to != NULL) self->to->put(self->to, event);
+    if (self->to != NULL)
+        self->to->put(self->to, event);
 }
 
 static bool is_over(const struct trial *self) {
@@ -55,8 +58,10 @@ static bool step(struct trial *self, int64_t until_us) {
 
 /* Up to and including until_us.  False: the trial is over. */
 static bool run_to(struct trial *self, int64_t until_us) {
-    while (step(self, until_us)) continue;
-    if (!is_over(self)) monitor_time(&self->monitor, until_us);
+    while (step(self, until_us))
+        continue;
+    if (!is_over(self))
+        monitor_time(&self->monitor, until_us);
     return !is_over(self);
 }
 
@@ -79,18 +84,24 @@ static bool run_calm(struct trial *self) {
                      (whole || state_has_connected_quorum(state));
     uint8_t leader = NODE_NONE;
     int64_t since_us = plan->calm_us;
+
     do {
         const uint8_t now =
             whole ? state_agreed(state, state_awake(state), ring->now_us) : awake_leader(self);
-        if (now != leader) since_us = ring->now_us;
+        if (now != leader)
+            since_us = ring->now_us;
         leader = now;
     } while (!(whole && leader != NODE_NONE) && step(self, plan->end_us));
     if (leader != NODE_NONE && since_us <= deadline_us)
         self->recovered_us = since_us - plan->calm_us;
-    if (!run_to(self, plan->end_us)) return false;
+    if (!run_to(self, plan->end_us))
+        return false;
 
-    if (whole) leader = state_agreed(state, state_awake(state), ring->now_us);
-    if (!due || (leader != NODE_NONE && self->recovered_us >= 0)) return true;
+    if (whole)
+        leader = state_agreed(state, state_awake(state), ring->now_us);
+    if (!due || (leader != NODE_NONE && self->recovered_us >= 0))
+        return true;
+
     struct violations found = { .t_us = ring->now_us };
     violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
                    short_time(plan_recovery_us(plan)).data);
@@ -103,14 +114,20 @@ static void run_election(struct trial *self) {
     struct monitor *monitor = &self->monitor;
     sim_init(&self->sim, &plan->config, plan->seed, plan->shuffle);
     sim_start(&self->sim, &monitor->sink);
+
     for (const struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
         struct command command = fault->command;
-        if (!run_to(self, fault->at_us)) return;
+        if (!run_to(self, fault->at_us))
+            return;
+
         const uint8_t leader = fault->at_leader ? awake_leader(self) : NODE_NONE;
-        if (leader != NODE_NONE) command.who = set_of(leader);
+        if (leader != NODE_NONE)
+            command.who = set_of(leader);
         sim_command(&self->sim, &command, &monitor->sink);
     }
-    if (!run_to(self, plan->calm_us) || !run_calm(self)) return;
+
+    if (!run_to(self, plan->calm_us) || !run_calm(self))
+        return;
 
     /* What was sent was delivered, dropped, or is still on its way. */
     const struct judge_channel *channel = &monitor->channel;
@@ -121,11 +138,14 @@ static void run_election(struct trial *self) {
     int64_t open_us;
     if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
         return;
+
     do {
         open_us = monitor_open_us(monitor, plan->end_us);
-        if (self->sim.ring.now_us > open_us) return;
+        if (self->sim.ring.now_us > open_us)
+            return;
     } while (step(self, open_us + 1));
-    if (!is_over(self)) monitor_time(monitor, open_us + 1);
+    if (!is_over(self))
+        monitor_time(monitor, open_us + 1);
 }
 
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to) {
@@ -154,6 +174,7 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
         run_election(self);
         self->ended_us = self->sim.ring.now_us;
     }
+
     return !self->failed;
 }
 
@@ -169,10 +190,14 @@ struct shrinker {
 
 /* Adopts the attempt if it breaks the same property. */
 static void try_attempt(struct shrinker *self) {
-    if (self->effort_left <= 0 || self->trial->broken_off) return;
+    if (self->effort_left <= 0 || self->trial->broken_off)
+        return;
+
     const bool holds = trial_run(self->trial, self->attempt, NULL);
     self->effort_left -= self->attempt->programs != NULL ? self->trial->lives : 1;
-    if (holds || self->trial->violation.property != self->violation.property) return;
+    if (holds || self->trial->violation.property != self->violation.property)
+        return;
+
     self->violation = self->trial->violation;
     *self->best = *self->attempt;
 }
@@ -185,11 +210,15 @@ static void drop_faults(struct shrinker *self) {
         for (int at = self->best->count - size; at >= 0 && self->effort_left > 0; at -= size) {
             *plan = *self->best;
             plan->count = (uint16_t)at;
+
             for (int i = at; i < self->best->count; i++) {
                 const struct fault *fault = &self->best->fault[i];
-                if (i >= at + size || fault->cure) plan->fault[plan->count++] = *fault;
+                if (i >= at + size || fault->cure)
+                    plan->fault[plan->count++] = *fault;
             }
-            if (plan->count < self->best->count) try_attempt(self);
+
+            if (plan->count < self->best->count)
+                try_attempt(self);
         }
     }
 }
@@ -204,20 +233,25 @@ int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan 
     *scratch = *plan;
     while (scratch->count > 0 && scratch->fault[scratch->count - 1].at_us > end_us)
         scratch->count--;
-    if (plan->calm_us > end_us || plan->as_done) scratch->end_us = end_us;
+    if (plan->calm_us > end_us || plan->as_done)
+        scratch->end_us = end_us;
+
     scratch->calm_us = time_min(plan->calm_us, end_us);
     try_attempt(&shrinker);
 
     drop_faults(&shrinker);
     for (int node = plan->config.nodes - 1; node >= 0; node--) { /* worse candidates first */
         *scratch = *plan;
-        if (plan_without_node(scratch, (uint8_t)node)) try_attempt(&shrinker);
+        if (plan_without_node(scratch, (uint8_t)node))
+            try_attempt(&shrinker);
     }
+
     drop_faults(&shrinker);
 
     *scratch = *plan;
     scratch->shuffle = false;
-    if (plan->shuffle) try_attempt(&shrinker);
+    if (plan->shuffle)
+        try_attempt(&shrinker);
     self->violation = shrinker.violation;
     return effort - shrinker.effort_left;
 }

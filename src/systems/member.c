@@ -78,7 +78,8 @@ static int shell_status(int status) {
 
 static int wait_for(pid_t pid) {
     int status = 0;
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
+    while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
+        continue;
     return shell_status(status);
 }
 
@@ -100,7 +101,9 @@ static _Noreturn void fail(const char *what, const char *why) {
 static bool next_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
-    if (process_read_line(io, &line, &length) != PROCESS_LINE) return false;
+    if (process_read_line(io, &line, &length) != PROCESS_LINE)
+        return false;
+
     *out = text_in(out->data, out->bytes);
     text_add_n(out, line, length);
     return true;
@@ -139,14 +142,18 @@ static int disk_intercept(void) {
     for (int i = 0; i < CALLS; i++)
         code[1 + i] =
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
+
     const struct sock_fprog program = { COUNT_OF(code), code };
     const unsigned flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
     long fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE, &program);
+
     /* TSYNC_ESRCH changes nothing here, but kernels that cannot say "go on" refuse it. */
     if (fd < 0)
         fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
                      &program);
-    if (fd >= 0) (void)ioctl((int)fd, SET_FLAGS, SYNC_WAKE_UP);
+    if (fd >= 0)
+        (void)ioctl((int)fd, SET_FLAGS, SYNC_WAKE_UP);
+
     return (int)fd;
 }
 
@@ -162,9 +169,13 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
     const size_t length = strlen(self->folder);
     char link[64], path[PATH_MAX];
     bool writes = false;
-    for (int i = 0; i < WRITE_CALLS; i++) writes |= call->data.nr == calls[i];
-    if (!writes) return self->delay_us != 0;
-    if (self->delay_us != TIME_NEVER) return false;
+    for (int i = 0; i < WRITE_CALLS; i++)
+        writes |= call->data.nr == calls[i];
+    if (!writes)
+        return self->delay_us != 0;
+    if (self->delay_us != TIME_NEVER)
+        return false;
+
     snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
     return readlink(link, path, sizeof path) > (ssize_t)length &&
            memcmp(path, self->folder, length) == 0 && path[length] == '/';
@@ -178,11 +189,15 @@ static int64_t serve_disk(struct member *self) {
         self->noted_wait = true;
         say("note ", MEMBER_WAITS);
     }
+
     for (int i = 0; i < disk->count; i++) {
         const struct disk_call call = disk->call[i];
-        if (self->now_us < time_plus(call.since_us, disk->delay_us)) disk->call[waiting++] = call;
-        else disk_reply(disk, call.id, disk->delay_us == DISK_FAILS);
+        if (self->now_us < time_plus(call.since_us, disk->delay_us))
+            disk->call[waiting++] = call;
+        else
+            disk_reply(disk, call.id, disk->delay_us == DISK_FAILS);
     }
+
     disk->count = waiting;
     return waiting > 0 ? time_plus(disk->call[0].since_us, disk->delay_us) : TIME_NEVER;
 }
@@ -195,7 +210,9 @@ static void start_job(struct member *self, enum member_job which) {
     const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
                                         : pipe2(in, O_CLOEXEC);
     const pid_t pid = made == 0 && pipe2(out, O_CLOEXEC) == 0 ? fork() : -1;
-    if (pid < 0) fail("cannot start a process: ", strerror(errno));
+    if (pid < 0)
+        fail("cannot start a process: ", strerror(errno));
+
     if (pid == 0) {
         (void)setsid();
         if (which ==
@@ -204,40 +221,53 @@ static void start_job(struct member *self, enum member_job which) {
             in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
             out[1] = STDERR_FILENO;
         }
+
         (void)dup2(in[0], STDIN_FILENO);
         (void)dup2(out[1], STDOUT_FILENO);
         execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
         fail("cannot start a shell: ", strerror(errno));
     }
+
     close(in[0]);
     close(out[1]);
-    if (which == JOB_START) self->disk.listener = sandbox_receive_fd(in[1]);
+    if (which == JOB_START)
+        self->disk.listener = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     *job = (struct job){ job->command, pid, .since_us = self->now_us,
                          .io = { .in = in[1], .out = out[0] } };
-    if (which == JOB_WRITE) return;
+    if (which == JOB_WRITE)
+        return;
+
     close(in[1]);
     job->io.in = -1;
 }
 
 static void answer_write(struct member *self, const char *answer) {
-    if (self->writes) say("wrote ", answer);
+    if (self->writes)
+        say("wrote ", answer);
     self->writes = false;
 }
 
 static void set_state(struct member *self, const char *state) {
-    if (state[0] != '\0') text_copy(self->state, sizeof self->state, state);
+    if (state[0] != '\0')
+        text_copy(self->state, sizeof self->state, state);
     self->unknown_us = self->now_us + UNKNOWN_US;
 }
 
 static void end_job(struct member *self, enum member_job which) {
     struct job *job = &self->job[which];
-    if (job->pid == 0) return;
+    if (job->pid == 0)
+        return;
+
     (void)kill(-job->pid, SIGKILL);
-    if (which == JOB_STATE && !job->has_output) set_state(self, "unknown");
-    if (which == JOB_WRITE) answer_write(self, "unknown");
-    if (which == JOB_READ) say("read ", job->exited && job->status == 0 ? "whole" : "failed");
+    if (which == JOB_STATE && !job->has_output)
+        set_state(self, "unknown");
+    if (which == JOB_WRITE)
+        answer_write(self, "unknown");
+    if (which == JOB_READ)
+        say("read ", job->exited && job->status == 0 ? "whole" : "failed");
+
     sys_close(&job->io.in);
     sys_close(&job->io.out);
     free(job->io.output.data);
@@ -253,11 +283,15 @@ static void on_output(struct member *self, enum member_job which, const char *li
         put_line(STDERR_FILENO, "the client says neither yes, no nor unknown: ", line);
         return;
     }
+
     self->job[which].has_output = true;
     self->job[which].since_us = self->now_us;
-    if (which == JOB_STATE) set_state(self, line);
-    if (which == JOB_WRITE) answer_write(self, line);
-    if (which == JOB_READ) say("found ", line);
+    if (which == JOB_STATE)
+        set_state(self, line);
+    if (which == JOB_WRITE)
+        answer_write(self, line);
+    if (which == JOB_READ)
+        say("found ", line);
 }
 
 /* True: it has more output. */
@@ -267,21 +301,27 @@ static bool serve_job(struct member *self, enum member_job which) {
     struct text line = text_local(200), rest = text_local(200);
     if (job->pid == 0) {
         const bool wanted = which != JOB_READ && job->command != NULL;
-        if (wanted && self->now_us >= job->since_us + RESTART_US) start_job(self, which);
+        if (wanted && self->now_us >= job->since_us + RESTART_US)
+            start_job(self, which);
         return false;
     }
+
     for (int count = 1; next_line(&job->io, &line); count++) {
         on_output(self, which, line.data);
-        if (count == LINES_AT_ONCE) return true;
+        if (count == LINES_AT_ONCE)
+            return true;
     }
+
     if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
         text_add_n(&rest, job->io.output.data + job->io.output.begin,
                    buffer_bytes(&job->io.output));
         on_output(self, which, rest.data);
     }
+
     const bool owes = which != JOB_WRITE || self->writes;
     const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
-    if (job->exited || (owes && self->now_us > job->since_us + timeout_us)) end_job(self, which);
+    if (job->exited || (owes && self->now_us > job->since_us + timeout_us))
+        end_job(self, which);
     return false;
 }
 
@@ -299,7 +339,9 @@ static void set_disk(struct member *self, const char *delay_us) {
     char pid[2];
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         say("warning ", "has no /proc of its own: only fsync hangs, writes go on");
-    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping) return;
+    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)
+        return;
+
     say("error ",
         "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
@@ -310,7 +352,8 @@ static void on_request(struct member *self, const char *line) {
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
         self->frozen = line[0] == 'f';
         (void)kill(-1, self->frozen ? SIGSTOP : SIGCONT);
-        for (int i = 0; i < JOB_COUNT; i++) self->job[i].since_us = self->now_us;
+        for (int i = 0; i < JOB_COUNT; i++)
+            self->job[i].since_us = self->now_us;
         self->unknown_us = self->now_us + UNKNOWN_US;
     } else if (text_equal(line, "shutdown")) {
         self->stopping = true;
@@ -334,6 +377,7 @@ static void wait_until(struct member *self, struct pollfd *fds, int64_t until_us
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
     bool news = false;
+
     do {
         (void)sys_poll(fds, JOB_COUNT + 1, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
@@ -342,10 +386,14 @@ static void wait_until(struct member *self, struct pollfd *fds, int64_t until_us
             if (fds[JOB_START].revents != 0)
                 disk->listener = fds[JOB_START].fd = -1; /* the service is gone */
         } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
-            if (!is_affected(disk, &call)) disk_reply(disk, call.id, false);
-            else disk->call[disk->count++] = (struct disk_call){ call.id, self->now_us };
+            if (!is_affected(disk, &call))
+                disk_reply(disk, call.id, false);
+            else
+                disk->call[disk->count++] = (struct disk_call){ call.id, self->now_us };
         }
-        for (int i = JOB_STATE; i <= JOB_COUNT; i++) news |= fds[i].revents != 0;
+
+        for (int i = JOB_STATE; i <= JOB_COUNT; i++)
+            news |= fds[i].revents != 0;
     } while (!news && disk->count == waiting && self->now_us < until_us);
 }
 
@@ -353,37 +401,48 @@ static _Noreturn void serve(struct member *self) {
     struct pollfd fds[JOB_COUNT + 1] = { [JOB_COUNT] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
     start_job(self, JOB_START);
+
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (next_line(&self->ringleader, &line)) on_request(self, line.data);
-        if (self->ringleader.out < 0) power_off(0);
+        while (next_line(&self->ringleader, &line))
+            on_request(self, line.data);
+        if (self->ringleader.out < 0)
+            power_off(0);
 
         /* We inherit orphans, too.  A clean stop is over when the service's whole group is gone. */
         const struct job *service = &self->job[JOB_START];
         int status;
+
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
             for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
-                if (job->pid != pid) continue;
+                if (job->pid != pid)
+                    continue;
                 job->exited = true;
                 job->status = shell_status(status);
             }
         }
+
         if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
             power_off(service->status);
         int64_t wait_us = serve_disk(self) - self->now_us;
         const bool room = self->disk.count < DISK_CALLS_MAX;
         fds[JOB_START] = (struct pollfd){ room ? self->disk.listener : -1, POLLIN, 0 };
+
         for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
-            if (!self->frozen && serve_job(self, i)) wait_us = 0;
+            if (!self->frozen && serve_job(self, i))
+                wait_us = 0;
             const bool watched = !self->frozen && self->job[i].pid != 0;
             fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
         }
-        if (!self->frozen && self->now_us > self->unknown_us) set_state(self, "unknown");
+
+        if (!self->frozen && self->now_us > self->unknown_us)
+            set_state(self, "unknown");
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
             say("state ", self->state);
             self->state[0] = '\0';
             self->state_us = self->now_us + TICK_US;
         }
+
         wait_until(self, fds, self->now_us + time_min(wait_us, TICK_US));
     }
 }
@@ -392,25 +451,35 @@ void member_main(void) {
     static struct member self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
     const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
     struct err_info info;
+
     for (int i = 0; i < JOB_COUNT; i++) {
         self.job[i].command = getenv(job_variables[i]);
         (void)unsetenv(job_variables[i]);
     }
+
     const char *own = getenv("NODE_DIR");
     self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
     if (name == NULL || self.disk.folder == NULL || names == NULL || folder == NULL ||
         self.job[JOB_START].command == NULL)
         fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
+
     const uint8_t node = (uint8_t)(name[0] - 'A'), nodes = (uint8_t)(strlen(names) / 2 + 1);
     const int packets = sandbox_open(node, nodes, &info);
-    if (packets < 0) fail("", info.text);
+    if (packets < 0)
+        fail("", info.text);
     const pid_t first = fork();
-    if (first < 0) fail("cannot start a process: ", strerror(errno));
+    if (first < 0)
+        fail("cannot start a process: ", strerror(errno));
+
     (void)prctl(PR_SET_NAME, process_name);
-    if (first > 0) _exit(wait_for(first));
-    if (getpid() != 1) fail("", "no sandbox"); /* kill(-1) must not reach other processes */
+    if (first > 0)
+        _exit(wait_for(first));
+    if (getpid() != 1)
+        fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info)) fail("", info.text);
+    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
+        fail("", info.text);
+
     (void)sandbox_send_fd(STDIN_FILENO, packets);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
     serve(&self);
@@ -424,12 +493,15 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
     size_t room = 0;
     snprintf(path, sizeof path, "/proc/%ld/environ", (long)pid);
     FILE *file = fopen(path, "re");
+
     while (file != NULL && getdelim(&entry, &room, '\0', file) > 0) {
         if (text_starts(entry, name) && entry[strlen(name)] == '=')
             text_add(out, entry + strlen(name) + 1);
     }
+
     free(entry);
-    if (file != NULL) fclose(file);
+    if (file != NULL)
+        fclose(file);
 }
 
 /* Of a member's two processes the one that has opened the sandbox leads their group. */
@@ -440,19 +512,29 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     pid_t runs[RUNS_MAX];
     int count = 0;
     DIR *proc = opendir("/proc");
+
     while (proc != NULL && count < RUNS_MAX && process_next(proc, &seen)) {
         struct text name = text_local(8);
         int known = 0;
-        if (seen.pid != seen.group || (run != 0 && seen.parent != run)) continue;
-        if (text_equal(seen.name, process_name)) read_variable(seen.pid, "NODE", &name);
-        if (name.length == 0) continue;
-        if (*out == 0 && text_equal(name.data, node_name(node))) *out = seen.pid;
-        while (known < count && runs[known] != seen.parent) known++;
-        if (known < count) continue;
+        if (seen.pid != seen.group || (run != 0 && seen.parent != run))
+            continue;
+        if (text_equal(seen.name, process_name))
+            read_variable(seen.pid, "NODE", &name);
+        if (name.length == 0)
+            continue;
+        if (*out == 0 && text_equal(name.data, node_name(node)))
+            *out = seen.pid;
+        while (known < count && runs[known] != seen.parent)
+            known++;
+        if (known < count)
+            continue;
+
         text_addf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
         runs[count++] = seen.parent;
     }
-    if (proc != NULL) closedir(proc);
+
+    if (proc != NULL)
+        closedir(proc);
     if (count == 0)
         return err_describe(info, ERR_USAGE,
                             "exec: no real system is running%s; start one: ringleader -- redis",
@@ -460,7 +542,9 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     if (count > 1)
         return err_describe(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
                             list.data);
-    if (*out != 0) return ERR_NONE;
+    if (*out != 0)
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE, "exec: %s is down, or there is no such node",
                         node_name(node));
 }
@@ -473,12 +557,15 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
     const struct sigaction ignore = { .sa_handler = SIG_IGN }, standard = { .sa_handler = SIG_DFL };
     pid_t member = 0;
     const enum err err = find_member(run, node, &member, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     for (size_t i = 0; i < COUNT_OF(variables); i++) {
         struct text value = text_local(16384);
         read_variable(member, variables[i], &value);
         (void)setenv(variables[i], value.data, 1);
     }
+
     const pid_t pid = sandbox_enter(member) ? fork() : -1;
     if (pid < 0)
         return err_describe(info, ERR_NO_SANDBOX, "exec: cannot enter %s: %s", node_name(node),
@@ -487,11 +574,13 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         (void)sigaction(SIGPIPE, &standard, NULL);
         execvp(command[0], command);
+
         const int error = errno;
         err_info_describe(info, "%s: %s", command[0], strerror(error));
         put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
         _exit(error == ENOENT ? 127 : 126);
     }
+
     (void)sigaction(SIGINT, &ignore, NULL); /* Ctrl-C is the command's */
     *status = wait_for(pid);
     return ERR_NONE;

@@ -37,7 +37,8 @@ static const char card[] = "eth0", cable[] = "cable"; /* the two ends of a veth 
 static bool write_file(const char *path, const char *text) {
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
     const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;
-    if (fd >= 0) close(fd);
+    if (fd >= 0)
+        close(fd);
     return written;
 }
 
@@ -47,7 +48,8 @@ static bool is_set_to(const char *path, char digit) {
     char value = '\0';
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     const bool is = fd >= 0 && read(fd, &value, 1) == 1 && value == digit;
-    if (fd >= 0) close(fd);
+    if (fd >= 0)
+        close(fd);
     return is;
 }
 
@@ -57,10 +59,12 @@ static const char *advice(void) {
         return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
     if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
         return "allow it with `sudo sysctl kernel.unprivileged_userns_clone=1`";
+
     const bool contained =
         access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
     if (!contained && is_set_to("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", '1'))
         return "allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`";
+
     return "start a container with `--privileged` (Kubernetes: `privileged: true`); elsewhere "
            "run ringleader with sudo";
 }
@@ -79,7 +83,8 @@ static struct capabilities capabilities(void) {
 /* Programs in the sandbox inherit our capabilities there: keepalived adds an address. */
 static void pass_on_capabilities(void) {
     struct capabilities ours = capabilities();
-    for (int i = 0; i < 2; i++) ours.data[i].inheritable = ours.data[i].permitted;
+    for (int i = 0; i < 2; i++)
+        ours.data[i].inheritable = ours.data[i].permitted;
     (void)syscall(SYS_capset, &ours.header, ours.data);
     for (int i = 0; i <= CAP_LAST_CAP; i++)
         (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
@@ -90,10 +95,14 @@ static bool make_namespaces(void) {
     const int spaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
     const unsigned needed = 1u << CAP_SYS_ADMIN | 1u << CAP_NET_ADMIN | 1u << CAP_NET_RAW;
     char user[32], group[32];
-    if ((capabilities().data[0].effective & needed) == needed) return unshare(spaces) == 0;
+    if ((capabilities().data[0].effective & needed) == needed)
+        return unshare(spaces) == 0;
+
     snprintf(user, sizeof user, "%u %u 1", geteuid(), geteuid());
     snprintf(group, sizeof group, "%u %u 1", getegid(), getegid());
-    if (unshare(CLONE_NEWUSER | spaces) != 0) return false;
+    if (unshare(CLONE_NEWUSER | spaces) != 0)
+        return false;
+
     pass_on_capabilities();
     return write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", user) &&
            write_file("/proc/self/gid_map", group);
@@ -103,14 +112,19 @@ bool sandbox_enter(pid_t opener) {
     static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
     char path[64], folder[PATH_MAX];
     const bool has_folder = getcwd(folder, sizeof folder) != NULL;
+
     for (size_t i = 0; i < COUNT_OF(spaces); i++) {
         snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, spaces[i]);
         const int fd = open(path, O_RDONLY | O_CLOEXEC);
-        if (fd < 0) return false;
+        if (fd < 0)
+            return false;
+
         const bool entered = setns(fd, 0) == 0 || (i == 0 && errno == EINVAL); /* root's own */
         close(fd);
-        if (!entered) return false;
+        if (!entered)
+            return false;
     }
+
     pass_on_capabilities();
     return (has_folder && chdir(folder) == 0) || chdir("/") == 0;
 }
@@ -171,12 +185,17 @@ static bool make_cards(uint8_t node) {
     for (int i = 0; i < 3; i++)
         nested[i]->rta_len =
             (uint16_t)((char *)&request + request.head.nlmsg_len - (char *)nested[i]);
+
     const int kernel = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
-    if (kernel < 0) return false;
+    if (kernel < 0)
+        return false;
+
     const bool answered = send(kernel, &request, request.head.nlmsg_len, 0) > 0 &&
                           recv(kernel, &answer, sizeof answer, 0) == sizeof answer;
     close(kernel);
-    if (answered) errno = -answer.error.error;
+    if (answered)
+        errno = -answer.error.error;
+
     return answered && errno == 0;
 }
 
@@ -196,10 +215,12 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
                 configure(fd, cable, SIOCSIFFLAGS, quiet) &&
                 configure(fd, card, SIOCSIFADDR, own) &&
                 configure(fd, card, SIOCSIFNETMASK, mask) && configure(fd, card, SIOCSIFFLAGS, up);
+
     for (size_t i = 0; good && i < COUNT_OF(offloads); i++) {
         struct ethtool_value off = { .cmd = offloads[i] };
         good = configure(fd, card, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
+
     /* ARP needs both directions: it would turn a one-way cut into a whole one. */
     for (uint8_t other = 0; good && other < nodes; other++) {
         struct arpreq entry = { .arp_pa = address(SANDBOX_NETWORK "1", other),
@@ -208,19 +229,24 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
         memcpy(entry.arp_dev, card, sizeof card);
         good = other == node || ioctl(fd, SIOCSARP, &entry) == 0;
     }
+
     return good;
 }
 
 static int open_network(uint8_t node, uint8_t nodes) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
     const int fd = make_cards(node) ? socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0) : -1;
-    if (fd < 0 || !configure_cards(fd, node, nodes)) return -1;
+    if (fd < 0 || !configure_cards(fd, node, nodes))
+        return -1;
+
     close(fd);
     const struct sockaddr_ll at = { .sll_family = AF_PACKET,
                                     .sll_protocol = htons(ETH_P_ALL),
                                     .sll_ifindex = (int)if_nametoindex(cable) };
     const int packets = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (packets < 0 || bind(packets, (const struct sockaddr *)&at, sizeof at) != 0) return -1;
+    if (packets < 0 || bind(packets, (const struct sockaddr *)&at, sizeof at) != 0)
+        return -1;
+
     (void)setsockopt(packets, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
     return packets;
 }
@@ -229,8 +255,11 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const char *help = advice();
     const bool made = make_namespaces() && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
     const int packets = made ? open_network(node, nodes) : -1;
-    if (packets >= 0) return packets;
-    if (errno == EOPNOTSUPP) help = "load its driver with `sudo modprobe veth`";
+    if (packets >= 0)
+        return packets;
+    if (errno == EOPNOTSUPP)
+        help = "load its driver with `sudo modprobe veth`";
+
     err_info_describe(info, "cannot give a node its own network (%s): %s",
                       errno == ENOSPC ? "no namespace left" : strerror(errno), help);
     return -1;
@@ -241,12 +270,15 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
 /* Makes a folder visible again; `fd` was opened before a mount covered it. */
 static bool remount_folder(const char *folder, int fd) {
     char path[PATH_MAX];
-    if (access(folder, F_OK) == 0) return true;
+    if (access(folder, F_OK) == 0)
+        return true;
+
     for (const char *end = folder; *end != '\0';) {
         end += 1 + strcspn(end + 1, "/");
         snprintf(path, sizeof path, "%.*s", (int)(end - folder), folder);
         (void)mkdir(path, 0755);
     }
+
     snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
     return mount(path, folder, NULL, MS_BIND, NULL) == 0;
 }
@@ -260,22 +292,27 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
     text_add(&hosts, "127.0.0.1 localhost\n");
     for (uint8_t i = 0; i < nodes; i++)
         text_addf(&hosts, SANDBOX_NETWORK "%d %s\n", i + 1, node_name(i));
+
     /* Containers may refuse these; most programs do without. */
     (void)mount("proc", "/proc", "proc", flags | MS_NOEXEC, NULL);
     (void)mount("sysfs", "/sys", "sysfs", flags | MS_NOEXEC, NULL);
     (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
+
     /* This also hides the machine's resolver, which would ask the world for names. */
     const bool good =
         mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && remount_folder(folder, fd) &&
         (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_file("/run/hosts", hosts.data) &&
         mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
         sethostname(node_name(node), 1) == 0;
+
     if (!good) {
         err_info_describe(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
                           strerror(errno), advice());
     }
+
     close(fd);
-    if (logs_fd >= 0) close(logs_fd);
+    if (logs_fd >= 0)
+        close(logs_fd);
     return good;
 }
 #endif
@@ -304,7 +341,9 @@ bool sandbox_send_fd(int socket, int fd) {
                                  .cmsg_level = SOL_SOCKET,
                                  .cmsg_type = SCM_RIGHTS };
     memcpy(CMSG_DATA(control), &fd, sizeof fd);
-    if (fd < 0) message.head.msg_controllen = 0;
+    if (fd < 0)
+        message.head.msg_controllen = 0;
+
     return sendmsg(socket, &message.head, 0) == 1;
 }
 
@@ -312,8 +351,11 @@ int sandbox_receive_fd(int socket) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);
     int fd;
-    while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0) continue;
-    if (recvmsg(socket, &message.head, 0) != 1 || message.head.msg_controllen == 0) return -1;
+    while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0)
+        continue;
+    if (recvmsg(socket, &message.head, 0) != 1 || message.head.msg_controllen == 0)
+        return -1;
+
     memcpy(&fd, CMSG_DATA(control), sizeof fd);
     (void)fcntl(fd, F_SETFD, FD_CLOEXEC);
     return fd;

@@ -120,7 +120,9 @@ static bool send_frames(struct system *self, uint8_t from) {
     uint8_t frame[ETHERNET_BYTES + SANDBOX_MTU_BYTES];
     for (int i = 0; i < FRAMES_AT_ONCE && has_room(self); i++) {
         const ssize_t length = read(self->node[from].packets, frame, sizeof frame);
-        if (length < ETHERNET_BYTES) return false;
+        if (length < ETHERNET_BYTES)
+            return false;
+
         const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0; /* a switch floods the rest */
         for (uint8_t to = 0; to < self->nodes; to++) {
             if (to != from && (!for_one || frame[5] == to + 1)) {
@@ -143,6 +145,7 @@ static bool send_frames(struct system *self, uint8_t from) {
             }
         }
     }
+
     return true;
 }
 
@@ -159,8 +162,10 @@ static uint8_t find_node(const struct system *self, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < self->nodes; id++) {
         const char *address = text_temp(SANDBOX_NETWORK "%d", id + 1);
-        if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, address)) return id;
+        if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, address))
+            return id;
     }
+
     return NODE_NONE;
 }
 
@@ -169,8 +174,10 @@ static struct node_set with_role(const struct system *self, const char *role) {
     struct node_set set = SET_EMPTY;
     for (uint8_t id = 0; id < self->nodes; id++) {
         const bool has = role == NULL || text_equal(self->host.node[id].reported.role, role);
-        if (has && ring_runs(&self->host.sim.ring, id)) set = set_with(set, id);
+        if (has && ring_runs(&self->host.sim.ring, id))
+            set = set_with(set, id);
     }
+
     return set;
 }
 
@@ -182,7 +189,9 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
     const int words = sscanf(line, "%63s %23s %23s", role, term, leader);
-    if (words < 1 || (!started && text_equal(role, unknown))) return;
+    if (words < 1 || (!started && text_equal(role, unknown)))
+        return;
+
     const bool leads = strcasecmp(role, "leader") == 0 || strcasecmp(role, "master") == 0 ||
                        strcasecmp(role, "primary") == 0;
     text_copy(state.role, sizeof state.role, leads ? "leader" : role);
@@ -190,11 +199,14 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
         state.fields |= STATE_HAS_TERM;
         state.term = (uint32_t)number;
     }
+
     /* A member that cannot answer follows no leader.  A state command may also never name any. */
     self->names_leaders |= words == 3;
     node->names_leader =
         self->names_leaders || text_equal(role, starting) || text_equal(role, unknown);
-    if (node->names_leader) state.fields |= STATE_HAS_LEADER;
+    if (node->names_leader)
+        state.fields |= STATE_HAS_LEADER;
+
     state.leader = find_node(self, leader);
     host_state(&self->host, id, &state);
     if (self->ready && (leads != led || started == text_equal(role, starting)))
@@ -207,6 +219,7 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     char first[24] = "", second[24] = "";
     uint64_t number;
     (void)sscanf(rest, "%23s %23s", first, second);
+
     if (text_starts(line, "state ")) {
         on_state(self, id, rest);
     } else if (text_starts(line, "wrote ")) {
@@ -216,9 +229,12 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
     } else if (!text_starts(line, "found ")) {
         text_addf(&text, "%s%s", node_name(id), rest);
-        if (text_starts(line, "note ")) note(self, "%s", text.data);
-        else if (text_starts(line, "warning ")) note(self, NOTE_WARNING "%s", text.data);
-        else host_error(&self->host, id, false, text.data);
+        if (text_starts(line, "note "))
+            note(self, "%s", text.data);
+        else if (text_starts(line, "warning "))
+            note(self, NOTE_WARNING "%s", text.data);
+        else
+            host_error(&self->host, id, false, text.data);
     } else if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
         clients_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
@@ -230,27 +246,37 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
 /* Takes a member's frames and lines.  True: there may be more. */
 static bool receive(struct system *self, uint8_t id) {
     struct host *host = &self->host;
+
     /* The last frames of a member go out before its exit is noticed. */
-    if (send_frames(self, id) && host->node[id].process.pid == 0) return true;
+    if (send_frames(self, id) && host->node[id].process.pid == 0)
+        return true;
+
     for (int i = 0;; i++) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        if (i == LINES_AT_ONCE || !has_room(self)) return true;
+        if (i == LINES_AT_ONCE || !has_room(self))
+            return true;
+
         const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
-        if (got == PROCESS_ENDED) break;
-        if (got != PROCESS_LINE) return false;
+        if (got == PROCESS_ENDED)
+            break;
+        if (got != PROCESS_LINE)
+            return false;
+
         text_add_n(&text, line, length);
         on_line(self, id, text.data);
     }
 
     /* It has exited.  A careful database does so when fsync fails. */
     const bool no_disk = self->node[id].disk_us == DISK_FAILS;
-    if (no_disk) note(self, "%s exited while its disk was failing", node_name(id));
+    if (no_disk)
+        note(self, "%s exited while its disk was failing", node_name(id));
     if (no_disk || self->node[id].stopping) {
         host_kill(host, id, true);
         return false;
     }
+
     if (!self->ready && host->node[id].process.status == 0)
         note(self, NOTE_WARNING "a start command must stay in the foreground");
     host_ended(host, id, NULL);
@@ -262,7 +288,8 @@ static bool receive(struct system *self, uint8_t id) {
 static void add_log(const struct system *self, uint8_t id, struct text *out) {
     struct text words = text_local(EVENT_TEXT_BYTES);
     process_last_stderr(&self->host.node[id].process, &words);
-    if (words.length > 0) text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
+    if (words.length > 0)
+        text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
 }
 
 static void check_ready(struct system *self) {
@@ -273,8 +300,11 @@ static void check_ready(struct system *self) {
                         (newest_us > 0 && ring->now_us - newest_us < 3 * US_PER_S);
     self->ready = writes && set_count(with_role(self, "leader")) == 1 &&
                   set_is_empty(set_or(with_role(self, starting), with_role(self, unknown)));
-    if (self->ready) ring_emit_node(ring, EVENT_READY, NODE_NONE);
-    if (self->ready || ring->now_us < self->start_us) return;
+    if (self->ready)
+        ring_emit_node(ring, EVENT_READY, NODE_NONE);
+    if (self->ready || ring->now_us < self->start_us)
+        return;
+
     text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).data);
     for (uint8_t id = 0; id < self->nodes; id++)
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
@@ -295,8 +325,11 @@ static struct node_set readers(const struct system *self) {
     if (set_count(leaders) != 1 || (cuts_any(&ring->cuts) && !self->read_asked) ||
         (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.promise_us))
         return SET_EMPTY;
+
     const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
-    if (2 * set_count(near) <= set_count(running)) return SET_EMPTY;
+    if (2 * set_count(near) <= set_count(running))
+        return SET_EMPTY;
+
     return set_minus(near, set_or(late, with_role(self, unknown)));
 }
 
@@ -307,7 +340,9 @@ static void note_time_of_day(struct system *self) {
     struct text date = text_local(32), time = text_local(32);
     const int64_t day_us = sys_day_us(),
                   moved_us = day_us - self->host.sim.ring.now_us - self->zero_us;
-    if (self->host.header.log_folder[0] == '\0' || llabs(moved_us) < SLIP_US) return;
+    if (self->host.header.log_folder[0] == '\0' || llabs(moved_us) < SLIP_US)
+        return;
+
     self->zero_us += moved_us;
     calendar_add_date(&date, day_us, true);
     calendar_add_time(&time, day_us, 3);
@@ -320,26 +355,37 @@ static void tick(struct system *self) {
     self->tick_us = (ring->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
     note_time_of_day(self);
     const struct node_set failed = clients_report(clients);
+
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
         add_log(self, set_first(failed), &log);
         note(self, NOTE_WARNING "reading through %s failed, or found nothing recent%s",
              short_set(failed).data, log.data);
     }
+
     self->read_asked &= clients->wanted_us != 0;
-    if (!self->ready) check_ready(self);
+    if (!self->ready)
+        check_ready(self);
     const struct node_set reads =
         clients_next_reads(clients, readers(self), with_role(self, "leader"));
+
     /* While a cluster forms, nothing is promised. */
     const bool writes =
         self->host.header.has_clients && (self->ready || set_is_empty(with_role(self, starting)));
+
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!ring_runs(ring, id)) continue;
+        if (!ring_runs(ring, id))
+            continue;
+
         const size_t number = writes ? clients_next_write(clients, id) : 0;
-        if (number != 0) send_line(self, id, text_temp("write %zu", number));
-        if (set_has(reads, id)) send_line(self, id, "read");
+        if (number != 0)
+            send_line(self, id, text_temp("write %zu", number));
+        if (set_has(reads, id))
+            send_line(self, id, "read");
+
         self->node[id].more |= self->host.node[id].process.out < 0;
-        if (self->tick_us % US_PER_S == 0) process_trim_log(&self->host.node[id].process);
+        if (self->tick_us % US_PER_S == 0)
+            process_trim_log(&self->host.node[id].process);
     }
 }
 
@@ -348,10 +394,13 @@ static void tick(struct system *self) {
 static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
     const bool paused = self->base.begun && self->base.pacer.paused;
-    if (paused && self->paused_ns == 0) self->paused_ns = sys_real_ns();
+    if (paused && self->paused_ns == 0)
+        self->paused_ns = sys_real_ns();
+
     for (uint8_t id = 0; id < self->nodes; id++) {
         const bool frozen = paused || ring->node[id].stalled;
-        if (!ring->node[id].alive || frozen == self->node[id].frozen) continue;
+        if (!ring->node[id].alive || frozen == self->node[id].frozen)
+            continue;
         self->node[id].frozen = frozen;
         send_line(self, id, frozen ? "freeze" : "thaw");
     }
@@ -363,18 +412,24 @@ static int64_t work(struct system *self) {
     struct sim *sim = &self->host.sim;
     bool more = false;
     freeze(&sim->ring);
-    if (cluster->pacer.paused) return 1000 * WRITE_EVERY_US;
+    if (cluster->pacer.paused)
+        return 1000 * WRITE_EVERY_US;
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
         note(self, "the members' clocks kept running during the pause: time-outs may have expired");
+
     self->paused_ns = 0;
-    if (sim->ring.now_us >= self->tick_us) tick(self);
+    if (sim->ring.now_us >= self->tick_us)
+        tick(self);
     while (sim_next_us(sim) <= sim->ring.now_us && has_room(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
+
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!ring_runs(&sim->ring, id) || !self->node[id].more) continue;
+        if (!ring_runs(&sim->ring, id) || !self->node[id].more)
+            continue;
         more |= self->node[id].more = receive(self, id);
         cluster->broken |= self->host.node[id].process.no_memory;
     }
+
     cluster->broken |= self->host.no_memory || self->clients.no_memory;
     const int64_t next_us =
         time_min(time_min(sim_next_us(sim), self->tick_us), cluster->pacer.limit_us);
@@ -386,18 +441,21 @@ static int64_t run(struct task *task) {
     for (int i = 0; i < 2 * self->nodes; i++)
         self->node[i / 2].more |= task->fds[1 + i].revents != 0;
     const int64_t wait_ns = work(self);
+
     for (uint8_t id = 0; id < self->nodes; id++) {
         const bool watched = ring_runs(self->base.ring, id) && !self->base.pacer.paused;
         task_watch(task, watched ? self->node[id].packets : -1, POLLIN);
         task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
+
     return wait_ns;
 }
 
 /* ---- lives ------------------------------------------------------------------------------ */
 
 static void add_variable(struct text *out, const char *name, const char *value) {
-    if (value[0] == '\0') return;
+    if (value[0] == '\0')
+        return;
     text_addf(out, "%s=", name);
     text_add(out, value);
     text_add_char(out, '\0');
@@ -426,16 +484,22 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
         { "NO_PROXY", "*" },
         { "RINGLEADER_DIR", self->host.launcher->folder },
     };
-    for (size_t i = 0; i < COUNT_OF(pairs); i++) add_variable(&variables, pairs[i][0], pairs[i][1]);
+    for (size_t i = 0; i < COUNT_OF(pairs); i++)
+        add_variable(&variables, pairs[i][0], pairs[i][1]);
     for (int i = 0; i < JOB_COUNT; i++)
         add_variable(&variables, job_variables[i], self->config.command[i]);
+
     process->variables = variables.data;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
     process->variables = NULL;
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     self->node[id].packets = sandbox_receive_fd(process->in);
-    if (self->node[id].packets >= 0) return ERR_NONE;
+    if (self->node[id].packets >= 0)
+        return ERR_NONE;
+
     process_last_stderr(process, &why);
     return ERR_NO_SANDBOX;
 }
@@ -460,10 +524,13 @@ static void stop(struct ring *ring, uint8_t id) {
 static void end_members(struct system *self, struct node_set who) {
     const int64_t until_ns = sys_real_ns() + END_NS;
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (set_has(who, id)) process_hang_up(&self->host.node[id].process);
+        if (set_has(who, id))
+            process_hang_up(&self->host.node[id].process);
     }
+
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (set_has(who, id)) process_end(&self->host.node[id].process, until_ns - sys_real_ns());
+        if (set_has(who, id))
+            process_end(&self->host.node[id].process, until_ns - sys_real_ns());
     }
 }
 
@@ -471,12 +538,18 @@ static void end_members(struct system *self, struct node_set who) {
  *   all  false: only kill those that are shutting down */
 static struct node_set power_off(struct system *self, struct node_set who, bool all) {
     struct node_set dead = SET_EMPTY;
-    if (!cluster_begin_step(&self->base)) return dead;
+    if (!cluster_begin_step(&self->base))
+        return dead;
+
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!set_has(who, id)) continue;
-        if (all || self->node[id].stopping) host_kill(&self->host, id, false);
-        if (!self->base.ring->node[id].alive) dead = set_with(dead, id);
+        if (!set_has(who, id))
+            continue;
+        if (all || self->node[id].stopping)
+            host_kill(&self->host, id, false);
+        if (!self->base.ring->node[id].alive)
+            dead = set_with(dead, id);
     }
+
     cluster_end_step(&self->base);
     end_members(self, dead);
     return dead;
@@ -485,16 +558,26 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
 static void change_lives(struct ring *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
-    if (command->kind == COMMAND_KILL) (void)power_off(self, command->who, true);
-    if (command->kind == COMMAND_REVIVE) revived = power_off(self, command->who, false);
+    if (command->kind == COMMAND_KILL)
+        (void)power_off(self, command->who, true);
+    if (command->kind == COMMAND_REVIVE)
+        revived = power_off(self, command->who, false);
+
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!set_has(revived, id)) continue;
+        if (!set_has(revived, id))
+            continue;
+
         ring->err = start_member(self, id, &ring->info);
-        if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) return;
+        if (ring->err != ERR_NONE || !cluster_begin_step(&self->base))
+            return;
+
         ring_start(ring, id);
         cluster_end_step(&self->base);
     }
-    if (command->kind == COMMAND_NOTE || !cluster_begin_step(&self->base)) return;
+
+    if (command->kind == COMMAND_NOTE || !cluster_begin_step(&self->base))
+        return;
+
     self->start_us = TIME_NEVER; /* after a fault, a slow start is no error */
     self->read_asked |= command->kind == COMMAND_READ;
     clients_want_read(clients_of(self));
@@ -508,7 +591,8 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
         node->disk_us = command->hangs   ? TIME_NEVER
                         : command->fails ? DISK_FAILS
                                          : command->delay_us;
-        if (ring->node[id].alive) send_line(self, id, text_temp("disk %" PRId64, node->disk_us));
+        if (ring->node[id].alive)
+            send_line(self, id, text_temp("disk %" PRId64, node->disk_us));
     } else if (command->kind == COMMAND_SHUTDOWN && ring->node[id].alive) {
         node->stopping = true;
         send_line(self, id, "shutdown");
@@ -517,8 +601,11 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
 
 static bool begin(struct ring *ring) {
     struct system *self = system_of(ring);
-    if (!cluster_begin_step(&self->base)) return true;
-    for (uint8_t id = 0; id < self->nodes; id++) ring_start(ring, id);
+    if (!cluster_begin_step(&self->base))
+        return true;
+
+    for (uint8_t id = 0; id < self->nodes; id++)
+        ring_start(ring, id);
     cluster_end_step(&self->base);
     return true;
 }
@@ -542,18 +629,22 @@ static void close_system(struct ring *ring) {
     end_members(self, set_all(self->nodes));
     for (uint8_t id = 0; id < self->nodes; id++) {
         char folder[300];
-        if (self->node[id].packets >= 0) close(self->node[id].packets);
+        if (self->node[id].packets >= 0)
+            close(self->node[id].packets);
         snprintf(folder, sizeof folder, "%s/%u", self->host.launcher->folder,
                  self->host.node[id].process.folder);
         (void)nftw(folder, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
     }
+
     host_close(&self->host, 0);
     free(self->clients.written);
 }
 
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
-    if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE) return ERR_NO_FD;
+    if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
+        return ERR_NO_FD;
+
     self->base.has_fixed_speed = true;
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...",
@@ -562,6 +653,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
              atomic_load(&launcher->started));
     if (mkdir(self->shared, 0700) != 0)
         return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+
     const char *logs = self->host.header.log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
         char path[sizeof self->host.header.log_folder + 16];
@@ -571,10 +663,13 @@ static enum err open_all(struct system *self, struct err_info *info) {
             !process_keep_log(&self->host.node[id].process, launcher, path))
             return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
     }
+
     for (uint8_t id = 0; id < self->nodes; id++) {
         const enum err err = start_member(self, id, info);
-        if (err != ERR_NONE) return err;
+        if (err != ERR_NONE)
+            return err;
     }
+
     return task_start(&self->base.housekeeper, run, "the system", info);
 }
 
@@ -584,7 +679,9 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     struct system *self = calloc(1, sizeof *self);
     char command[64];
     *out = NULL;
-    if (self == NULL) return cluster_no_memory(info);
+    if (self == NULL)
+        return cluster_no_memory(info);
+
     snprintf(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT, (long)getpid());
     host_init(&self->host, header, command, launcher);
     self->kind = (struct node_kind){
@@ -606,9 +703,14 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     self->config = *config;
     self->clients.sink = &self->base.sink;
     self->start_us = time_max(start_us, START_MIN_US);
-    for (uint8_t id = 0; id < NODES_MAX; id++) self->node[id].packets = -1;
+    for (uint8_t id = 0; id < NODES_MAX; id++)
+        self->node[id].packets = -1;
+
     const enum err err = open_all(self, info);
-    if (err == ERR_NONE) *out = &self->base;
-    else cluster_close(&self->base);
+    if (err == ERR_NONE)
+        *out = &self->base;
+    else
+        cluster_close(&self->base);
+
     return err;
 }

@@ -44,13 +44,16 @@ static const struct packet_name unnamed = { PACKET_UNNAMED, NULL, TERM_NONE, 0 }
 
 uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     uint64_t number = 0;
-    if (offset + bytes > self.length) return 0;
-    for (size_t i = 0; i < bytes; i++) number = number << 8 | self.at[offset + i];
+    if (offset + bytes > self.length)
+        return 0;
+    for (size_t i = 0; i < bytes; i++)
+        number = number << 8 | self.at[offset + i];
     return number;
 }
 
 struct payload payload_from(struct payload self, size_t offset) {
-    if (offset > self.length) offset = self.length;
+    if (offset > self.length)
+        offset = self.length;
     self.at += offset;
     self.length -= offset;
     return self;
@@ -58,7 +61,8 @@ struct payload payload_from(struct payload self, size_t offset) {
 
 static uint64_t little_endian(struct payload p, size_t offset, size_t bytes) {
     uint64_t number = 0;
-    while (bytes-- > 0) number = number << 8 | payload_number(p, offset + bytes, 1);
+    while (bytes-- > 0)
+        number = number << 8 | payload_number(p, offset + bytes, 1);
     return number;
 }
 
@@ -77,13 +81,15 @@ static bool starts(struct payload p, const char *text, size_t length) {
 /* Moves past the first occurrence of the text, if there is one. */
 static bool skip_past(struct payload *p, const char *text, size_t length) {
     const uint8_t *found = memmem(p->at, p->length, text, length);
-    if (found != NULL) *p = payload_from(*p, (size_t)(found - p->at) + length);
+    if (found != NULL)
+        *p = payload_from(*p, (size_t)(found - p->at) + length);
     return found != NULL;
 }
 
 static struct payload skip_lines(struct payload p, int lines) {
     while (lines-- > 0) {
-        if (!skip_past(&p, BYTES("\n"))) p.length = 0;
+        if (!skip_past(&p, BYTES("\n")))
+            p.length = 0;
     }
     return p;
 }
@@ -98,7 +104,8 @@ static struct packet_name better(struct packet_name a, struct packet_name b) {
 }
 
 static struct packet_name vote_answer(bool pre_vote, bool granted) {
-    if (pre_vote) return NAME(ELECTION(granted ? "pre-vote granted" : "pre-vote refused"));
+    if (pre_vote)
+        return NAME(ELECTION(granted ? "pre-vote granted" : "pre-vote refused"));
     return NAME(ELECTION(granted ? "vote granted" : "vote refused"));
 }
 
@@ -110,7 +117,8 @@ struct mark {
 };
 
 static struct packet_name by_marks(struct payload p, const struct mark *mark) {
-    while (mark->length > 0 && !skip_past(&p, mark->text, mark->length)) mark++;
+    while (mark->length > 0 && !skip_past(&p, mark->text, mark->length))
+        mark++;
     return mark->name;
 }
 
@@ -154,10 +162,13 @@ static struct packet_name read_redis(struct payload p) {
         { BYTES("+PONG\r"), BACKGROUND("heartbeat ack") },
         { BYTES(""), BACKGROUND("data") },
     };
+
     if (skip_past(&p, BYTES("\nis-master-down-by-addr\r\n"))) {
-        if (starts(skip_lines(p, 7), BYTES("*"))) return NAME(ELECTION("is master down?"));
+        if (starts(skip_lines(p, 7), BYTES("*")))
+            return NAME(ELECTION("is master down?"));
         return in_term(NAME(ELECTION("vote request")), decimal(skip_lines(p, 5)));
     }
+
     struct payload answer = p;
     if (!p.to_server && skip_past(&answer, BYTES("*3\r\n:"))) {
         if (starts(skip_lines(answer, 1), BYTES("$40\r"))) {
@@ -167,6 +178,7 @@ static struct packet_name read_redis(struct payload p) {
             return NAME(ELECTION(decimal(answer) == 1 ? "master is down" : "master is up"));
         }
     }
+
     return by_marks(p, marks);
 }
 
@@ -183,10 +195,12 @@ static struct packet_name read_redis_bus(struct payload p) {
         ELECTION("manual failover"),
     };
     struct packet_name best = BACKGROUND("data");
+
     while (skip_past(&p, BYTES("RCmb"))) {
         const uint64_t type = payload_number(p, 8, 2), epoch = payload_number(p, 12, 8);
         best = better(best, in_term(BY_TYPE(names, type), epoch));
     }
+
     return best;
 }
 
@@ -197,6 +211,7 @@ static uint64_t take_varint(struct payload *p) {
         number |= (byte & 0x7f) << shift;
         *p = payload_from(*p, 1);
     }
+
     return number;
 }
 
@@ -218,25 +233,36 @@ static struct packet_name read_etcd(struct payload p) {
         [17] = ELECTION("pre-vote request"),
     };
     struct packet_name best = unnamed;
+
     for (struct payload rest = p; skip_past(&rest, BYTES("\x08"));) {
         struct payload message = rest;
         const uint64_t type = take_varint(&message);
         uint64_t fields[REJECT + 1] = { 0 }, last = 1;
+
         while (last < REJECT) {
             const uint64_t key = take_varint(&message), field = key >> 3;
-            if (last < INDEX ? key != (last + 1) << 3 : field <= last || field > REJECT) break;
+            if (last < INDEX ? key != (last + 1) << 3 : field <= last || field > REJECT)
+                break;
+
             last = field;
             fields[field] = take_varint(&message);
-            if ((key & 7) == 2) message = payload_from(message, fields[field]);
+            if ((key & 7) == 2)
+                message = payload_from(message, fields[field]);
         }
-        if (last < INDEX || fields[TO] == 0) continue; /* to nobody: it keeps the stream open */
+
+        if (last < INDEX || fields[TO] == 0)
+            continue; /* to nobody: it keeps the stream open */
         struct packet_name name = BY_TYPE(names, type);
         if (type == VOTE_ANSWER || type == PRE_VOTE_ANSWER) {
             name = vote_answer(type == PRE_VOTE_ANSWER, fields[REJECT] == 0);
         }
+
         best = better(best, in_term(name, fields[TERM]));
     }
-    if (best.kind != PACKET_UNNAMED) return best;
+
+    if (best.kind != PACKET_UNNAMED)
+        return best;
+
     const bool only_entries = starts(skip_lines(p, 1), BYTES("\1\0\0\0"));
     return only_entries ? NAME(DATA("append")) : read_http(p);
 }
@@ -250,8 +276,11 @@ static struct packet_name read_postgres(struct payload p) {
         { BYTES(""), BACKGROUND("data") },
     };
     const uint64_t copied = starts(p, BYTES("d\0")) ? payload_number(p, 5, 1) : 0;
-    if (copied == 'w') return NAME(DATA("WAL"));
-    if (copied == 'r') return NAME(DATA("WAL ack"));
+    if (copied == 'w')
+        return NAME(DATA("WAL"));
+    if (copied == 'r')
+        return NAME(DATA("WAL ack"));
+
     return copied == 'k' ? NAME(BACKGROUND("keepalive")) : by_marks(p, marks);
 }
 
@@ -267,20 +296,25 @@ static struct packet_name read_mongodb(struct payload p) {
     };
     struct packet_name name = by_marks(p, marks);
     struct payload rest = p;
+
     if (skip_past(&rest, BYTES("replSetRequestVotes"))) {
         p.memory->dry_run = skip_past(&rest, BYTES("dryRun\0\1"));
         name = NAME(ELECTION(p.memory->dry_run ? "pre-vote request" : "vote request"));
     } else if (skip_past(&rest, BYTES("voteGranted\0"))) {
         name = vote_answer(p.back->dry_run, starts(rest, BYTES("\1")));
     }
+
     return in_term(name, skip_past(&p, BYTES("\x12term\0")) ? little_endian(p, 0, 8) : 0);
 }
 
 /* State, proposed leader, its zxid, round, epoch, version.  The length before may come alone. */
 static struct packet_name read_zookeeper_vote(struct payload p) {
     enum { LOOKING = 0, LEADING = 2, VOTE_FORMAT = 2 };
-    if (payload_number(p, 0, 4) > LEADING) p = payload_from(p, 4);
-    if (payload_number(p, 36, 4) != VOTE_FORMAT) return NAME(BACKGROUND("data"));
+    if (payload_number(p, 0, 4) > LEADING)
+        p = payload_from(p, 4);
+    if (payload_number(p, 36, 4) != VOTE_FORMAT)
+        return NAME(BACKGROUND("data"));
+
     const bool looking = payload_number(p, 0, 4) == LOOKING;
     struct packet_name name = ELECTION(looking ? "vote for server" : "leader is server");
     name.number = (uint8_t)payload_number(p, 4, 8);
@@ -305,16 +339,22 @@ static struct packet_name read_zookeeper_quorum(struct payload p) {
         [18] = ELECTION("ACKEPOCH"),
     };
     struct packet_name best = BACKGROUND("data");
+
     while (p.length >= 20) {
         const uint64_t type = payload_number(p, 0, 4), bytes = payload_number(p, 12, 4);
         struct packet_name name = BY_TYPE(names, type);
-        if (name.kind == PACKET_HEARTBEAT && p.to_server) name = NAME(HEARTBEAT_ACK);
+        if (name.kind == PACKET_HEARTBEAT && p.to_server)
+            name = NAME(HEARTBEAT_ACK);
+
         name = in_term(name, payload_number(p, 4, 4));
         p = payload_from(payload_from(p, 16), bytes == UINT32_MAX ? 0 : bytes);
-        if (payload_number(p, 0, 4) != UINT32_MAX && type != 1) break;
+        if (payload_number(p, 0, 4) != UINT32_MAX && type != 1)
+            break;
+
         best = better(best, name);
         p = payload_from(p, 4);
     }
+
     return best;
 }
 
@@ -327,6 +367,7 @@ static struct packet_name read_nats(struct payload p) {
         struct packet_name name = unnamed;
         uint64_t term = little_endian(body, 0, 8);
         line.length -= body.length;
+
         if (starts(line, BYTES("V.")) && skip_past(&line, BYTES(" 32\r"))) {
             name = NAME(ELECTION("vote request"));
         } else if (starts(line, BYTES("R.")) && skip_past(&line, BYTES(" 17\r"))) {
@@ -338,9 +379,11 @@ static struct packet_name read_nats(struct payload p) {
             name = little_endian(body, 40, 2) == 0 ? NAME(HEARTBEAT) : NAME(DATA("append"));
             term = little_endian(body, 8, 8);
         }
+
         best = better(best, in_term(name, term));
         p = body;
     }
+
     return best;
 }
 
@@ -369,31 +412,46 @@ static struct packet_name read_erlang_message(struct payload header) {
     char record[] = { 'R', 0 }; /* how the message refers to the best atom */
     size_t best = ATOM_TRUE;
     bool granted = false;
+
     for (size_t i = 0; i < count && p.length > 0; i++) {
         const uint64_t flags = payload_number(header, 1 + i / 2, 1) >> (i % 2 * 4);
         const uint16_t place = (uint16_t)(((flags & 7) << 8 | p.at[0]) + 1);
         const bool spelled = (flags & 8) != 0;
         const size_t length = spelled ? payload_number(p, 1, 1) : 0;
         p = payload_from(p, spelled ? 2 : 1);
+
         for (size_t a = 0; a < COUNT_OF(atoms); a++) {
             uint16_t *known = &p.memory->atoms[a];
-            if (length == atoms[a].length && starts(p, atoms[a].text, length)) *known = place;
-            else if (spelled && *known == place) *known = 0;
-            if (*known != place) continue;
-            if (a == ATOM_TRUE) granted = true;
-            if (atoms[a].name.kind <= atoms[best].name.kind) continue;
+            if (length == atoms[a].length && starts(p, atoms[a].text, length))
+                *known = place;
+            else if (spelled && *known == place)
+                *known = 0;
+            if (*known != place)
+                continue;
+            if (a == ATOM_TRUE)
+                granted = true;
+            if (atoms[a].name.kind <= atoms[best].name.kind)
+                continue;
+
             best = a;
             record[1] = (char)i;
         }
+
         p = payload_from(p, length);
     }
+
     struct packet_name name = atoms[best].name;
     if (best == ATOM_PRE_VOTE_RESULT || best == ATOM_VOTE_RESULT) {
         name = vote_answer(best == ATOM_PRE_VOTE_RESULT, granted);
     }
-    if (best == ATOM_TRUE || !skip_past(&p, record, sizeof record)) return name;
-    if (best == ATOM_PRE_VOTE) p = payload_from(p, 4); /* two versions come before its term */
-    if (starts(p, BYTES("a"))) return in_term(name, payload_number(p, 1, 1));
+
+    if (best == ATOM_TRUE || !skip_past(&p, record, sizeof record))
+        return name;
+    if (best == ATOM_PRE_VOTE)
+        p = payload_from(p, 4); /* two versions come before its term */
+    if (starts(p, BYTES("a")))
+        return in_term(name, payload_number(p, 1, 1));
+
     return starts(p, BYTES("b")) ? in_term(name, payload_number(p, 1, 4)) : name;
 }
 
@@ -403,10 +461,12 @@ static struct packet_name read_erlang(struct payload p) {
     for (struct payload rest = payload_from(p, 4); skip_past(&rest, BYTES("\x83"));) {
         const uint64_t length = payload_number(p, p.length - rest.length - 5, 4);
         const bool whole = starts(rest, BYTES("D"));
-        if (length == 0 || length >= 1 << 17 || !(whole || starts(rest, BYTES("E")))) continue;
+        if (length == 0 || length >= 1 << 17 || !(whole || starts(rest, BYTES("E"))))
+            continue;
         best = better(best, read_erlang_message(payload_from(rest, whole ? 1 : 17)));
         rest = payload_from(rest, length - 1);
     }
+
     return best;
 }
 
@@ -449,23 +509,30 @@ bool traffic_init(struct traffic *self, const char *ports) {
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     memset(self, 0, sizeof *self);
+
     for (const char *at = ports + strspn(ports, " "); *at != '\0'; at += strspn(at, " ")) {
         const size_t digits = strspn(at, "0123456789");
         uint64_t number = 0;
-        if (at[digits] != '=' || !text_parse_uint(at, digits, &number)) return false;
+        if (at[digits] != '=' || !text_parse_uint(at, digits, &number))
+            return false;
+
         at += digits + 1;
         const size_t length = strspn(at, letters);
         if (number == 0 || number > UINT16_MAX || length == 0 || length >= EVENT_WORD_BYTES ||
             self->port_count == TRAFFIC_PORTS_MAX) {
             return false;
         }
+
         struct traffic_port *port = &self->ports[self->port_count++];
         port->number = (uint16_t)number;
         memcpy(port->word, at, length);
         for (size_t i = 1; i < COUNT_OF(protocols); i++)
-            if (text_equal(port->word, protocols[i].word)) port->protocol = (uint8_t)i;
+            if (text_equal(port->word, protocols[i].word))
+                port->protocol = (uint8_t)i;
+
         at += length;
     }
+
     return true;
 }
 
@@ -478,6 +545,7 @@ static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t
             entry = &table[i];
         }
     }
+
     *ago_us = entry->key == key ? now_us - entry->seen_us : TIME_NEVER;
     *entry = (struct traffic_recent){ key, entry->key == key ? entry->value : 0, now_us };
     return entry;
@@ -494,14 +562,19 @@ static void read_ports(const struct traffic *self, struct payload segment, struc
     out->port = (uint16_t)(from < to ? from : to);
     out->bytes = data.length;
     set_name(out, PACKET_UNNAMED, NULL);
+
     for (size_t i = 0; i < self->port_count; i++) {
         const struct traffic_port *port = &self->ports[i];
-        if (port->number != from && port->number != to) continue;
+        if (port->number != from && port->number != to)
+            continue;
+
         out->port = port->number;
         data.to_server = port->number == to;
         if (data.length > 0 && port->protocol != 0)
             out->name = protocols[port->protocol].read(data);
-        if (out->name.kind == PACKET_UNNAMED) out->name.word = port->word;
+        if (out->name.kind == PACKET_UNNAMED)
+            out->name.word = port->word;
+
         return;
     }
 }
@@ -513,7 +586,8 @@ static bool read_tcp(const struct traffic *self, struct traffic_link *link, int6
     const uint64_t flags = payload_number(segment, 13, 1);
     const uint32_t sequence = (uint32_t)payload_number(segment, 4, 4);
     const struct payload data = payload_from(segment, (payload_number(segment, 12, 1) >> 4) * 4);
-    if (data.length == 0 && (flags & (FIN | SYN | RST)) == 0) return false;
+    if (data.length == 0 && (flags & (FIN | SYN | RST)) == 0)
+        return false;
 
     int64_t ago_us;
     uint32_t *next =
@@ -522,17 +596,25 @@ static bool read_tcp(const struct traffic *self, struct traffic_link *link, int6
     const uint32_t behind = *next - sequence;
     const bool repeats = ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
     const struct payload fresh = payload_from(data, repeats ? behind : 0);
-    if (!repeats || fresh.length > 0) *next = sequence + (uint32_t)data.length;
+    if (!repeats || fresh.length > 0)
+        *next = sequence + (uint32_t)data.length;
 
     read_ports(self, segment, fresh, out);
     out->transport = "tcp";
     out->bytes = data.length;
-    if (fresh.length > 0) return true;
-    if (data.length > 0) set_name(out, PACKET_BACKGROUND, "retransmission");
-    else if ((flags & RST) != 0) set_name(out, PACKET_DATA, "reset");
-    else if ((flags & FIN) != 0) set_name(out, PACKET_BACKGROUND, "close");
-    else if ((flags & ACK) != 0) set_name(out, PACKET_BACKGROUND, "accept");
-    else set_name(out, PACKET_DATA, "connect");
+    if (fresh.length > 0)
+        return true;
+    if (data.length > 0)
+        set_name(out, PACKET_BACKGROUND, "retransmission");
+    else if ((flags & RST) != 0)
+        set_name(out, PACKET_DATA, "reset");
+    else if ((flags & FIN) != 0)
+        set_name(out, PACKET_BACKGROUND, "close");
+    else if ((flags & ACK) != 0)
+        set_name(out, PACKET_BACKGROUND, "accept");
+    else
+        set_name(out, PACKET_DATA, "connect");
+
     return true;
 }
 
@@ -544,37 +626,52 @@ static bool read_frame(const struct traffic *self, struct traffic_link *link, in
     *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
     if (payload_number(frame, 12, 2) == ARP) {
         const bool for_itself = payload_number(ip, 14, 4) == payload_number(ip, 24, 4);
-        if (for_itself) set_name(out, PACKET_ELECTION, "gratuitous ARP");
-        else set_name(out, PACKET_BACKGROUND, "ARP");
+        if (for_itself)
+            set_name(out, PACKET_ELECTION, "gratuitous ARP");
+        else
+            set_name(out, PACKET_BACKGROUND, "ARP");
         return true;
     }
+
     const bool later_fragment = (payload_number(ip, 6, 2) & 0x1fff) != 0;
-    if (payload_number(frame, 12, 2) != IPV4 || later_fragment) return false;
-    if (payload_number(ip, 2, 2) < ip.length) ip.length = payload_number(ip, 2, 2); /* padding */
+    if (payload_number(frame, 12, 2) != IPV4 || later_fragment)
+        return false;
+    if (payload_number(ip, 2, 2) < ip.length)
+        ip.length = payload_number(ip, 2, 2); /* padding */
     const struct payload inner = payload_from(ip, (payload_number(ip, 0, 1) & 15) * 4);
     *out = (struct packet){ .transport = "ip", .bytes = inner.length };
-    if (inner.length < 8) return false;
+    if (inner.length < 8)
+        return false;
+
     switch (payload_number(ip, 9, 1)) {
-    case TCP: return read_tcp(self, link, now_us, inner, out);
+    case TCP:
+        return read_tcp(self, link, now_us, inner, out);
     case UDP:
         out->transport = "udp";
         read_ports(self, inner, payload_from(inner, 8), out);
         break;
     case VRRP:
         out->transport = "vrrp";
-        if (inner.at[2] == 0) set_name(out, PACKET_ELECTION, "advert, priority 0");
-        else set_name(out, PACKET_HEARTBEAT, "advert");
+        if (inner.at[2] == 0)
+            set_name(out, PACKET_ELECTION, "advert, priority 0");
+        else
+            set_name(out, PACKET_HEARTBEAT, "advert");
         break;
-    case ICMP: set_name(out, PACKET_DATA, "ICMP"); break;
-    default: set_name(out, PACKET_BACKGROUND, "IP");
+    case ICMP:
+        set_name(out, PACKET_DATA, "ICMP");
+        break;
+    default:
+        set_name(out, PACKET_BACKGROUND, "IP");
     }
+
     return true;
 }
 
 /* ---- choosing ---- */
 
 static bool take_token(int64_t *full_us, int64_t now_us, struct rate rate) {
-    if (*full_us - now_us > (rate.burst - 1) * rate.every_ms * US_PER_MS) return false;
+    if (*full_us - now_us > (rate.burst - 1) * rate.every_ms * US_PER_MS)
+        return false;
     *full_us = time_max(*full_us, now_us) + rate.every_ms * US_PER_MS;
     return true;
 }
@@ -585,7 +682,9 @@ static bool is_regular(struct traffic_link *link, int64_t now_us, const struct p
     int64_t ago_us;
     struct traffic_recent *size = cache_touch(link->sizes, key, now_us, &ago_us);
     const int64_t ms = ago_us / US_PER_MS, before_ms = size->value;
-    if (ms < HEARTBEAT_MIN_MS || ms > HEARTBEAT_MAX_MS) return false;
+    if (ms < HEARTBEAT_MIN_MS || ms > HEARTBEAT_MAX_MS)
+        return false;
+
     size->value = (uint32_t)ms;
     return 4 * ms > 3 * before_ms && 3 * ms < 4 * before_ms;
 }
@@ -597,25 +696,37 @@ static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t n
     int64_t ago_us = 0; /* since the link last carried this name */
     if (kind == PACKET_UNNAMED) {
         /* Sizes within a power of two count as one name, or encrypted data would always be new. */
-        for (size_t rest = packet->bytes; rest > 0; rest /= 2) key += 1u << 16;
+        for (size_t rest = packet->bytes; rest > 0; rest /= 2)
+            key += 1u << 16;
     } else if (kind != PACKET_BACKGROUND) {
-        for (const char *at = packet->name.word; *at != '\0'; at++) key = key * 31 + (uint8_t)*at;
+        for (const char *at = packet->name.word; *at != '\0'; at++)
+            key = key * 31 + (uint8_t)*at;
     }
-    if (kind == PACKET_ELECTION) key += packet->name.term + packet->name.number;
-    if (kind != PACKET_BACKGROUND) (void)cache_touch(link->names, key, now_us, &ago_us);
+
+    if (kind == PACKET_ELECTION)
+        key += packet->name.term + packet->name.number;
+    if (kind != PACKET_BACKGROUND)
+        (void)cache_touch(link->names, key, now_us, &ago_us);
 
     *routine = false;
     if (kind == PACKET_ELECTION) { /* keepalived sends each ARP five times */
         return ago_us > COPY_MS * US_PER_MS &&
                take_token(&link->election_us, now_us, election_rate);
     }
-    if (kind == PACKET_HEARTBEAT) self->knows_heartbeats = true;
+
+    if (kind == PACKET_HEARTBEAT)
+        self->knows_heartbeats = true;
     if (kind == PACKET_UNNAMED && !self->knows_heartbeats && is_regular(link, now_us, packet)) {
         kind = PACKET_HEARTBEAT;
     }
-    if (ago_us > LATELY_S * US_PER_S && take_token(&link->news_us, now_us, news_rate)) return true;
+
+    if (ago_us > LATELY_S * US_PER_S && take_token(&link->news_us, now_us, news_rate))
+        return true;
+
     *routine = true;
-    if (kind == PACKET_HEARTBEAT) return take_token(&link->heartbeat_us, now_us, heartbeat_rate);
+    if (kind == PACKET_HEARTBEAT)
+        return take_token(&link->heartbeat_us, now_us, heartbeat_rate);
+
     const bool waits_for_better = kind != PACKET_DATA && now_us < link->data_us + US_PER_S;
     return !waits_for_better && take_token(&link->data_us, now_us, data_rate);
 }
@@ -623,6 +734,7 @@ static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t n
 bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out) {
     REQUIRE(from < NODES_MAX && to < NODES_MAX);
+
     struct traffic_link *link = &self->links[from][to];
     const struct payload whole = { .at = frame,
                                    .length = length,
@@ -632,19 +744,28 @@ bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t 
     bool routine;
     link->packets++;
     link->bytes += length;
-    if (!read_frame(self, link, now_us, whole, &packet)) return false;
-    if (!is_chosen(self, link, now_us, &packet, &routine)) return false;
+    if (!read_frame(self, link, now_us, whole, &packet))
+        return false;
+    if (!is_chosen(self, link, now_us, &packet, &routine))
+        return false;
+
     *out = (struct packet_summary){ .routine = routine,
                                     .packets = link->packets,
                                     .bytes = link->bytes };
     struct text name = text_in(out->name, sizeof out->name);
     struct text detail = text_in(out->detail, sizeof out->detail);
-    if (packet.name.kind != PACKET_UNNAMED) text_add(&name, packet.name.word);
-    else if (packet.name.word == NULL) text_addf(&name, "%u: %zu B", packet.port, packet.bytes);
-    else text_addf(&name, "%.14s: %zu B", packet.name.word, packet.bytes);
-    if (packet.name.number != 0) text_addf(&name, " %u", packet.name.number);
+    if (packet.name.kind != PACKET_UNNAMED)
+        text_add(&name, packet.name.word);
+    else if (packet.name.word == NULL)
+        text_addf(&name, "%u: %zu B", packet.port, packet.bytes);
+    else
+        text_addf(&name, "%.14s: %zu B", packet.name.word, packet.bytes);
+    if (packet.name.number != 0)
+        text_addf(&name, " %u", packet.name.number);
+
     text_add(&detail, packet.transport);
-    if (packet.port != 0) text_addf(&detail, " %u", packet.port);
+    if (packet.port != 0)
+        text_addf(&detail, " %u", packet.port);
     text_addf(&detail, ", %zu B", packet.bytes);
     out->term = packet.name.term;
     link->packets = 0;

@@ -8,30 +8,43 @@
 /* Half is free after each move, so a byte is seldom moved. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
     const size_t used = buffer_bytes(self), room = 2 * (used + bytes);
-    if (used == 0) self->begin = self->end = 0;
-    if (self->end + bytes <= self->capacity) return true;
-    if (self->begin > 0) memmove(self->data, self->data + self->begin, used);
+    if (used == 0)
+        self->begin = self->end = 0;
+    if (self->end + bytes <= self->capacity)
+        return true;
+    if (self->begin > 0)
+        memmove(self->data, self->data + self->begin, used);
+
     self->begin = 0;
     self->end = used;
-    if (room <= self->capacity) return true;
+    if (room <= self->capacity)
+        return true;
+
     char *at = realloc(self->data, room);
-    if (at == NULL) return false;
+    if (at == NULL)
+        return false;
+
     self->data = at;
     self->capacity = room;
     return true;
 }
 
 bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
-    if (!buffer_reserve(self, bytes)) return false;
+    if (!buffer_reserve(self, bytes))
+        return false;
     memcpy(self->data + self->end, data, bytes);
     self->end += bytes;
     return true;
 }
 
 bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out) {
-    if (buffer_bytes(self) == 0) return false;
+    if (buffer_bytes(self) == 0)
+        return false;
+
     const struct event *first = (const void *)(self->data + self->begin);
-    if (first->t_us > until_us) return false;
+    if (first->t_us > until_us)
+        return false;
+
     *out = *first;
     self->begin += sizeof *out;
     return true;

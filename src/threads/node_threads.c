@@ -57,19 +57,24 @@ static bool send_frame(struct ring *ring, const struct frame *frame) {
 
 static bool inbox_insert(struct channel *self, const struct frame *frame) {
     if (self->end == INBOX_MAX) {
-        if (self->first == 0) return false;
+        if (self->first == 0)
+            return false;
         self->end -= self->first;
         memmove(self->inbox, self->inbox + self->first, (size_t)self->end * sizeof *frame);
         self->first = 0;
     }
+
     /* A new frame is nearly always the last one due. */
     int at = self->end++;
     for (; at > self->first; at--) {
         const struct frame *before = &self->inbox[at - 1];
-        if (before->due_us < frame->due_us) break;
-        if (before->due_us == frame->due_us && before->id < frame->id) break;
+        if (before->due_us < frame->due_us)
+            break;
+        if (before->due_us == frame->due_us && before->id < frame->id)
+            break;
         self->inbox[at] = *before;
     }
+
     self->inbox[at] = *frame;
     return true;
 }
@@ -79,6 +84,7 @@ static void read_pipe(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
     struct frame frames[READ_FRAMES];
     ssize_t bytes;
+
     do {
         bytes = read(channel->pipe[0], frames, sizeof frames);
         for (ssize_t i = 0; i < bytes / (ssize_t)sizeof *frames; i++) {
@@ -100,23 +106,29 @@ static int64_t node_work(struct task *task) {
     struct ring *ring = &self->ring;
     const uint8_t node = (uint8_t)(task - self->base.node);
     struct channel *channel = &self->channel[node];
-    if (!self->base.begun || !ring_runs(ring, node)) return -1;
+    if (!self->base.begun || !ring_runs(ring, node))
+        return -1;
 
     read_pipe(self, node);
     const int64_t frame_us = next_frame_us(channel);
     const int64_t time_us =
         time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
     const int64_t next_us = time_min(frame_us, time_us);
+
     if (next_us > ring->now_us) {
         task_watch(task, channel->pipe[0], POLLIN);
         return pacer_wait_ns(&self->base.pacer, next_us, self->base.pacer.read_ns);
     }
 
     const int writes = ring->write_count;
-    if (frame_us <= time_us) ring_receive(ring, &channel->inbox[channel->first++]);
-    else ring_time(ring, node);
+    if (frame_us <= time_us)
+        ring_receive(ring, &channel->inbox[channel->first++]);
+    else
+        ring_time(ring, node);
+
     ring_leader_write(ring, node);
-    if (ring->write_count != writes) task_wake(&self->base.housekeeper);
+    if (ring->write_count != writes)
+        task_wake(&self->base.housekeeper);
     return 0;
 }
 
@@ -127,19 +139,25 @@ static int64_t housekeeper_work(struct task *task) {
     const struct pacer *pacer = &self->base.pacer;
     struct ring *ring = &self->ring;
     ring_update_membership(ring);
-    while (ring_next_write_us(ring) <= ring->now_us) ring_write_arrives(ring);
+    while (ring_next_write_us(ring) <= ring->now_us)
+        ring_write_arrives(ring);
 
     int64_t next_us = time_min(active_next_us(&ring->active), ring_next_write_us(ring));
     for (uint8_t node = 0; node < ring->config.nodes; node++) {
         struct channel *channel = &self->channel[node];
-        if (ring->node[node].alive) continue;
+        if (ring->node[node].alive)
+            continue;
+
         read_pipe(self, node);
         while (next_frame_us(channel) <= ring->now_us)
             ring_receive(ring, &channel->inbox[channel->first++]);
         next_us = time_min(next_us, next_frame_us(channel));
         task_watch(task, channel->pipe[0], POLLIN);
     }
-    if (pacer->paused) return -1;
+
+    if (pacer->paused)
+        return -1;
+
     const int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
     return wait_ns < 0 || wait_ns > TICK_NS ? TICK_NS : wait_ns;
 }
@@ -149,7 +167,9 @@ static int64_t housekeeper_work(struct task *task) {
 static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
     struct task *task = &self->base.node[node];
     const enum err err = task_start(task, node_work, text_temp("node %c", node_letter(node)), info);
-    if (err != ERR_NONE || !cluster_begin_step(&self->base)) return err;
+    if (err != ERR_NONE || !cluster_begin_step(&self->base))
+        return err;
+
     ring_start(&self->ring, node);
     cluster_end_step(&self->base);
     task_wake(task);
@@ -158,7 +178,8 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
 
 /* A killed node does nothing from the moment of the command on … */
 static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
-    if (command->kind == COMMAND_KILL) threads_of(ring)->base.node[node].quit = true;
+    if (command->kind == COMMAND_KILL)
+        threads_of(ring)->base.node[node].quit = true;
     elect_nodes.command(ring, node, command);
 }
 
@@ -167,7 +188,9 @@ static void on_command(struct ring *ring, uint8_t node, const struct command *co
 static void end_node(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
     task_join(&self->base.node[node]);
-    if (!cluster_begin_step(&self->base)) return;
+    if (!cluster_begin_step(&self->base))
+        return;
+
     read_pipe(self, node);
     while (next_frame_us(channel) <= self->ring.now_us)
         ring_drop(&self->ring, &channel->inbox[channel->first++], node, DROP_DOWN);
@@ -179,8 +202,10 @@ static void change_lives(struct ring *ring, const struct command *command) {
     struct threads *self = threads_of(ring);
     for (uint8_t node = 0; node < ring->config.nodes && ring->err == ERR_NONE; node++) {
         const bool running = self->base.node[node].running;
-        if (!set_has(command->who, node)) continue;
-        if (command->kind == COMMAND_KILL && running) end_node(self, node);
+        if (!set_has(command->who, node))
+            continue;
+        if (command->kind == COMMAND_KILL && running)
+            end_node(self, node);
         if (command->kind == COMMAND_REVIVE && !running)
             ring->err = start_node(self, node, &ring->info);
     }
@@ -197,7 +222,9 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     struct threads *self = calloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL) return cluster_no_memory(info);
+    if (self == NULL)
+        return cluster_no_memory(info);
+
     for (uint8_t node = 0; node < NODES_MAX; node++)
         self->channel[node].pipe[0] = self->channel[node].pipe[1] = -1;
     rng_init(&self->rng, header->seed);
@@ -212,15 +239,19 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
 
     enum err err = cluster_init(&self->base, &self->ring, info);
     for (uint8_t node = 0; node < header->elect.nodes && err == ERR_NONE; node++) {
-        if (sys_pipe(self->channel[node].pipe)) err = start_node(self, node, info);
-        else err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));
+        if (sys_pipe(self->channel[node].pipe))
+            err = start_node(self, node, info);
+        else
+            err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));
     }
+
     if (err == ERR_NONE)
         err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
     if (err != ERR_NONE) {
         cluster_close(&self->base);
         return err;
     }
+
     cluster_begin_time(&self->base);
     *out = &self->base;
     return ERR_NONE;

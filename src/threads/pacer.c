@@ -45,24 +45,30 @@ static void apply_change(struct pacer *self) {
 
 int64_t pacer_read(struct pacer *self, int64_t real_ns) {
     REQUIRE(real_ns >= self->read_ns);
+
     const int64_t gap_ns = real_ns - self->read_ns;
     self->read_ns = real_ns;
-    if (self->paused) return self->cluster_us;
+    if (self->paused)
+        return self->cluster_us;
     if (gap_ns > PACER_GAP_NS) {
         self->real_ns += gap_ns;
         self->left_out_ns += gap_ns;
     }
-    if (self->change_us <= cluster_at(self, real_ns)) apply_change(self);
+
+    if (self->change_us <= cluster_at(self, real_ns))
+        apply_change(self);
 
     const int64_t now_us = time_min(cluster_at(self, real_ns), self->limit_us);
     if (now_us == self->limit_us) {
         self->paused = true;
         self->limit_us = TIME_NEVER;
     }
+
     if (self->paused || real_ns - self->real_ns > REBASE_NS) {
         self->cluster_us = now_us;
         self->real_ns = real_ns;
     }
+
     return now_us;
 }
 
@@ -87,7 +93,8 @@ void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint3
 
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     rebase(self, real_ns);
-    if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER)) return;
+    if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER))
+        return;
     const int64_t from_us = self->paused ? self->cluster_us : self->limit_us;
     self->paused = false;
     self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
@@ -95,7 +102,9 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
 
 void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
     struct event event;
-    if (self->left_out_ns == 0) return;
+    if (self->left_out_ns == 0)
+        return;
+
     make_event(&event, now_us, EVENT_CLOCK, NODE_NONE);
     event.left_out_us = self->left_out_ns / 1000;
     self->left_out_ns = 0;
@@ -103,11 +112,17 @@ void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sin
 }
 
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
-    if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us) return -1;
+    if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us)
+        return -1;
+
     struct pacer then = *self;
-    if (then.change_us <= cluster_at(&then, real_ns)) apply_change(&then);
+    if (then.change_us <= cluster_at(&then, real_ns))
+        apply_change(&then);
     cluster_us = time_min(cluster_us, cluster_at(&then, real_ns) + WAIT_US_MAX);
-    if (cluster_us > then.change_us) apply_change(&then);
-    if (cluster_us <= then.cluster_us) return 0;
+    if (cluster_us > then.change_us)
+        apply_change(&then);
+    if (cluster_us <= then.cluster_us)
+        return 0;
+
     return time_max(real_at(&then, cluster_us) - real_ns, 0);
 }

@@ -50,7 +50,8 @@ void clock_pass(int64_t us) {
 
 void sys_close(int *fd) {
     const int error = errno;
-    if (*fd >= 0) close(*fd);
+    if (*fd >= 0)
+        close(*fd);
     *fd = -1;
     errno = error;
 }
@@ -80,13 +81,16 @@ bool sys_socket_pair(int fds[2]) {
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
 #ifdef __linux__
     const struct timespec timeout = { timeout_ns / NS_PER_S, timeout_ns % NS_PER_S };
-    if (ppoll(fds, count, timeout_ns < 0 ? NULL : &timeout, NULL) >= 0) return true;
+    if (ppoll(fds, count, timeout_ns < 0 ? NULL : &timeout, NULL) >= 0)
+        return true;
 #else /* rounded up: a wait that ends early would be made again and again */
     const int64_t ms = time_min((timeout_ns + NS_PER_MS - 1) / NS_PER_MS, INT32_MAX);
-    if (poll(fds, count, timeout_ns < 0 ? -1 : (int)ms) >= 0) return true;
+    if (poll(fds, count, timeout_ns < 0 ? -1 : (int)ms) >= 0)
+        return true;
 #endif
     ENSURE(errno == EINTR || errno == EAGAIN || errno == ENOMEM);
-    for (unsigned i = 0; i < count; i++) fds[i].revents = 0;
+    for (unsigned i = 0; i < count; i++)
+        fds[i].revents = 0;
     return false;
 }
 
@@ -96,7 +100,8 @@ bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     pthread_attr_t attributes;
     sigset_t blocked, before;
     sigfillset(&blocked);
-    for (size_t i = 0; i < COUNT_OF(crashes); i++) sigdelset(&blocked, crashes[i]);
+    for (size_t i = 0; i < COUNT_OF(crashes); i++)
+        sigdelset(&blocked, crashes[i]);
 
     int error = pthread_attr_init(&attributes);
     if (error == 0) {
@@ -106,6 +111,7 @@ bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
         (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
         (void)pthread_attr_destroy(&attributes);
     }
+
     errno = error;
     return error == 0;
 }

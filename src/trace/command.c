@@ -37,7 +37,8 @@ enum command_kind command_by_word(const char *word) {
     if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
         return COMMAND_DISK;
     enum command_kind kind = 0;
-    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word)) kind++;
+    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word))
+        kind++;
     return kind;
 }
 
@@ -48,13 +49,15 @@ const char *command_means(const struct command *command) {
 
 int64_t command_amount(const struct command *command) {
     const enum command_shape shape = command_info[command->kind].shape;
-    if (shape == SHAPE_DRIFT) return command->drift_ppm;
+    if (shape == SHAPE_DRIFT)
+        return command->drift_ppm;
     return shape == SHAPE_DURATION ? command->delay_us : command->ppm;
 }
 
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
-    if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm)) return false;
+    if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
+        return false;
     text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: two may lead at once",
               command->drift_ppm, bound_ppm);
     return true;
@@ -63,9 +66,11 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 /* ---- printing ---- */
 
 void who_print(struct node_set names, uint8_t words, struct text *out) {
-    if (!set_is_empty(names)) text_addf(out, " %s", short_set(names).data);
+    if (!set_is_empty(names))
+        text_addf(out, " %s", short_set(names).data);
     for (int who = 0; who < WHO_COUNT; who++) {
-        if ((words >> who & 1) != 0) text_addf(out, " %s", who_words[who]);
+        if ((words >> who & 1) != 0)
+            text_addf(out, " %s", who_words[who]);
     }
 }
 
@@ -81,30 +86,42 @@ void command_print_unresolved(const struct command *command, const struct unreso
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
     if (shape == SHAPE_DISK && !command->fails && !slow)
         text_addf(out, "%s ", disk_verbs[command->hangs].word);
+
     text_add(out, command_word(command->kind));
-    if (!links && shape != SHAPE_GROUPS) who_print(command->who, open->who[0], out);
+    if (!links && shape != SHAPE_GROUPS)
+        who_print(command->who, open->who[0], out);
 
     for (uint8_t i = 0; shape == SHAPE_GROUPS && i < command->group_count; i++) {
-        if (i > 0) text_add(out, " |");
+        if (i > 0)
+            text_add(out, " |");
         who_print(command->group[i], open->who[i], out);
     }
-    if (command_is_midway(command)) text_addf(out, " %s", midway_words[command->kind]);
-    if (shape == SHAPE_DRIFT) text_addf(out, " %d", command->drift_ppm);
-    if (shape == SHAPE_DISK && command->fails) text_add(out, " fails");
-    if (slow) text_add(out, " slow");
+
+    if (command_is_midway(command))
+        text_addf(out, " %s", midway_words[command->kind]);
+    if (shape == SHAPE_DRIFT)
+        text_addf(out, " %d", command->drift_ppm);
+    if (shape == SHAPE_DISK && command->fails)
+        text_add(out, " fails");
+    if (slow)
+        text_add(out, " slow");
     if (shape == SHAPE_DURATION || slow)
         text_addf(out, " %s",
                   (counted ? short_counted(open->delay) : short_duration(command->delay_us)).data);
     if (shape == SHAPE_PERCENT)
         text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
+
     if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
         text_add_char(out, ' ');
         text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
-    if (!links || (command->from == NODE_NONE && open->who[0] == 0)) return;
+    if (!links || (command->from == NODE_NONE && open->who[0] == 0))
+        return;
+
     who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
-    if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL) text_add(out, " >");
+    if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL)
+        text_add(out, " >");
     who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);
 }
 
@@ -113,22 +130,30 @@ void command_print_unresolved(const struct command *command, const struct unreso
 /* A word such as `leader` that the statement has not used yet. */
 static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
     uint8_t used = 0;
-    if (open == NULL) return false;
-    for (int k = 0; k <= i; k++) used |= open->who[k];
+    if (open == NULL)
+        return false;
+
+    for (int k = 0; k <= i; k++)
+        used |= open->who[k];
     for (int who = 0; who < WHO_COUNT; who++) {
-        if ((used >> who & 1) != 0 || !reader_word(in, who_words[who])) continue;
+        if ((used >> who & 1) != 0 || !reader_word(in, who_words[who]))
+            continue;
         open->who[i] |= (uint8_t)(1u << who);
         return true;
     }
+
     return false;
 }
 
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
     *names = SET_EMPTY;
     for (uint8_t node;;) {
-        if (reader_node(in, &node)) *names = set_with(*names, node);
-        else if (!read_who_word(in, i, open)) break;
+        if (reader_node(in, &node))
+            *names = set_with(*names, node);
+        else if (!read_who_word(in, i, open))
+            break;
     }
+
     return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
 }
 
@@ -137,17 +162,24 @@ static bool read_link(struct reader *in, struct command *out, struct unresolved 
     const enum command_shape shape = command_info[out->kind].shape;
     if (!reader_node(in, &out->from) && !read_who_word(in, 0, open))
         return shape != SHAPE_CUT && !reader_more(in);
+
     out->one_way = shape != SHAPE_HEAL && reader_word(in, ">");
-    if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT) return false;
+    if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT)
+        return false;
     return reader_node(in, &out->to) || read_who_word(in, 1, open);
 }
 
 static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
     struct duration delay;
-    if (open == NULL) return reader_duration(in, &out->delay_us);
-    if (!reader_counted(in, &delay)) return false;
-    if (delay.unit == DURATION_US) out->delay_us = delay.amount;
-    else open->delay = delay;
+    if (open == NULL)
+        return reader_duration(in, &out->delay_us);
+    if (!reader_counted(in, &delay))
+        return false;
+    if (delay.unit == DURATION_US)
+        out->delay_us = delay.amount;
+    else
+        open->delay = delay;
+
     return true;
 }
 
@@ -155,22 +187,31 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     const char *midway = midway_words[out->kind];
     int64_t ppm;
     switch (command_info[out->kind].shape) {
-    case SHAPE_PLAIN: return true;
+    case SHAPE_PLAIN:
+        return true;
     case SHAPE_HEAL:
-    case SHAPE_CUT: return read_link(in, out, open);
-    case SHAPE_DURATION: return read_delay(in, out, open) && read_link(in, out, open);
-    case SHAPE_PERCENT: return reader_percent(in, &out->ppm) && read_link(in, out, open);
-    case SHAPE_TEXT: return reader_text(in, out->note, sizeof out->note);
+    case SHAPE_CUT:
+        return read_link(in, out, open);
+    case SHAPE_DURATION:
+        return read_delay(in, out, open) && read_link(in, out, open);
+    case SHAPE_PERCENT:
+        return reader_percent(in, &out->ppm) && read_link(in, out, open);
+    case SHAPE_TEXT:
+        return reader_text(in, out->note, sizeof out->note);
     case SHAPE_MESSAGE:
         return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
     case SHAPE_WHO:
-        if (!who_read(in, 0, open, &out->who)) return false;
-        if (out->kind == COMMAND_KILL) out->mid_answer = reader_word(in, midway);
-        if (out->kind == COMMAND_STALL) out->mid_write = reader_word(in, midway);
+        if (!who_read(in, 0, open, &out->who))
+            return false;
+        if (out->kind == COMMAND_KILL)
+            out->mid_answer = reader_word(in, midway);
+        if (out->kind == COMMAND_STALL)
+            out->mid_write = reader_word(in, midway);
         return true;
     case SHAPE_GROUPS:
         do {
-            if (!who_read(in, out->group_count, open, &out->group[out->group_count])) return false;
+            if (!who_read(in, out->group_count, open, &out->group[out->group_count]))
+                return false;
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
@@ -181,27 +222,34 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         out->drift_ppm = (int32_t)ppm;
         return true;
     case SHAPE_DISK:
-        if (!who_read(in, 0, open, &out->who)) return false;
-        if (reader_word(in, "slow")) return read_delay(in, out, open);
+        if (!who_read(in, 0, open, &out->who))
+            return false;
+        if (reader_word(in, "slow"))
+            return read_delay(in, out, open);
         out->fails = reader_word(in, "fails");
         out->hangs = !out->fails && reader_word(in, "hangs");
         return out->fails || out->hangs || reader_word(in, "works");
     }
+
     UNREACHABLE();
 }
 
 bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
     enum command_kind kind = 0;
-    while (kind < COMMAND_COUNT && !reader_word(in, command_word(kind))) kind++;
+    while (kind < COMMAND_COUNT && !reader_word(in, command_word(kind)))
+        kind++;
     const bool verb = kind == COMMAND_COUNT;
     const bool hangs = verb && reader_word(in, disk_verbs[true].word);
-    if (verb && !hangs && !reader_word(in, disk_verbs[false].word)) return false;
+    if (verb && !hangs && !reader_word(in, disk_verbs[false].word))
+        return false;
 
     memset(out, 0, sizeof *out);
-    if (open != NULL) memset(open, 0, sizeof *open);
+    if (open != NULL)
+        memset(open, 0, sizeof *open);
     out->kind = verb ? COMMAND_DISK : kind;
     out->hangs = hangs;
     out->from = out->to = NODE_NONE;
+
     const bool good = verb ? reader_word(in, "disk") && who_read(in, 0, open, &out->who)
                            : read_arguments(in, out, open);
     return good || reader_fail(in);

@@ -24,50 +24,59 @@ const struct property_info property_info[] = { PROPERTIES(X) };
 
 enum property property_by_name(const char *name) {
     enum property property = 0;
-    while (property < PROPERTY_COUNT && !text_equal(property_name(property), name)) property++;
+    while (property < PROPERTY_COUNT && !text_equal(property_name(property), name))
+        property++;
     return property;
 }
 
 bool property_applies(enum property property, enum subject subject, enum quorum_policy policy) {
     const unsigned runs = property_info[property].runs;
     const bool lacks_quorum = subject_info[subject].has_known_quorum && policy == QUORUM_NONE;
-    if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum) return false;
+    if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum)
+        return false;
     return (runs >> subject & 1) != 0;
 }
 
 enum role role_by_name(const char *word) {
-    if (text_equal(word, "leader")) return ROLE_LEADER;
+    if (text_equal(word, "leader"))
+        return ROLE_LEADER;
     return text_equal(word, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
 }
 
 struct short_text short_term(uint32_t term) {
-    if (term_name(term) == NODE_NONE) return short_format("%u", term_number(term));
+    if (term_name(term) == NODE_NONE)
+        return short_format("%u", term_number(term));
     return short_format("%u/%s", term_number(term), node_name(term_name(term)));
 }
 
 /* ---- events in words ---- */
 
 void term_describe(const char *before, uint32_t term, struct text *out) {
-    if (term != TERM_NONE) text_addf(out, "%sterm %s", before, short_term(term).data);
+    if (term != TERM_NONE)
+        text_addf(out, "%sterm %s", before, short_term(term).data);
 }
 
 /* "B > C heartbeat of A, term 3"; for a program "B > C ask, term 3" */
 static void describe_message(const struct event *event, struct text *out) {
     const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
-    if (send && event->copy_of != 0) text_add(out, "copy ");
+    if (send && event->copy_of != 0)
+        text_add(out, "copy ");
     text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
     if (event->message_type[0] != '\0') {
         text_addf(out, "%s", event->message_type);
         term_describe(", ", event->term, out);
         return;
     }
+
     text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
               message_table[event->message].words, node_name(event->origin));
-    if (heartbeat || event->message == MESSAGE_RELEASE) text_addf(out, ", term %u", event->term);
+    if (heartbeat || event->message == MESSAGE_RELEASE)
+        text_addf(out, ", term %u", event->term);
     if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
         text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
                   short_letters(event->votes).data);
-    if (send && event->need != 0) text_addf(out, ", needs term %u", event->need);
+    if (send && event->need != 0)
+        text_addf(out, ", needs term %u", event->need);
 }
 
 static void describe_drop(const struct event *event, struct text *out) {
@@ -80,6 +89,7 @@ static void describe_drop(const struct event *event, struct text *out) {
         describe_message(event, out);
         text_add(out, " dropped");
     }
+
     text_addf(out, ": %s", drop_table[event->reason].words);
 }
 
@@ -93,10 +103,14 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
                       "(--break election-quorum)");
     } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
         text_addf(out, "its heartbeat came back%s", in_time ? " in time" : "");
-        if (quorum) text_add(out, ", with the votes of a quorum");
-        if (term) text_add(out, quorum ? " in its term" : ", in its term");
-        if (!quorum) text_add(out, "; nobody counts its votes (--break home-quorum)");
-        if (!term) text_add(out, "; any term will do (--break home-term)");
+        if (quorum)
+            text_add(out, ", with the votes of a quorum");
+        if (term)
+            text_add(out, quorum ? " in its term" : ", in its term");
+        if (!quorum)
+            text_add(out, "; nobody counts its votes (--break home-quorum)");
+        if (!term)
+            text_add(out, "; any term will do (--break home-term)");
         if (!in_time)
             text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {
@@ -114,18 +128,24 @@ static void describe_role(const struct event *event, struct rule_set broken, str
         describe_reason(event->why, broken, out);
         return;
     }
+
     const bool noun = event->role == ROLE_CANDIDATE || text_equal(event->role_name, "follower");
-    if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node);
-    else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->role_name);
+    if (event->role == ROLE_LEADER)
+        text_addf(out, "%s leads", node);
+    else
+        text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->role_name);
+
     term_describe(", ", event->term, out);
-    if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
+    if (event->explanation[0] != '\0')
+        text_addf(out, ": %s", event->explanation);
 }
 
 /* A broken rule can leave out the promise of a node that had voted. */
 static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
-    if (event->term == TERM_NONE || event->voted_for == NODE_NONE) return;
+    if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
+        return;
 
     text_addf(out, ", had voted for %s; ", node_name(event->voted_for));
     if (event->promise_until_us > event->t_us) {
@@ -171,18 +191,35 @@ void event_describe(const struct event *event, struct text *out) {
 void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
-    case EVENT_START: describe_start(event, out); return;
-    case EVENT_VOTE: describe_vote(event, out); return;
-    case EVENT_LEASE: describe_lease(event, out); return;
-    case EVENT_STOP: text_addf(out, "%s is dead", node); return;
-    case EVENT_STALL: text_addf(out, "%s is stalled", node); return;
-    case EVENT_WAKE: text_addf(out, "%s wakes up", node); return;
-    case EVENT_PRE_VOTE: text_addf(out, "%s stands for election", node); return;
-    case EVENT_ROLE: describe_role(event, broken, out); return;
+    case EVENT_START:
+        describe_start(event, out);
+        return;
+    case EVENT_VOTE:
+        describe_vote(event, out);
+        return;
+    case EVENT_LEASE:
+        describe_lease(event, out);
+        return;
+    case EVENT_STOP:
+        text_addf(out, "%s is dead", node);
+        return;
+    case EVENT_STALL:
+        text_addf(out, "%s is stalled", node);
+        return;
+    case EVENT_WAKE:
+        text_addf(out, "%s wakes up", node);
+        return;
+    case EVENT_PRE_VOTE:
+        text_addf(out, "%s stands for election", node);
+        return;
+    case EVENT_ROLE:
+        describe_role(event, broken, out);
+        return;
     case EVENT_FOLLOW:
         text_addf(out, "%s follows %s", node, node_name(event->leader));
         term_describe(" in ", event->term, out);
-        if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
+        if (event->explanation[0] != '\0')
+            text_addf(out, ": %s", event->explanation);
         return;
     case EVENT_RELEASE:
         text_addf(out, "%s is free: %s has resigned", node, node_name(event->leader));
@@ -193,14 +230,19 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
     case EVENT_WRITE:
         text_addf(out, "resource %s %s's write %u, fencing token %u",
                   event->accepted ? "accepts" : "REFUSES", node, event->write_number, event->term);
-        if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest_token);
+        if (!event->accepted)
+            text_addf(out, " (it has seen %u)", event->highest_token);
         return;
-    case EVENT_SEND: describe_message(event, out); return;
+    case EVENT_SEND:
+        describe_message(event, out);
+        return;
     case EVENT_DELIVER:
         describe_message(event, out);
         text_add(out, " arrives");
         return;
-    case EVENT_DROP: describe_drop(event, out); return;
+    case EVENT_DROP:
+        describe_drop(event, out);
+        return;
     case EVENT_SKIP:
         text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
         return;
@@ -212,7 +254,9 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
         if (!set_is_empty(event->leaving))
             text_addf(out, "; to leave: %s", short_set(event->leaving).data);
         return;
-    case EVENT_COMMAND: command_print(&event->command, out); return;
+    case EVENT_COMMAND:
+        command_print(&event->command, out);
+        return;
     case EVENT_EXPECT:
         text_addf(out, "%s: %smet", event->statement, event->met ? "" : "not ");
         return;
@@ -224,19 +268,35 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
         text_addf(out, "the process did not run for %s; that time is left out",
                   short_time(event->left_out_us).data);
         return;
-    case EVENT_ALARM: text_addf(out, "%s is woken, as it had asked", node); return;
-    case EVENT_HANG: text_addf(out, "%s waits for its disk", node); return;
-    case EVENT_STORE: text_addf(out, "%s stores %s", node, event->stored_value); return;
-    case EVENT_ERROR: text_addf(out, "%s", event->detail); return;
-    case EVENT_READY: text_add(out, "the cluster has started"); return;
+    case EVENT_ALARM:
+        text_addf(out, "%s is woken, as it had asked", node);
+        return;
+    case EVENT_HANG:
+        text_addf(out, "%s waits for its disk", node);
+        return;
+    case EVENT_STORE:
+        text_addf(out, "%s stores %s", node, event->stored_value);
+        return;
+    case EVENT_ERROR:
+        text_addf(out, "%s", event->detail);
+        return;
+    case EVENT_READY:
+        text_add(out, "the cluster has started");
+        return;
     case EVENT_ACKNOWLEDGED:
-    case EVENT_LOST: writes_describe_event(event, out); return;
+    case EVENT_LOST:
+        writes_describe_event(event, out);
+        return;
     case EVENT_READ:
         text_addf(out, "the writes up to %s are read back, through %s",
                   short_seconds(event->checked_until_us).data, short_set(event->readers).data);
         return;
-    case EVENT_LOG: text_addf(out, "a log says: %s", event->logged.text); return;
-    case EVENT_COUNT: break;
+    case EVENT_LOG:
+        text_addf(out, "a log says: %s", event->logged.text);
+        return;
+    case EVENT_COUNT:
+        break;
     }
+
     UNREACHABLE();
 }

@@ -193,14 +193,18 @@ const char *event_field_name(enum event_kind kind, int i) {
 }
 
 const char *event_difference(const struct event *a, const struct event *b, bool programs) {
-    if (a->kind != b->kind) return "event";
+    if (a->kind != b->kind)
+        return "event";
+
     for (const struct field *field = event_fields(a->kind, programs); field->name != NULL;
          field++) {
         const size_t at = field->offset;
-        if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq)) continue;
+        if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq))
+            continue;
         if (memcmp((const char *)a + at, (const char *)b + at, field->bytes) != 0)
             return field->name;
     }
+
     return set_equal(a->leaving, b->leaving) ? NULL : "pending";
 }
 
@@ -212,7 +216,8 @@ const char *engine_name(enum engine_kind kind) {
 
 struct short_text header_name(const struct trace_header *self, uint8_t node) {
     const char *first = self->programs.names;
-    if (first[0] == '\0') return (struct short_text){ { node_letter(node) } };
+    if (first[0] == '\0')
+        return (struct short_text){ { node_letter(node) } };
     return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
 }
 
@@ -221,19 +226,24 @@ struct short_text header_name(const struct trace_header *self, uint8_t node) {
 /* Puts a comma before it if it follows another string or value of the same list or object.  Bytes
  * that are not UTF-8 become '?', so that no text gets too long to be read back. */
 static void write_string(struct text *out, const char *string) {
-    if (strchr("{[:", out->data[out->length - 1]) == NULL) text_add_char(out, ',');
+    if (strchr("{[:", out->data[out->length - 1]) == NULL)
+        text_add_char(out, ',');
     text_add_char(out, '"');
+
     while (*string != '\0') {
         size_t plain = 0;
         while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
                string[plain] != '\\')
             plain++;
+
         text_add_n(out, string, plain);
         string += plain;
-        if (*string == '"' || *string == '\\') text_add_char(out, '\\');
+        if (*string == '"' || *string == '\\')
+            text_add_char(out, '\\');
         if (*string != '\0')
             string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
     }
+
     text_add_char(out, '"');
 }
 
@@ -250,24 +260,38 @@ static void write_list(const struct field *field, const void *record,
     const void *at = (const char *)record + field->offset;
     const struct event *event = record;
     text_add_char(out, '[');
-    if (field->type == FIELD_SET) write_nodes(out, "", *(const struct node_set *)at);
+    if (field->type == FIELD_SET)
+        write_nodes(out, "", *(const struct node_set *)at);
+
     if (field->type == FIELD_CHANGES) {
         write_nodes(out, "+", event->joining);
         write_nodes(out, "-", event->leaving);
     }
+
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
-        if (rule_broken(header->elect.broken, rule)) write_string(out, rule_table[rule].name);
+        if (rule_broken(header->elect.broken, rule))
+            write_string(out, rule_table[rule].name);
     }
+
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
-        if (field->type == FIELD_NODES) write_string(out, node_name(i));
-        if (field->type == FIELD_RING) write_string(out, node_name(header->ring[i]));
-        if (field->type == FIELD_MEMBERS) write_string(out, header->logs.name[i]);
-        if (field->type != FIELD_TIMES) continue;
+        if (field->type == FIELD_NODES)
+            write_string(out, node_name(i));
+        if (field->type == FIELD_RING)
+            write_string(out, node_name(header->ring[i]));
+        if (field->type == FIELD_MEMBERS)
+            write_string(out, header->logs.name[i]);
+        if (field->type != FIELD_TIMES)
+            continue;
+
         const int64_t us = ((const int64_t *)at)[i];
-        if (i > 0) text_add_char(out, ',');
-        if (us == TIME_NEVER) text_add(out, "null");
-        else text_add_int(out, us);
+        if (i > 0)
+            text_add_char(out, ',');
+        if (us == TIME_NEVER)
+            text_add(out, "null");
+        else
+            text_add_int(out, us);
     }
+
     text_add_char(out, ']');
 }
 
@@ -280,28 +304,49 @@ static void write_value(const struct field *field, const void *record, int64_t n
     const void *at = (const char *)record + field->offset;
     const struct trace_verdict *verdict = record;
     const uint32_t term = (uint32_t)number;
+
     switch (field->type) {
-    case FIELD_NUMBER: text_add_int(out, number); break;
-    case FIELD_VERSION: text_add_int(out, SCHEMA); break;
+    case FIELD_NUMBER:
+        text_add_int(out, number);
+        break;
+    case FIELD_VERSION:
+        text_add_int(out, SCHEMA);
+        break;
     case FIELD_NUMBER_OR_NULL:
-        if (number == TIME_NEVER) text_add(out, "null");
-        else text_add_int(out, number);
+        if (number == TIME_NEVER)
+            text_add(out, "null");
+        else
+            text_add_int(out, number);
         break;
     case FIELD_TERM:
-        if (term == TERM_NONE) text_add(out, "null");
-        else if (!term_is_named(term)) text_add_int(out, term);
-        else if (term_name(term) == NODE_NONE) text_addf(out, "[%u,null]", term_number(term));
-        else text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
+        if (term == TERM_NONE)
+            text_add(out, "null");
+        else if (!term_is_named(term))
+            text_add_int(out, term);
+        else if (term_name(term) == NODE_NONE)
+            text_addf(out, "[%u,null]", term_number(term));
+        else
+            text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
         break;
-    case FIELD_BOOL: text_add(out, number != 0 ? "true" : "false"); break;
+    case FIELD_BOOL:
+        text_add(out, number != 0 ? "true" : "false");
+        break;
     case FIELD_NODE:
     case FIELD_NODE_OR_NULL:
-        if (number == NODE_NONE) text_add(out, "null");
-        else write_string(out, node_name((uint8_t)number));
+        if (number == NODE_NONE)
+            text_add(out, "null");
+        else
+            write_string(out, node_name((uint8_t)number));
         break;
-    case FIELD_WORD: write_string(out, field_word(field, number)); break;
-    case FIELD_TEXT: write_string(out, at); break;
-    case FIELD_SEED: text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number); break;
+    case FIELD_WORD:
+        write_string(out, field_word(field, number));
+        break;
+    case FIELD_TEXT:
+        write_string(out, at);
+        break;
+    case FIELD_SEED:
+        text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number);
+        break;
     case FIELD_COMMAND: {
         struct text words = text_local(256);
         command_print(at, &words);
@@ -320,7 +365,8 @@ static void write_value(const struct field *field, const void *record, int64_t n
         }
         text_add_char(out, '}');
         break;
-    default: write_list(field, record, header, out);
+    default:
+        write_list(field, record, header, out);
     }
 }
 
@@ -336,11 +382,14 @@ static void write_object(const struct field *fields, const void *record,
             number = *(const int64_t *)at;
         if (field->when == WHEN_SET && number == (field->type == FIELD_NODE ? NODE_NONE : 0))
             continue;
-        if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE) continue;
+        if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE)
+            continue;
+
         write_string(out, field->name);
         text_add_char(out, ':');
         write_value(field, record, number, header, out);
     }
+
     text_add_char(out, '}');
 }
 
@@ -381,12 +430,18 @@ struct parser {
 
 __attribute__((format(printf, 2, 3))) static void fail(struct parser *p, const char *format, ...) {
     va_list arguments;
-    if (p->failed) return;
+    if (p->failed)
+        return;
+
     p->failed = true;
     struct text message = text_in(p->info->text, sizeof p->info->text);
-    if (p->event != NULL) text_addf(&message, "event `%s`: ", p->event);
-    else if (p->record != NULL) text_addf(&message, "%s: ", p->record);
-    if (p->object != NULL) text_addf(&message, "%s: ", p->object);
+    if (p->event != NULL)
+        text_addf(&message, "event `%s`: ", p->event);
+    else if (p->record != NULL)
+        text_addf(&message, "%s: ", p->record);
+    if (p->object != NULL)
+        text_addf(&message, "%s: ", p->object);
+
     va_start(arguments, format);
     text_vaddf(&message, format, arguments);
     va_end(arguments);
@@ -396,7 +451,8 @@ __attribute__((format(printf, 2, 3))) static void fail(struct parser *p, const c
 static void fail_value(struct parser *p, const char *name, const char *value,
                        const char *expected) {
     struct text shown = text_local(80);
-    if (value != NULL) json_quote(value, &shown);
+    if (value != NULL)
+        json_quote(value, &shown);
     fail(p, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
          expected);
 }
@@ -404,9 +460,13 @@ static void fail_value(struct parser *p, const char *name, const char *value,
 /* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
 static bool check_type(struct parser *p, const struct field *field, const char *value) {
     enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
-    if (field->type <= FIELD_SEED) type = JSON_STRING;
-    if (field->type <= FIELD_BOOL) type = field->type == FIELD_BOOL ? JSON_BOOL : JSON_INTEGER;
-    if (value != NULL && json_type_of(value) == type) return true;
+    if (field->type <= FIELD_SEED)
+        type = JSON_STRING;
+    if (field->type <= FIELD_BOOL)
+        type = field->type == FIELD_BOOL ? JSON_BOOL : JSON_INTEGER;
+    if (value != NULL && json_type_of(value) == type)
+        return true;
+
     const bool is_node = field->type == FIELD_NODE || field->type == FIELD_NODE_OR_NULL;
     fail_value(p, field->name, value, is_node ? "a node's name" : json_type_words[type]);
     return false;
@@ -420,7 +480,8 @@ static const char *read_string(struct parser *p, const char *value) {
 
 static int64_t read_integer(struct parser *p, const char *value, int64_t min, int64_t max) {
     int64_t number = 0;
-    if (json_integer(value, min, max, &number)) return number;
+    if (json_integer(value, min, max, &number))
+        return number;
     fail_value(p, p->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
     return 0;
 }
@@ -435,17 +496,22 @@ static uint8_t read_node(struct parser *p, const char *name) {
 
 static uint32_t read_term(struct parser *p, const char *value) {
     struct json_member number, name;
-    if (json_type_of(value) == JSON_NULL) return TERM_NONE;
+    if (json_type_of(value) == JSON_NULL)
+        return TERM_NONE;
     if (json_type_of(value) != JSON_LIST)
         return (uint32_t)read_integer(p, value, 0, TERM_NAMED - 1);
+
     if (!json_next(&value, &number) || !json_next(&value, &name)) {
         fail(p, "`%s` must be a number, or a number and a name", p->field->name);
         return 0;
     }
+
     const uint32_t term = (uint32_t)read_integer(p, number.value, 0, TERM_NUMBER_MAX);
-    if (json_type_of(name.value) == JSON_NULL) return term_with_name(term, NODE_NONE);
+    if (json_type_of(name.value) == JSON_NULL)
+        return term_with_name(term, NODE_NONE);
     if (json_type_of(name.value) != JSON_STRING)
         fail_value(p, p->field->name, name.value, "a node's name");
+
     return p->failed ? 0 : term_with_name(term, read_node(p, read_string(p, name.value)));
 }
 
@@ -457,20 +523,28 @@ static void read_item(struct parser *p, const char *item, void *record, struct n
     struct trace_header *header = record;
     if (type == FIELD_CHANGES) {
         set = item[0] == '+' ? &event->joining : &event->leaving;
-        if (item[0] == '+' || item[0] == '-') *set = set_with(*set, read_node(p, item + 1));
-        else fail(p, "`%s` has `%.80s`; expected +X or -X", name, item);
+        if (item[0] == '+' || item[0] == '-')
+            *set = set_with(*set, read_node(p, item + 1));
+        else
+            fail(p, "`%s` has `%.80s`; expected +X or -X", name, item);
     } else if (type == FIELD_RING) {
         const uint8_t node = read_node(p, item);
-        if (set_has(p->ring, node)) fail(p, "`%s` must name each node once", name);
-        else header->ring[set_count(p->ring)] = node;
+        if (set_has(p->ring, node))
+            fail(p, "`%s` must name each node once", name);
+        else
+            header->ring[set_count(p->ring)] = node;
         p->ring = set_with(p->ring, node);
     } else if (type == FIELD_RULES) {
         const enum rule rule = rule_by_name(item);
-        if (rule == RULE_COUNT) fail(p, "`%s` names the unknown rule `%.80s`", name, item);
-        else header->elect.broken = rule_break(header->elect.broken, rule);
+        if (rule == RULE_COUNT)
+            fail(p, "`%s` names the unknown rule `%.80s`", name, item);
+        else
+            header->elect.broken = rule_break(header->elect.broken, rule);
     } else if (type == FIELD_MEMBERS) {
-        if (p->members == NODES_MAX) fail(p, "`%s` must name each node once", name);
-        else text_format(header->logs.name[p->members++], NAME_BYTES, "%s", item);
+        if (p->members == NODES_MAX)
+            fail(p, "`%s` must name each node once", name);
+        else
+            text_format(header->logs.name[p->members++], NAME_BYTES, "%s", item);
     } else {
         *set = set_with(*set, read_node(p, item));
     }
@@ -481,19 +555,26 @@ static void read_list(struct parser *p, const char *list, void *record) {
     void *at = (char *)record + field->offset;
     struct node_set set = SET_EMPTY;
     struct json_member item;
+
     for (int i = 0; !p->failed && json_next(&list, &item); i++) {
         const enum json_type type = json_type_of(item.value);
         if (field->type != FIELD_TIMES) {
-            if (type == JSON_STRING) read_item(p, read_string(p, item.value), record, &set);
-            else fail(p, "field `%s` must be a list of strings", field->name);
+            if (type == JSON_STRING)
+                read_item(p, read_string(p, item.value), record, &set);
+            else
+                fail(p, "field `%s` must be a list of strings", field->name);
         } else if (i < NODES_MAX) {
             ((int64_t *)at)[i] = type == JSON_NULL ? TIME_NEVER
                                                    : read_integer(p, item.value, -TRACE_TIME_MAX_US,
                                                                   TRACE_TIME_MAX_US);
         }
     }
-    if (field->type == FIELD_SET) *(struct node_set *)at = set;
-    if (field->type != FIELD_NODES) return;
+
+    if (field->type == FIELD_SET)
+        *(struct node_set *)at = set;
+    if (field->type != FIELD_NODES)
+        return;
+
     *(uint8_t *)at = p->nodes = set_count(set); /* later names are checked against these */
     if (p->nodes < (p->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(p->nodes)))
         fail(p, "`%s` must name 2 to 10 nodes from A on", field->name);
@@ -518,23 +599,34 @@ static void read_types(struct parser *p, const char *object, struct trace_verdic
 /* The value of a field whose member is an integer, bool, node or enum. */
 static int64_t read_number(struct parser *p, const char *value) {
     const struct field *field = p->field;
-    if (field->type == FIELD_TERM) return read_term(p, value);
-    if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL) return TIME_NEVER;
-    if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL) return NODE_NONE;
-    if (!check_type(p, field, value)) return 0;
+    if (field->type == FIELD_TERM)
+        return read_term(p, value);
+    if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL)
+        return TIME_NEVER;
+    if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL)
+        return NODE_NONE;
+    if (!check_type(p, field, value))
+        return 0;
+
     switch (field->type) {
-    case FIELD_NUMBER: return read_integer(p, value, field->min, field->max);
-    case FIELD_VERSION: return read_integer(p, value, 0, INT32_MAX);
-    case FIELD_NUMBER_OR_NULL: return read_integer(p, value, 0, TIME_NEVER - 1);
-    case FIELD_BOOL: return *value == 't';
+    case FIELD_NUMBER:
+        return read_integer(p, value, field->min, field->max);
+    case FIELD_VERSION:
+        return read_integer(p, value, 0, INT32_MAX);
+    case FIELD_NUMBER_OR_NULL:
+        return read_integer(p, value, 0, TIME_NEVER - 1);
+    case FIELD_BOOL:
+        return *value == 't';
     case FIELD_WORD:
         for (int64_t i = 0; i < field->max; i++) {
-            if (json_string_is(value, field_word(field, i))) return i;
+            if (json_string_is(value, field_word(field, i)))
+                return i;
         }
         if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
             fail(p, "field `%s` is `%.80s`, which is unknown", field->name, read_string(p, value));
         return 0;
-    default: return read_node(p, read_string(p, value));
+    default:
+        return read_node(p, read_string(p, value));
     }
 }
 
@@ -547,19 +639,26 @@ static void read_value(struct parser *p, const struct field *field, const char *
     p->field = field;
     if (field->type <= FIELD_WORD) {
         const int64_t number = read_number(p, value);
-        if (field->bytes == sizeof(uint8_t)) *(uint8_t *)at = (uint8_t)number;
-        if (field->bytes == sizeof(uint32_t)) *(uint32_t *)at = (uint32_t)number;
-        if (field->bytes == sizeof(int64_t)) *(int64_t *)at = number;
+        if (field->bytes == sizeof(uint8_t))
+            *(uint8_t *)at = (uint8_t)number;
+        if (field->bytes == sizeof(uint32_t))
+            *(uint32_t *)at = (uint32_t)number;
+        if (field->bytes == sizeof(int64_t))
+            *(int64_t *)at = number;
         if (field->type == FIELD_VERSION && number != SCHEMA)
             fail(p, "schema version %d; this program reads version %d", (int)number, SCHEMA);
+
         return;
     }
-    if (!check_type(p, field, value)) return;
+
+    if (!check_type(p, field, value))
+        return;
 
     if (field->type == FIELD_TEXT) {
         struct text text = text_in(at, field->bytes);
         json_string(value, &text);
-        if (text.cut) fail(p, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
+        if (text.cut)
+            fail(p, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
         if (!command_parse(read_string(p, value), p->nodes, at))
             fail(p, "field `%s` is `%.80s`, which is not a statement", field->name, p->string);
@@ -583,21 +682,30 @@ static void read_object(struct parser *p, const char *object, const struct field
     const struct field *next = fields;
     struct json_member member;
     uint32_t seen = 0;
+
     while (!p->failed && json_next(&object, &member)) {
         const struct field *field = next; /* they usually come in the order of the table */
         if (field->name == NULL || !json_string_is(member.name, field->name)) {
             field = fields;
-            while (field->name != NULL && !json_string_is(member.name, field->name)) field++;
-            if (field->name == NULL) continue;
+            while (field->name != NULL && !json_string_is(member.name, field->name))
+                field++;
+            if (field->name == NULL)
+                continue;
         }
+
         const uint32_t bit = UINT32_C(1) << (field - fields);
-        if ((seen & bit) != 0) fail(p, "field `%s` is there twice", field->name);
-        else read_value(p, field, member.value, record);
+        if ((seen & bit) != 0)
+            fail(p, "field `%s` is there twice", field->name);
+        else
+            read_value(p, field, member.value, record);
+
         seen |= bit;
         next = field + 1;
     }
+
     for (int i = 0; fields[i].name != NULL; i++) {
-        if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0) check_type(p, &fields[i], NULL);
+        if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0)
+            check_type(p, &fields[i], NULL);
     }
 }
 
@@ -614,13 +722,20 @@ static void read_header(struct parser *p, const char *object, struct trace_heade
     p->logs = json_find(object, "logs") != NULL;
     read_object(p, object, p->logs ? log_header_fields : header_fields, out);
     if (p->logs) {
-        if (p->members != p->nodes) fail(p, "`members` must name each node once");
-        if (out->logs.clock >= p->nodes) fail(p, "`clock_of` must be one of the nodes");
-        if (!p->failed) header_of_logs(out, p->nodes);
+        if (p->members != p->nodes)
+            fail(p, "`members` must name each node once");
+        if (out->logs.clock >= p->nodes)
+            fail(p, "`clock_of` must be one of the nodes");
+        if (!p->failed)
+            header_of_logs(out, p->nodes);
+
         return;
     }
-    if (!set_equal(p->ring, set_all(p->nodes))) fail(p, "`ring` must name each node once");
-    if (p->failed) return;
+
+    if (!set_equal(p->ring, set_all(p->nodes)))
+        fail(p, "`ring` must name each node once");
+    if (p->failed)
+        return;
 
     struct elect_config *elect = &out->elect;
     const struct timers given = elect->timers;
@@ -628,16 +743,21 @@ static void read_header(struct parser *p, const char *object, struct trace_heade
     elect->timers = timers_derive(elect->nodes, elect->policy, &given);
 
     /* A trace does not name its subject: the fields that it has tell. */
-    if (out->programs.command[0] == '\0') out->subject = SUBJECT_BUILTIN;
-    else if (out->programs.timeouts[0] == '\0') out->subject = SUBJECT_PROGRAM;
-    else out->subject = SUBJECT_SYSTEM;
+    if (out->programs.command[0] == '\0')
+        out->subject = SUBJECT_BUILTIN;
+    else if (out->programs.timeouts[0] == '\0')
+        out->subject = SUBJECT_PROGRAM;
+    else
+        out->subject = SUBJECT_SYSTEM;
+
     out->has_clients &= subject_info[out->subject].has_start_up;
 }
 
 static void read_event(struct parser *p, const char *object, bool programs, struct event *out) {
     const char *name = read_tag(p, object, "event");
     enum event_kind kind = 0;
-    while (kind < EVENT_COUNT && !text_equal(name, event_name(kind))) kind++;
+    while (kind < EVENT_COUNT && !text_equal(name, event_name(kind)))
+        kind++;
     if (kind == EVENT_COUNT) {
         p->record = NULL;
         fail(p, "unknown event `%.80s` (ringleader list events)", name);
@@ -650,7 +770,8 @@ static void read_event(struct parser *p, const char *object, bool programs, stru
     memset(out, 0, sizeof *out);
     out->node = NODE_NONE;
     read_object(p, object, event_fields(kind, programs), out);
-    if (programs && kind == EVENT_ROLE) out->role = role_by_name(out->role_name);
+    if (programs && kind == EVENT_ROLE)
+        out->role = role_by_name(out->role_name);
 }
 
 enum err read_trace_line(const char *line, size_t length, const struct trace_header *header,
@@ -662,6 +783,7 @@ enum err read_trace_line(const char *line, size_t length, const struct trace_hea
                         .info = info };
     size_t wrong;
     *column = 1;
+
     if (!json_check(line, length, &wrong)) {
         *column = (int)wrong + 1;
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
@@ -686,5 +808,6 @@ enum err read_trace_line(const char *line, size_t length, const struct trace_hea
         p.record = NULL;
         fail(&p, "`type` is `%.80s`; expected header, event or verdict", type);
     }
+
     return p.failed ? ERR_TRACE : ERR_NONE;
 }

@@ -25,9 +25,11 @@ static void spell(struct spelling *out, const char *name) {
     text_addf(&text, "%s", name[0] != '\0' ? name : "?");
     out->count = 0;
     size_t at = 0;
+
     for (; at < text.length; at += text_character(out->text + at, SIZE_MAX)) {
         out->at[out->count++] = (uint8_t)at;
     }
+
     out->at[out->count] = (uint8_t)at;
 }
 
@@ -43,7 +45,8 @@ static bool is_separator(uint32_t code) {
 static int shared_length(const struct spelling *names, int count, bool from_end, int kept) {
     for (int same = 0;; same++) {
         for (int i = 0; i < count; i++) {
-            if (same + kept >= names[i].count) return same;
+            if (same + kept >= names[i].count)
+                return same;
             if (letter(&names[i], from_end ? names[i].count - 1 - same : same) !=
                 letter(&names[0], from_end ? names[0].count - 1 - same : same))
                 return same;
@@ -55,18 +58,26 @@ static int shared_length(const struct spelling *names, int count, bool from_end,
 static struct common common_of(const struct spelling *names, int count, int cols) {
     struct common common = { 0, 0 };
     int longest = 0;
-    for (int i = 0; i < count; i++) longest = names[i].count > longest ? names[i].count : longest;
-    if (longest <= cols || count < 2) return common;
+    for (int i = 0; i < count; i++)
+        longest = names[i].count > longest ? names[i].count : longest;
+    if (longest <= cols || count < 2)
+        return common;
+
     common.tail = shared_length(names, count, true, 1);
     while (common.tail > 0 && !is_separator(letter(names, names->count - common.tail)))
         common.tail--;
-    if (longest - common.tail <= cols) return common;
+    if (longest - common.tail <= cols)
+        return common;
+
     const int most = shared_length(names, count, false, common.tail + 1);
     common.head = longest - common.tail - cols + 1;
     for (int head = common.head; head <= most; head++) {
-        if (is_separator(letter(names, head - 1))) return (struct common){ head, common.tail };
+        if (is_separator(letter(names, head - 1)))
+            return (struct common){ head, common.tail };
     }
-    if (common.head > most) common.head = most > 1 ? most : 0;
+
+    if (common.head > most)
+        common.head = most > 1 ? most : 0;
     return common;
 }
 
@@ -84,10 +95,12 @@ static void shorten(struct text *out, const struct spelling *name, struct common
         add_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
         text_addf(out, "#%d", number % 10);
     } else if (end - common.head <= room) {
-        if (common.head > 0) text_add(out, "…");
+        if (common.head > 0)
+            text_add(out, "…");
         add_part(out, name, common.head, end);
     } else if (way == KEEP_BEGINNING) {
-        if (common.head > 0) text_add(out, "…");
+        if (common.head > 0)
+            text_add(out, "…");
         add_part(out, name, common.head, common.head + room - 1);
         text_add(out, "…");
     } else {
@@ -101,9 +114,11 @@ static void shorten(struct text *out, const struct spelling *name, struct common
 static bool are_distinct(const struct names *self, int count) {
     for (int one = 0; one < count; one++) {
         for (int other = 0; other < one; other++) {
-            if (text_equal(self->of[one], self->of[other])) return false;
+            if (text_equal(self->of[one], self->of[other]))
+                return false;
         }
     }
+
     return true;
 }
 
@@ -111,23 +126,29 @@ void names_fit(struct names *out, const struct trace_header *header, int cols) {
     struct spelling names[NODES_MAX];
     const int count = header->elect.nodes;
     REQUIRE(count >= 1);
-    if (cols < NAME_COLS_MIN) cols = NAME_COLS_MIN;
+
+    if (cols < NAME_COLS_MIN)
+        cols = NAME_COLS_MIN;
     memset(out, 0, sizeof *out);
-    for (int i = 0; i < count; i++) spell(&names[i], header->logs.name[i]);
+    for (int i = 0; i < count; i++)
+        spell(&names[i], header->logs.name[i]);
+
     const struct common common = common_of(names, count, cols);
     for (enum way way = KEEP_BEGINNING; way <= NUMBERED; way++) {
         for (int i = 0; i < count; i++) {
             struct text text = text_in(out->of[i], sizeof out->of[i]);
             shorten(&text, &names[i], common, way == NUMBERED && cols > 12 ? 12 : cols, way, i + 1);
         }
-        if (are_distinct(out, count)) return;
+        if (are_distinct(out, count))
+            return;
     }
 }
 
 int names_cols(const struct names *self) {
     int most = 0;
     for (int i = 0; i < NODES_MAX; i++) {
-        if (text_columns(self->of[i]) > most) most = text_columns(self->of[i]);
+        if (text_columns(self->of[i]) > most)
+            most = text_columns(self->of[i]);
     }
     return most;
 }
@@ -135,7 +156,8 @@ int names_cols(const struct names *self) {
 void names_add(struct text *out, const struct names *self, struct node_set set) {
     int index = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, node)) continue;
+        if (!set_has(set, node))
+            continue;
         text_add_separator(out, index++, set_count(set), " and ");
         text_add(out, self->of[node]);
     }

@@ -15,9 +15,13 @@
 
 static void count_pause(struct write_cost *cost) {
     const int64_t pause_us = cost->until_us - cost->kept_us;
-    if (pause_us <= WRITES_GAP_US) return;
+    if (pause_us <= WRITES_GAP_US)
+        return;
+
     cost->paused_us += pause_us;
-    if (pause_us <= cost->pause_us) return;
+    if (pause_us <= cost->pause_us)
+        return;
+
     cost->pause_us = pause_us;
     cost->pause_from_us = cost->kept_us;
 }
@@ -27,22 +31,32 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
     while (cost->until_us < until_us) {
         struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
         int64_t next_us = until_us;
+
         for (int i = 0; i < self->span_count; i++) {
             const struct write_span *span = &self->span[i];
             const bool begun = span->from_us <= cost->until_us;
             const int64_t edge_us = begun ? span->until_us + 1 : span->from_us;
-            if (edge_us <= cost->until_us) continue;
-            if (edge_us < next_us) next_us = edge_us;
-            if (!begun) continue;
-            if (span->gone) losers = set_with(losers, span->node);
-            else writers = set_with(writers, span->node);
-            if (span->by_leader) leaders = set_with(leaders, span->node);
+            if (edge_us <= cost->until_us)
+                continue;
+            if (edge_us < next_us)
+                next_us = edge_us;
+            if (!begun)
+                continue;
+            if (span->gone)
+                losers = set_with(losers, span->node);
+            else
+                writers = set_with(writers, span->node);
+            if (span->by_leader)
+                leaders = set_with(leaders, span->node);
         }
-        if (leaders_conflict(leaders)) cost->two_us += next_us - cost->until_us;
+
+        if (leaders_conflict(leaders))
+            cost->two_us += next_us - cost->until_us;
         if (!set_is_empty(set_minus(writers, losers))) {
             count_pause(cost);
             cost->kept_us = next_us - 1;
         }
+
         cost->until_us = next_us;
     }
 }
@@ -54,9 +68,12 @@ int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
 
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
     struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
-    if (!writes_ready(self) || self->acknowledged == 0) return cost;
-    if (from_us <= self->past.until_us) cost = self->past;
-    if (cost.pause_from_us + cost.pause_us <= from_us) cost.pause_us = 0;
+    if (!writes_ready(self) || self->acknowledged == 0)
+        return cost;
+    if (from_us <= self->past.until_us)
+        cost = self->past;
+    if (cost.pause_from_us + cost.pause_us <= from_us)
+        cost.pause_us = 0;
     if (until_us > self->last_us && writes_stopped_us(self, until_us) == 0)
         until_us = self->last_us + 1; /* later writes may not be reported yet */
     count_until(self, until_us, &cost);
@@ -69,10 +86,13 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
     enum write_fate fate = WRITES_NONE;
     for (int i = 0; i < self->span_count; i++) {
         const struct write_span *span = &self->span[i];
-        if (span->node != node || span->until_us < from_us || span->from_us >= until_us) continue;
-        if (span->gone) return WRITES_LOST;
+        if (span->node != node || span->until_us < from_us || span->from_us >= until_us)
+            continue;
+        if (span->gone)
+            return WRITES_LOST;
         fate = WRITES_KEPT;
     }
+
     return fate;
 }
 
@@ -84,8 +104,10 @@ static struct write_span span_of(const struct event *event) {
 }
 
 static void widen(struct write_span *self, struct write_span by) {
-    if (by.from_us < self->from_us) self->from_us = by.from_us;
-    if (by.until_us > self->until_us) self->until_us = by.until_us;
+    if (by.from_us < self->from_us)
+        self->from_us = by.from_us;
+    if (by.until_us > self->until_us)
+        self->until_us = by.until_us;
 }
 
 static void add_span(struct writes *self, struct write_span added) {
@@ -96,12 +118,16 @@ static void add_span(struct writes *self, struct write_span added) {
             widen(span, added);
             return;
         }
-        if (span->until_us < oldest->until_us) oldest = span;
+
+        if (span->until_us < oldest->until_us)
+            oldest = span;
     }
+
     if (self->span_count < WRITE_SPANS_MAX) {
         self->span[self->span_count++] = added;
         return;
     }
+
     count_until(self, oldest->until_us + 1, &self->past);
     *oldest = added;
 }
@@ -111,7 +137,9 @@ void writes_event(struct writes *self, const struct event *event) {
         self->ready_us = event->t_us;
         self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
     }
-    if (event->kind == EVENT_READ) self->checked_us = event->checked_until_us;
+
+    if (event->kind == EVENT_READ)
+        self->checked_us = event->checked_until_us;
     if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
         self->asked_us = event->t_us;
     if ((event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST) ||
@@ -125,7 +153,8 @@ void writes_event(struct writes *self, const struct event *event) {
         node->acknowledged += event->write_count;
         self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
-        if (node->gone == 0) node->lost = span_of(event);
+        if (node->gone == 0)
+            node->lost = span_of(event);
         widen(&node->lost, span_of(event));
         self->gone += event->write_count;
         node->gone += event->write_count;
@@ -138,10 +167,13 @@ struct short_text short_count(uint64_t count) {
     struct short_text out;
     struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
     text_addf(&digits, "%" PRIu64, count);
+
     for (size_t i = 0; i < digits.length; i++) {
-        if (i > 0 && (digits.length - i) % 3 == 0) text_add_char(&text, ',');
+        if (i > 0 && (digits.length - i) % 3 == 0)
+            text_add_char(&text, ',');
         text_add_char(&text, digits.data[i]);
     }
+
     return out;
 }
 
@@ -156,17 +188,23 @@ struct short_text short_seconds(int64_t us) {
 static void describe_span(struct write_span span, struct text *out) {
     const struct short_text from = short_seconds(span.from_us), to = short_seconds(span.until_us);
     text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
-    if (text_equal(from.data, to.data)) text_addf(out, " at %s", from.data);
-    else text_addf(out, " from %s to %s", from.data, to.data);
+    if (text_equal(from.data, to.data))
+        text_addf(out, " at %s", from.data);
+    else
+        text_addf(out, " from %s to %s", from.data, to.data);
 }
 
 void writes_describe(const struct writes *self, struct text *out) {
     const char *before = ", written";
     text_addf(out, "%s confirmed", short_count(self->acknowledged).data);
-    if (self->gone > 0) text_addf(out, ", %s of them gone", short_count(self->gone).data);
-    else if (writes_read_back(self)) text_add(out, ", none of them gone");
+    if (self->gone > 0)
+        text_addf(out, ", %s of them gone", short_count(self->gone).data);
+    else if (writes_read_back(self))
+        text_add(out, ", none of them gone");
+
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (self->node[i].gone == 0) continue;
+        if (self->node[i].gone == 0)
+            continue;
         text_add(out, before);
         describe_span(self->node[i].lost, out);
         before = ",";
@@ -176,7 +214,8 @@ void writes_describe(const struct writes *self, struct text *out) {
 void writes_describe_event(const struct event *event, struct text *out) {
     const bool one = event->write_count == 1;
     text_addf(out, "%s confirmed write%s", short_count(event->write_count).data, one ? "" : "s");
-    if (event->kind == EVENT_LOST) text_addf(out, " %s GONE, written", one ? "is" : "are");
+    if (event->kind == EVENT_LOST)
+        text_addf(out, " %s GONE, written", one ? "is" : "are");
     describe_span(span_of(event), out);
 }
 
@@ -186,6 +225,7 @@ struct outage state_write_outage(const struct state *self, int64_t from_us, int6
 }
 
 void header_add_system(const struct trace_header *self, struct text *out) {
-    if (self->programs.system[0] == '\0') return;
+    if (self->programs.system[0] == '\0')
+        return;
     text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
 }

@@ -33,16 +33,20 @@ static bool paste_takes(struct dashboard *d, int code) {
     static bool blank; /* a line break is waiting to become a blank */
     const bool breaks = code == CODE_ENTER || code == CODE_TAB;
     const bool goes_on = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
-    if (code != CODE_PASTE_BEGIN && !goes_on) return false;
+    if (code != CODE_PASTE_BEGIN && !goes_on)
+        return false;
+
     until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
 
     /* Text goes into an open input as one line, which waits for a real Enter. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
         answer_refuse(d, "pasted text is not taken as keys; : takes a statement");
     } else if (is_text(code) && !breaks) {
-        if (blank) input_type(d, ' ');
+        if (blank)
+            input_type(d, ' ');
         input_type(d, code);
     }
+
     blank = breaks;
     return true;
 }
@@ -52,18 +56,25 @@ static void click_at(struct dashboard *d, int row, int col) {
     const int code = (int)click.number;
     for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
         const struct click near = cells_click(d->cells, row + off, col);
-        if (near.on == CLICK_EVENT) click = near;
+        if (near.on == CLICK_EVENT)
+            click = near;
     }
+
     if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
         answer_refuse(d, "%s is in the other world only", node_name((uint8_t)click.number));
         return;
     }
+
     for (int i = d->on_top_count; i >= 0; i--) {
         const struct page *page = i > 0 ? d->on_top[i - 1] : page_full(d);
-        if (page->click != NULL && page->click(d, click)) return;
+        if (page->click != NULL && page->click(d, click))
+            return;
     }
-    if (click.on == CLICK_NODE) d->selected = (uint8_t)click.number;
-    if (click.on == CLICK_TIME) timeline_go(d, click.number);
+
+    if (click.on == CLICK_NODE)
+        d->selected = (uint8_t)click.number;
+    if (click.on == CLICK_TIME)
+        timeline_go(d, click.number);
     if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells->rows - 1))
         press_key(d, keymap_find(d, code), code);
 }
@@ -78,15 +89,21 @@ static bool has_clicker(const struct dashboard *d) {
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
-    if (code != CODE_RESIZE) d->first_start = d->actions.borrowed = false;
-    if (code != CODE_RESIZE && d->seek.active) seek_stop(d, true);
+
+    if (code != CODE_RESIZE)
+        d->first_start = d->actions.borrowed = false;
+    if (code != CODE_RESIZE && d->seek.active)
+        seek_stop(d, true);
     d->changed = true;
-    if (paste_takes(d, code)) return;
+    if (paste_takes(d, code))
+        return;
 
     const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
     const struct key *key =
         is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
-    if (key == NULL || key->press != key_redraw) answer_begin(d, false);
+    if (key == NULL || key->press != key_redraw)
+        answer_begin(d, false);
+
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
@@ -96,6 +113,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
             answer_refuse(d, "Esc first, then %s", code_name(code));
         else if (!subject_info[d->view->header.subject].takes_faults)
             answer_refuse(d, "%s", dashboard_why_no_branch(d));
-        else answer_refuse(d, "no such key: ? lists them");
+        else
+            answer_refuse(d, "no such key: ? lists them");
     }
 }

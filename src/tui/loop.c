@@ -66,12 +66,15 @@ static struct {
  * It tries again while that is not read yet. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
-        if (!playhead_before_violation(d->playhead)) return;
+        if (!playhead_before_violation(d->playhead))
+            return;
         answer_with(d, "the step before things go wrong: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
         playhead_to(d->playhead, loop.opening_us);
-        if (d->reading && d->playhead->last_us <= loop.opening_us) return;
+        if (d->reading && d->playhead->last_us <= loop.opening_us)
+            return;
     }
+
     loop.opening_us = -1;
 }
 
@@ -83,11 +86,15 @@ static void take_keys(struct dashboard *d) {
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
         keys[count] = display_read();
-        if (keys[count].code == CODE_LOST) dashboard_end_by_signal(d, SIGHUP);
-        if (keys[count].code == CODE_NONE || d->over) break;
+        if (keys[count].code == CODE_LOST)
+            dashboard_end_by_signal(d, SIGHUP);
+        if (keys[count].code == CODE_NONE || d->over)
+            break;
         loop.opening_us = -1;
     }
-    for (int i = 0; i < count && !d->over; i++) dispatch_key(d, &keys[i]);
+
+    for (int i = 0; i < count && !d->over; i++)
+        dispatch_key(d, &keys[i]);
 }
 
 /* ---- frames ----------------------------------------------------------------------------- */
@@ -96,44 +103,63 @@ static void take_keys(struct dashboard *d) {
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
 
-    if (d->next->given->rows > 0) d->rows = d->next->given->rows;
-    if (d->next->given->cols > 0) d->cols = d->next->given->cols;
+    if (d->next->given->rows > 0)
+        d->rows = d->next->given->rows;
+    if (d->next->given->cols > 0)
+        d->cols = d->next->given->cols;
 
-    if (d->script_rows > 0) d->rows = d->script_rows;
-    if (d->script_cols > 0) d->cols = d->script_cols;
+    if (d->script_rows > 0)
+        d->rows = d->script_rows;
+    if (d->script_cols > 0)
+        d->cols = d->script_cols;
 }
 
 static void draw(struct dashboard *d) {
-    if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US) return;
+    if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US)
+        return;
+
     find_size(d);
     const bool caught_up = intake_second_world(d);
     screen_draw(d);
     loop.unpainted = !display_draw(d->cells, d->theme);
     d->drawn_us = clock_now_us();
-    if (loop.cast != NULL) ansi_cast_frame(loop.cast, d->cells, d->theme, d->drawn_us);
+    if (loop.cast != NULL)
+        ansi_cast_frame(loop.cast, d->cells, d->theme, d->drawn_us);
+
     d->changed = !caught_up;
 }
 
 static int64_t answer_ends_us(const struct dashboard *d) {
-    if (d->answer[0] == '\0') return TIME_NEVER;
-    if (d->answer_echo) return d->answered_us + ECHO_US;
+    if (d->answer[0] == '\0')
+        return TIME_NEVER;
+    if (d->answer_echo)
+        return d->answered_us + ECHO_US;
     return d->answered_us + (d->answer_bad ? REFUSAL_US : ANSWER_US);
 }
 
 /* Until something is due; -1: for ever, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
-    if (d->reading || d->session->engine.behind || d->seek.active) return 0;
-    if (loop.searching && !clock_is_still()) return 0;
+    if (d->reading || d->session->engine.behind || d->seek.active)
+        return 0;
+    if (loop.searching && !clock_is_still())
+        return 0;
+
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
-    if (d->changed || loop.unpainted) due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
+    if (d->changed || loop.unpainted)
+        due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
     if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
         const bool plays = !d->branch->paused && d->session->player.count > 0;
         due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
     }
-    if (d->playhead->playing) due_us = time_min(due_us, d->played_us + frame_us);
-    if (d->scripted) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
-    if (due_us == TIME_NEVER) return -1;
+
+    if (d->playhead->playing)
+        due_us = time_min(due_us, d->played_us + frame_us);
+    if (d->scripted)
+        due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
+    if (due_us == TIME_NEVER)
+        return -1;
+
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
@@ -142,11 +168,16 @@ static void turn(struct dashboard *d) {
     d->real_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();
-    if (signals.ending != 0) dashboard_end_by_signal(d, signals.ending);
-    else if (signals.stop) suspend_process(d);
-    else if (signals.continued) display_resume();
+    if (signals.ending != 0)
+        dashboard_end_by_signal(d, signals.ending);
+    else if (signals.stop)
+        suspend_process(d);
+    else if (signals.continued)
+        display_resume();
+
     d->changed |= signals.resized || signals.continued;
-    if (d->over) return;
+    if (d->over)
+        return;
 
     if (d->reading) {
         intake_events(d);
@@ -157,13 +188,19 @@ static void turn(struct dashboard *d) {
     } else if (!d->playhead->recorded) {
         intake_events(d);
     }
+
     playback_advance(d);
-    if (keys) take_keys(d);
+    if (keys)
+        take_keys(d);
     playlist_follow(d);
 
-    if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
-    if (!d->over) draw(d);
-    if (!d->seek.active) script_play(d);
+    if (d->real_us >= answer_ends_us(d))
+        answer_begin(d, false);
+    if (!d->over)
+        draw(d);
+    if (!d->seek.active)
+        script_play(d);
+
     loop.searching = !d->over && wrong_continue(d);
 }
 
@@ -180,12 +217,15 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->playhead = &d->branch->playhead;
     d->branches.count = 1;
     d->next = next;
+
     if (next->number == 1) {
         d->theme = options->has_theme ? options->theme : THEME_DARK;
-        if (options->no_color) d->theme = THEME_MONO;
+        if (options->no_color)
+            d->theme = THEME_MONO;
         d->theme_chosen = options->has_theme || d->theme == THEME_MONO;
         d->projector = options->projector;
     }
+
     d->ascii = options->ascii;
     d->readonly = options->readonly;
     d->scripted = options->keys != NULL;
@@ -200,6 +240,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         free(d->branch->command_log);
         return false;
     }
+
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
     playhead_follow(d->playhead, session);
@@ -218,19 +259,23 @@ void loop_close(struct dashboard *d) {
 static void open_logs(struct dashboard *d, int64_t at_us) {
     const int64_t incident_us = d->session->header.logs.incident_us;
     const bool asked = d->next->given->at_text != NULL;
-    while (d->reading) intake_events(d);
+    while (d->reading)
+        intake_events(d);
     playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
     dashboard_update_view(d);
-    if (asked) return;
+    if (asked)
+        return;
     if (incident_us == TIME_NEVER)
         answer_with(d, "no incident: this is the end of the logs; , steps back");
-    else answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
+    else
+        answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
 }
 
 /* Reads a trace for a moment before it is shown. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
-    while (d->reading && clock_now_us() < until_us) intake_events(d);
+    while (d->reading && clock_now_us() < until_us)
+        intake_events(d);
     loop.opening_us = at_us;
     playhead_to(d->playhead, 0);
     go_to_opening(d);
@@ -241,12 +286,19 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
-    if (!d->live && d->session->header.subject == SUBJECT_LOGS) open_logs(d, at_us);
-    else if (!d->live) open_trace(d, at_us);
-    if (d->session->err != ERR_NONE) return EXIT_HOLDS;
-    if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
+    if (!d->live && d->session->header.subject == SUBJECT_LOGS)
+        open_logs(d, at_us);
+    else if (!d->live)
+        open_trace(d, at_us);
+    if (d->session->err != ERR_NONE)
+        return EXIT_HOLDS;
+    if (signals_pending() != 0)
+        return EXIT_SIGNAL_BASE + signals_pending();
+
     const enum err err = display_open(!d->next->given->no_terminal, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
+
     dashboard_end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 
     d->ascii |= !display_is_unicode();
@@ -257,16 +309,21 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     d->changed = true;
     d->first_start = first && !d->session->recorded && !d->readonly && !d->scripted &&
                      d->session->player.count == 0;
+
     if (first && *warning != '\0') {
         answer_refuse(d, "%s", warning);
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
-    if (d->next->two_worlds && !worlds_toggle(d)) menu_worlds(d);
+
+    if (d->next->two_worlds && !worlds_toggle(d))
+        menu_worlds(d);
     actions_begin(d);
     seek_begin(d);
     draw(d);
 
-    while (!d->over) turn(d);
+    while (!d->over)
+        turn(d);
+
     /* A signal may have made a write fail before the loop saw it. */
     dashboard_end_by_signal(d, display_take_signals().ending);
     display_close();

@@ -10,7 +10,8 @@
 
 const char *reference_view_name(int i) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
-        if ((*page)->name != NULL && i-- == 0) return (*page)->name;
+        if ((*page)->name != NULL && i-- == 0)
+            return (*page)->name;
     }
     return NULL;
 }
@@ -19,8 +20,10 @@ void reference_keys(struct manual *out) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         const int count = keymap_in_help(&pages_of_ring, *page, keys);
-        if (count > 0) manual_head(out, (*page)->title);
-        for (int i = 0; i < count; i++) manual_row(out, keys[i]->label, keys[i]->help);
+        if (count > 0)
+            manual_head(out, (*page)->title);
+        for (int i = 0; i < count; i++)
+            manual_row(out, keys[i]->label, keys[i]->help);
     }
 }
 

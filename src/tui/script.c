@@ -80,7 +80,8 @@ static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least
 
 void script_help(struct manual *out) {
     manual_head(out, "FILE of --keys, one statement per line, # starts a comment");
-    for (int i = 0; i < KINDS; i++) manual_row(out, statements[i].syntax, statements[i].help);
+    for (int i = 0; i < KINDS; i++)
+        manual_row(out, statements[i].syntax, statements[i].help);
 }
 
 /* ---- parsing ---- */
@@ -93,9 +94,11 @@ static bool read_keys(struct reader *in) {
         const int code = code_by_name(word, length);
         if (code == CODE_NONE) { /* ask for each name, so that the error lists them */
             *in = before;
-            for (int i = 0; i < CODE_NAME_COUNT; i++) reader_word(in, code_names[i].name);
+            for (int i = 0; i < CODE_NAME_COUNT; i++)
+                reader_word(in, code_names[i].name);
             return reader_fail(in);
         }
+
         codes[step.keys++] = code;
     } while (reader_more(in));
     return true;
@@ -103,14 +106,18 @@ static bool read_keys(struct reader *in) {
 
 /* A quoted text or, if it may be `bare`, the rest of the line. */
 static bool read_text(struct reader *in, bool bare) {
-    if (reader_quoted(in, step.text, sizeof step.text)) return true;
+    if (reader_quoted(in, step.text, sizeof step.text))
+        return true;
     return (!in->failed && bare && reader_text(in, step.text, sizeof step.text)) || reader_fail(in);
 }
 
 static bool read_typed(struct reader *in) {
     const struct reader before = *in;
-    if (!read_text(in, step.kind == TYPE)) return false;
-    if (step.kind == PASTE) codes[step.keys++] = CODE_PASTE_BEGIN;
+    if (!read_text(in, step.kind == TYPE))
+        return false;
+    if (step.kind == PASTE)
+        codes[step.keys++] = CODE_PASTE_BEGIN;
+
     for (const char *at = step.text; *at != '\0'; at++) {
         if (*at < ' ' || *at > '~') {
             *in = before;
@@ -118,14 +125,19 @@ static bool read_typed(struct reader *in) {
         }
         codes[step.keys++] = (unsigned char)*at;
     }
-    if (step.kind == PASTE) codes[step.keys++] = CODE_PASTE_END;
+
+    if (step.kind == PASTE)
+        codes[step.keys++] = CODE_PASTE_END;
     return true;
 }
 
 static bool read_duration(struct reader *in, int64_t *us) {
     const struct reader before = *in;
-    if (!reader_duration(in, us)) return reader_fail(in);
-    if (*us > 0) return true;
+    if (!reader_duration(in, us))
+        return reader_fail(in);
+    if (*us > 0)
+        return true;
+
     *in = before;
     return reader_fail_with(in, "expected a duration above 0");
 }
@@ -135,7 +147,9 @@ static bool read_size(struct reader *in) {
     const struct reader before = *in;
     const char *word = "";
     uint64_t cols = 0, rows = 0;
-    if (reader_word(in, "own")) return true;
+    if (reader_word(in, "own"))
+        return true;
+
     const size_t length = reader_any(in, &word);
     const char *x = memchr(word, 'x', length);
     if (x != NULL && text_parse_uint(word, (size_t)(x - word), &cols) &&
@@ -145,6 +159,7 @@ static bool read_size(struct reader *in) {
         step.col = (int)cols;
         return true;
     }
+
     *in = before;
     return reader_fail_with(in, "expected COLUMNSxROWS, 1x1 to 320x110, or own");
 }
@@ -152,13 +167,18 @@ static bool read_size(struct reader *in) {
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
     step = (struct step){ 0, reader_column(in), .timeout_us = script.timeout_us };
-    while (step.kind < KINDS && !reader_word(in, statements[step.kind].word)) step.kind++;
+    while (step.kind < KINDS && !reader_word(in, statements[step.kind].word))
+        step.kind++;
+
     switch (step.kind) {
-    case KEY: return read_keys(in);
+    case KEY:
+        return read_keys(in);
     case TYPE:
-    case PASTE: return read_typed(in);
+    case PASTE:
+        return read_typed(in);
     case CLICK:
-        if (reader_starts(in, "\"")) return read_text(in, false);
+        if (reader_starts(in, "\""))
+            return read_text(in, false);
         if (!reader_int(in, "a row of the screen", 1, CELLS_ROWS_MAX, &row) ||
             !reader_int(in, "a column of the screen", 1, CELLS_COLS_MAX, &col))
             return reader_fail(in);
@@ -169,12 +189,18 @@ static bool read_statement(struct reader *in) {
     case WAIT_NOT:
         return read_text(in, false) && (!reader_more(in) || read_duration(in, &step.timeout_us));
     case SLEEP:
-    case PASS: return read_duration(in, &step.us);
-    case SCREEN: return read_text(in, true);
-    case RESIZE: return read_size(in);
-    case TIMEOUT: return read_duration(in, &script.timeout_us);
-    case QUIT: return true;
-    default: return reader_fail(in);
+    case PASS:
+        return read_duration(in, &step.us);
+    case SCREEN:
+        return read_text(in, true);
+    case RESIZE:
+        return read_size(in);
+    case TIMEOUT:
+        return read_duration(in, &script.timeout_us);
+    case QUIT:
+        return true;
+    default:
+        return reader_fail(in);
     }
 }
 
@@ -186,9 +212,12 @@ static bool read_step(void) {
         const char *line = text_next_line(&script.at, script.end, &length);
         script.line++;
         reader_init(in, line, length, NODES_MAX);
-        if (in->failed) return false;
-        if (reader_more(in)) return read_statement(in) && reader_end(in);
+        if (in->failed)
+            return false;
+        if (reader_more(in))
+            return read_statement(in) && reader_end(in);
     }
+
     return false;
 }
 
@@ -208,13 +237,18 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                     SCRIPT_BYTES_MAX - 1);
         return 1;
     }
+
     for (go_to_start(bytes, length); read_step();) {
-        if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-")) continue;
+        if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-"))
+            continue;
         *error = (struct statement_error){ 0, step.column, "the dashboard has stdout" NOT_SHARED };
         return script.line;
     }
+
     *error = script.in.error;
-    if (script.in.failed) return script.line;
+    if (script.in.failed)
+        return script.line;
+
     go_to_start(bytes, length);
     return 0;
 }
@@ -226,14 +260,17 @@ int script_load(const char *path, bool has_terminal) {
     size_t length;
     if (from_stdin && has_terminal)
         return setup_refuse("--keys -: the dashboard has stdin" NOT_SHARED);
+
     const int code = setup_read(path, bytes, sizeof bytes, &length);
     if (code != EXIT_HOLDS) {
         print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
         return code;
     }
+
     script.path = from_stdin ? "stdin" : path;
     const uint32_t line = script_parse(bytes, length, has_terminal, &error);
-    if (line != 0) print(stderr, "%s:%u:%u: %s\n", script.path, line, error.column, error.message);
+    if (line != 0)
+        print(stderr, "%s:%u:%u: %s\n", script.path, line, error.column, error.message);
     return line != 0 ? EXIT_USAGE : EXIT_HOLDS;
 }
 
@@ -244,12 +281,15 @@ static bool find_on_screen(const struct cells *cells, const char *text, struct t
     for (int row = 0; row < cells->rows; row++) {
         cells_row_text(cells, row, line, sizeof line);
         char *found = strstr(line, text);
-        if (found == NULL) continue;
+        if (found == NULL)
+            continue;
+
         *found = '\0';
         where->row = row;
         where->col = text_columns(line);
         return true;
     }
+
     return false;
 }
 
@@ -261,10 +301,13 @@ static bool write_screen(struct dashboard *d, const char *path) {
         d->over = ferror(stdout) != 0; /* output_end() says why */
         return true;
     }
+
     enum picture_format format = PICTURE_TEXT;
     picture_format(path, &format);
     FILE *file = output_new(path, true, &script.failure);
-    if (file != NULL) picture_write(d->cells, format, d->theme, file);
+    if (file != NULL)
+        picture_write(d->cells, format, d->theme, file);
+
     return output_close_new(file, path, &script.failure);
 }
 
@@ -276,35 +319,48 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     case CLICK:
     case WAIT:
     case WAIT_NOT:
-        if (d->changed) return false;
-        if (step.kind == CLICK) key.code = CODE_MOUSE;
+        if (d->changed)
+            return false;
+        if (step.kind == CLICK)
+            key.code = CODE_MOUSE;
         if (step.text[0] == '\0' ||
             find_on_screen(d->cells, step.text, &key) != (step.kind == WAIT_NOT))
             break;
-        if (real_us < step.timeout_us) return false;
+        if (real_us < step.timeout_us)
+            return false;
         err_info_describe(&script.failure, "\"%.300s\" did not %s within %s", step.text,
                           step.kind == WAIT_NOT ? "go away" : "appear",
                           short_duration(step.timeout_us).data);
         return false;
-    case SLEEP: return real_us >= step.us;
+    case SLEEP:
+        return real_us >= step.us;
     case PASS:
-        if (cluster_us >= step.us) return true;
-        if ((real_us - step.timeout_us) / 20 < step.us) return false; /* it may just run slowly */
+        if (cluster_us >= step.us)
+            return true;
+        if ((real_us - step.timeout_us) / 20 < step.us)
+            return false; /* it may just run slowly */
         err_info_describe(&script.failure,
                           "the cluster's clock did not move on by %s (is it paused?)",
                           short_duration(step.us).data);
         return false;
-    case SCREEN: return !d->changed && write_screen(d, step.text);
+    case SCREEN:
+        return !d->changed && write_screen(d, step.text);
     case RESIZE:
         d->script_rows = step.row;
         d->script_cols = step.col;
         key.code = CODE_RESIZE;
         break;
-    case QUIT: d->over = true; return false;
-    case TIMEOUT: return true;
-    default: key.code = codes[step.pressed++];
+    case QUIT:
+        d->over = true;
+        return false;
+    case TIMEOUT:
+        return true;
+    default:
+        key.code = codes[step.pressed++];
     }
-    if (key.code != CODE_NONE) dispatch_key(d, &key);
+
+    if (key.code != CODE_NONE)
+        dispatch_key(d, &key);
     return true;
 }
 
@@ -316,22 +372,31 @@ void script_play(struct dashboard *d) {
             d->over = !display_has_terminal(); /* no key would ever come */
             return;
         }
+
         if (!step.playing) {
             step.playing = true;
             step.real_us = d->real_us;
             step.cluster_us = cluster_us;
         }
-        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us)) break;
+
+        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us))
+            break;
+
         step.playing = step.pressed < step.keys;
     }
-    if (script.failure.text[0] == '\0') return;
+
+    if (script.failure.text[0] == '\0')
+        return;
+
     d->over = true; /* script_report() says why */
     d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
 void script_report(const struct dashboard *d) {
-    if (script.failure.text[0] == '\0') return;
+    if (script.failure.text[0] == '\0')
+        return;
     print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
           step.kind == SCREEN ? "" : "; the screen shows:");
-    if (step.kind != SCREEN) picture_write(d->cells, PICTURE_TEXT, d->theme, stderr);
+    if (step.kind != SCREEN)
+        picture_write(d->cells, PICTURE_TEXT, d->theme, stderr);
 }

@@ -56,7 +56,8 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     if (text_equal(word, "back")) {
         int64_t t_us = 0;
         size_t count = 0;
-        if (!actions_read_moment(d, in, &t_us, &count)) return false;
+        if (!actions_read_moment(d, in, &t_us, &count))
+            return false;
         past_go_to_event(d, t_us, count);
     } else if (text_equal(word, "view")) {
         for (int i = 0; pages_of_ring.pages[i] != NULL; i++) {
@@ -82,18 +83,25 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         if (!press_enter_on_detour(d))
             return reader_fail_with(in, "there is no lesson to return to");
     } else if (text_equal(word, "play")) {
-        if (!reader_text(in, rest, TYPED_BYTES)) return reader_fail(in);
-        if (!library_play(d, rest)) return reader_fail_with(in, d->answer);
+        if (!reader_text(in, rest, TYPED_BYTES))
+            return reader_fail(in);
+        if (!library_play(d, rest))
+            return reader_fail_with(in, d->answer);
     } else if (text_equal(word, "stop")) {
         library_stop(d);
     } else { /* beside */
         struct settings over;
         struct statement_error error;
-        if (reader_word(in, "off")) worlds_close(d);
-        else if (!reader_text(in, rest, sizeof rest)) return reader_fail(in);
-        else if (!second_parse(&over, rest, &error)) return reader_fail_with(in, error.message);
-        else if (!worlds_choose(d, &over)) return reader_fail_with(in, d->answer);
+        if (reader_word(in, "off"))
+            worlds_close(d);
+        else if (!reader_text(in, rest, sizeof rest))
+            return reader_fail(in);
+        else if (!second_parse(&over, rest, &error))
+            return reader_fail_with(in, error.message);
+        else if (!worlds_choose(d, &over))
+            return reader_fail_with(in, d->answer);
     }
+
     return true;
 }
 
@@ -107,7 +115,8 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     static struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement statement;
     struct statement_error error;
-    if (!statement_read(in, &statement)) return false;
+    if (!statement_read(in, &statement))
+        return false;
     if (!statement_check(&statement, d->view->nodes, &error) ||
         !statement_suits(&statement, &d->view->header, &error))
         return reader_fail_with(in, error.message);
@@ -120,29 +129,38 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(&statement, &whom, commands);
-    if (count == 0) return reader_fail_with(in, "it matches no node at that time");
+    if (count == 0)
+        return reader_fail_with(in, "it matches no node at that time");
     if (batch_count + count > COMMAND_LOG_REPAIRS_MAX)
         return reader_fail_with(in, "too much for one instant: give it a time");
-    for (int i = 0; i < count; i++) batch[batch_count++] = commands[i];
+
+    for (int i = 0; i < count; i++)
+        batch[batch_count++] = commands[i];
     return true;
 }
 
 static bool do_line(struct dashboard *d, struct reader *in) {
     static const char *const words[] = { "back",   "view", "branch", "press",
                                          "return", "play", "stop",   "beside" };
-    if (!reader_more(in)) return !in->failed;
+    if (!reader_more(in))
+        return !in->failed;
+
     for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (!reader_is(in, words[i])) continue;
+        if (!reader_is(in, words[i]))
+            continue;
         return submit_batch(d, in) && reader_word(in, words[i]) && do_word(d, words[i], in) &&
                reader_end(in);
     }
+
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
-            if (!reader_is(in, *word)) continue;
+            if (!reader_is(in, *word))
+                continue;
             return submit_batch(d, in) && reader_word(in, *word) &&
                    (*page)->read_link(d, *word, in) && reader_end(in);
         }
     }
+
     return do_statement(d, in);
 }
 
@@ -151,10 +169,15 @@ static bool do_line(struct dashboard *d, struct reader *in) {
 static bool must_wait(struct dashboard *d, struct reader *in) {
     struct duration time;
     bool relative;
-    if (!reader_starts(in, "0123456789+.")) return false;
-    if (!reader_time(in, &time, &relative)) return reader_fail(in);
+    if (!reader_starts(in, "0123456789+."))
+        return false;
+    if (!reader_time(in, &time, &relative))
+        return reader_fail(in);
+
     d->seek.timed = !d->seek.timed;
-    if (!d->seek.timed || !submit_batch(d, in)) return false;
+    if (!d->seek.timed || !submit_batch(d, in))
+        return false;
+
     d->seek.to_us =
         (relative ? d->present_us : 0) + timers_duration_us(&d->view->header.elect.timers, time);
     return d->seek.to_us >= d->present_us ||
@@ -167,11 +190,15 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
 static void apply_view(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
     uint8_t node = given->mark != NULL ? 0 : d->selected;
-    if (given->has_node) node = given->node;
+    if (given->has_node)
+        node = given->node;
 
-    if (node < d->view->nodes) d->selected = node;
-    else answer_refuse(d, "--node: there is no node %s", node_name(node));
-    if (given->view != NULL) page_open_named(d, given->view);
+    if (node < d->view->nodes)
+        d->selected = node;
+    else
+        answer_refuse(d, "--node: there is no node %s", node_name(node));
+    if (given->view != NULL)
+        page_open_named(d, given->view);
 }
 
 void seek_stop(struct dashboard *d, bool pause) {
@@ -192,12 +219,17 @@ static void do_instant(struct dashboard *d) {
         struct text text = text_in(line, sizeof line);
         const char *next = scenario_next_line(d->seek.rest, d->seek.end, &text);
         reader_init(&in, line, text.length, d->view->nodes);
-        if (text.cut) reader_fail_with(&in, "the line is too long");
-        if (must_wait(d, &in)) return;
+        if (text.cut)
+            reader_fail_with(&in, "the line is too long");
+        if (must_wait(d, &in))
+            return;
+
         d->seek.lines++;
         d->seek.rest = next;
     } while (do_line(d, &in) && *d->seek.rest != '\0');
-    if (submit_batch(d, &in) && !in.failed) return;
+    if (submit_batch(d, &in) && !in.failed)
+        return;
+
     seek_stop(d, true);
     answer_refuse(d, "stopped at line %d of --do: %s", d->seek.lines, in.error.message);
     d->answered_us += ERROR_US;
@@ -205,11 +237,14 @@ static void do_instant(struct dashboard *d) {
 
 static void step(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
-    if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(d->playhead);
+    if (d->seek.timed || d->seek.to_us > d->present_us)
+        playhead_now(d->playhead);
     intake_events(d);
     playlist_follow(d);
-    if (d->ended) seek_stop(d, true);
-    if (d->ended || !d->up_to_date) return;
+    if (d->ended)
+        seek_stop(d, true);
+    if (d->ended || !d->up_to_date)
+        return;
 
     const int64_t at_us = given->at_text != NULL ? given->at_us : d->now_us;
     d->seek.to_us = 0; /* stay at the present, of whichever branch */
@@ -220,8 +255,11 @@ static void step(struct dashboard *d) {
     } else {
         if (at_us != d->now_us)
             past_go_to_event(d, at_us, history_until(&d->playhead->history, at_us));
+
         seek_stop(d, given->at_text != NULL);
-        if (given->mark == NULL || text_equal(given->mark, link_mark(d).data)) return;
+        if (given->mark == NULL || text_equal(given->mark, link_mark(d).data))
+            return;
+
         answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
         d->answered_us += ERROR_US;
     }
@@ -229,7 +267,8 @@ static void step(struct dashboard *d) {
 
 void seek_continue(struct dashboard *d) {
     const int64_t until_us = clock_now_us() + TURN_US;
-    for (int i = 0; i < TURN_STEPS && d->seek.active && clock_now_us() < until_us; i++) step(d);
+    for (int i = 0; i < TURN_STEPS && d->seek.active && clock_now_us() < until_us; i++)
+        step(d);
     if (d->seek.active)
         answer_with(d, "on the way to the moment that was asked for; any key stops here");
 }
@@ -238,10 +277,13 @@ void seek_begin(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
     const bool first = d->next->number == 1;
     if (!first || !tui_options_name_moment(given)) {
-        if (d->live) intake_events(d);
-        if (first) apply_view(d);
+        if (d->live)
+            intake_events(d);
+        if (first)
+            apply_view(d);
         return;
     }
+
     const char *lines = given->do_lines != NULL ? given->do_lines : "";
     d->seek = (struct seek){ .active = true, .rest = lines, .end = scenario_line_end(lines) };
     d->actions.borrowed = true;

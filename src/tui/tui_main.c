@@ -49,7 +49,8 @@ static struct cast cast;
 static bool reads_stdin(const struct tui_options *options) {
     for (int i = 0; options->recorded && i < options->source_count; i++) {
         const char *path = options->sources[i];
-        if (text_equal(path, "-") || text_equal(path, "/dev/stdin")) return true;
+        if (text_equal(path, "-") || text_equal(path, "/dev/stdin"))
+            return true;
     }
     return false;
 }
@@ -63,9 +64,12 @@ static int refuse_without_terminal(const struct tui_options *options, const char
         err_info_describe(&info, "--follow needs a terminal, but %s is not one", stream);
         return setup_fail(ERR_NO_TERMINAL, &info);
     }
+
     if (options->recorded) {
         const enum err err = trace_source_take(&recording, &options->recording, &info);
-        if (err != ERR_NONE) return setup_fail(err, &info);
+        if (err != ERR_NONE)
+            return setup_fail(err, &info);
+
         trace_source_close(&recording);
         text_add(&instead, "replay --headless");
         for (int i = 0; i < options->source_count; i++)
@@ -73,6 +77,7 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     } else {
         text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
     }
+
     err_info_describe(&info,
                       "the dashboard needs a terminal, but %s is not one\n"
                       "            headless: ringleader %s",
@@ -83,12 +88,17 @@ static int refuse_without_terminal(const struct tui_options *options, const char
 /* For the first run; a later one reports this on the screen. */
 static int check_beside(const struct trace_header *first) {
     struct err_info why;
-    if (next.number > 1 || next.given->beside == NULL) return EXIT_HOLDS;
-    if (first->subject == SUBJECT_LOGS) return setup_refuse("--beside: logs cannot be simulated");
+    if (next.number > 1 || next.given->beside == NULL)
+        return EXIT_HOLDS;
+    if (first->subject == SUBJECT_LOGS)
+        return setup_refuse("--beside: logs cannot be simulated");
     if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
+
     struct second_run *trial = second_open(first, &next.second, &why);
-    if (trial == NULL) return setup_refuse("--beside: %s", why.text);
+    if (trial == NULL)
+        return setup_refuse("--beside: %s", why.text);
+
     second_close(trial);
     return EXIT_HOLDS;
 }
@@ -110,10 +120,14 @@ static int open_outputs(const struct tui_options *options) {
 
     if (trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
-        if (file == NULL) return setup_fail(ERR_WRITE, &info);
+        if (file == NULL)
+            return setup_fail(ERR_WRITE, &info);
         session_write(&session, file);
     }
-    if (record == NULL) return EXIT_HOLDS;
+
+    if (record == NULL)
+        return EXIT_HOLDS;
+
     cast.file = output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
     return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
 }
@@ -128,10 +142,14 @@ static int show_session(const char *warning) {
     if (code == EXIT_HOLDS)
         code = setup_fail(
             trace_source_moment(&session.header, "at", options->at_text, &at_us, &info), &info);
-    if (code == EXIT_HOLDS) code = open_outputs(options);
-    if (code != EXIT_HOLDS) return code;
+    if (code == EXIT_HOLDS)
+        code = open_outputs(options);
+    if (code != EXIT_HOLDS)
+        return code;
 
-    if (!loop_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    if (!loop_open(&dashboard, &session, &next))
+        return setup_fail(ERR_NO_MEMORY, NULL);
+
     code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
     loop_close(&dashboard);
     return code;
@@ -147,16 +165,21 @@ static int show_run(const struct scenario *scenario, const char *warning) {
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     diagnostics_print(&next.wrong); /* only warnings are left */
-    if (!replay || follows) signals_install();
+    if (!replay || follows)
+        signals_install();
+
     /* Without a terminal only threads and growing logs need real time. */
     if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
         clock_still();
-    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    if (session_open(&session, &opening) != ERR_NONE)
+        return setup_fail(session.err, &session.info);
 
     const int shown = show_session(warning);
     session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = setup_fail(session_close(&session), &session.info);
-    if (shown != EXIT_HOLDS) return shown;
+    if (shown != EXIT_HOLDS)
+        return shown;
+
     return given->strict && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED : closed;
 }
 
@@ -169,16 +192,21 @@ int tui_main(const struct tui_options *options) {
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (no_terminal && keys == NULL)
         return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
+
     int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
 
     static struct tui_options with_config;
     char warning[ANSWER_BYTES] = "";
     with_config = *options;
-    if (keys == NULL) config_read(&with_config, warning); /* a script must always do the same */
+    if (keys == NULL)
+        config_read(&with_config, warning); /* a script must always do the same */
     progress_read(&with_config);
 
-    if (code == EXIT_HOLDS) code = next_first(&next, &with_config);
-    if (code == EXIT_HOLDS) code = notes_open(&with_config);
+    if (code == EXIT_HOLDS)
+        code = next_first(&next, &with_config);
+    if (code == EXIT_HOLDS)
+        code = notes_open(&with_config);
+
     for (bool goes_on = code == EXIT_HOLDS; goes_on;) {
         struct scenario *scenario = next.scenario;
         next.scenario = NULL;
@@ -188,6 +216,7 @@ int tui_main(const struct tui_options *options) {
         code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
         goes_on = next.begins && shown <= EXIT_VIOLATED; /* even after a violation with --strict */
     }
+
     free(next.scenario);
     link_print(stdout);
     if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
@@ -195,6 +224,7 @@ int tui_main(const struct tui_options *options) {
         const enum err err = output_close(cast.file, options->record, &info);
         code = exit_code_worse(code, setup_fail(err, &info));
     }
+
     return no_terminal ? output_end(code) : code;
 }
 
@@ -204,22 +234,30 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     int64_t at_us = options->at_text != NULL ? options->at_us : TIME_NEVER;
     const enum err err =
         trace_source_moment(&session.header, "at", options->at_text, &at_us, &session.info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     d->playhead->history.bytes_max = SIZE_MAX;
-    while (d->reading) intake_events(d);
-    if (session.err != ERR_NONE) return session.err;
+    while (d->reading)
+        intake_events(d);
+    if (session.err != ERR_NONE)
+        return session.err;
     if (d->playhead->folds.no_memory)
         return err_describe(&session.info, ERR_NO_MEMORY, "out of memory");
-    if (session.info.text[0] != '\0') print(errors, "ringleader: %s\n", session.info.text);
+    if (session.info.text[0] != '\0')
+        print(errors, "ringleader: %s\n", session.info.text);
 
     const int64_t last_us = d->playhead->last_us;
-    if (at_us == TIME_NEVER) at_us = last_us;
+    if (at_us == TIME_NEVER)
+        at_us = last_us;
     past_go_to(d, trace_source_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);
     d->rows = options->rows > 0 ? options->rows : 24;
     d->cols = options->cols > 0 ? options->cols : 80;
-    if (options->view != NULL) page_open_named(d, options->view);
+    if (options->view != NULL)
+        page_open_named(d, options->view);
+
     screen_draw(d);
     picture_write(d->cells, format, d->theme, out);
     return ERR_NONE;
@@ -230,8 +268,11 @@ int tui_snapshot(const struct tui_options *options, enum picture_format format, 
     const struct session_options opening = { .recording = &options->recording,
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
-    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
-    if (!loop_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    if (session_open(&session, &opening) != ERR_NONE)
+        return setup_fail(session.err, &session.info);
+    if (!loop_open(&dashboard, &session, &next))
+        return setup_fail(ERR_NO_MEMORY, NULL);
+
     const enum err err = write_snapshot(&dashboard, options, format, out, errors);
     loop_close(&dashboard);
     session_close(&session);
@@ -239,7 +280,8 @@ int tui_snapshot(const struct tui_options *options, enum picture_format format, 
 }
 
 void tui_restore_terminal(void) {
-    if (!IN_BROWSER) tty_restore();
+    if (!IN_BROWSER)
+        tty_restore();
 }
 
 struct dashboard *tui_dashboard(void) {

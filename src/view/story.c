@@ -48,9 +48,12 @@ static struct story_step *find(struct story *self, enum story_kind kind, uint8_t
                                bool recent) {
     for (int i = self->count - 1; i >= 0; i--) {
         struct story_step *step = &self->step[i];
-        if (step->kind == kind && step->node == node) return step;
-        if (recent && story_step_is_cause(step)) break;
+        if (step->kind == kind && step->node == node)
+            return step;
+        if (recent && story_step_is_cause(step))
+            break;
     }
+
     return NULL;
 }
 
@@ -96,8 +99,10 @@ struct story_step *story_add(struct story *self, const struct state *state, enum
         self->over = false;
         self->count = 0;
         self->began_us = began_earlier ? self->early_loss.t_us : t_us;
-        if (began_earlier) append(self, self->early_loss);
+        if (began_earlier)
+            append(self, self->early_loss);
     }
+
     return append(self, new_step(state, kind, t_us, node));
 }
 
@@ -120,7 +125,8 @@ static struct story_step *add_or_repeat(struct story *self, const struct state *
 static void extend(struct story *self, const struct state *state, enum story_kind kind,
                    uint8_t node) {
     for (int i = self->count - 1; i >= 0 && !self->over; i--) {
-        if (self->step[i].kind != kind || !set_has(self->step[i].who, node)) continue;
+        if (self->step[i].kind != kind || !set_has(self->step[i].who, node))
+            continue;
         self->step[i].last = state->events;
         return;
     }
@@ -131,8 +137,10 @@ static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
         const enum story_kind kind = self->step[i].kind;
         const bool repairs = kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
-        if (kinds[kind].is_cause && !(harmful && repairs)) return self->step[i].last_us;
+        if (kinds[kind].is_cause && !(harmful && repairs))
+            return self->step[i].last_us;
     }
+
     return TIME_PAST;
 }
 
@@ -147,14 +155,17 @@ static bool is_led(const struct state *state, uint8_t node, int64_t t_us) {
 static void add_cause(struct story *self, const struct state *before, const struct event *event,
                       enum story_kind kind) {
     struct story_step *step = newest(self, kind), *first = &self->step[0];
+
     /* The common start is one step, whatever programs say in between. */
     if (kind == STORY_START && !self->over && first->kind == kind && first->t_us == event->t_us)
         step = first;
     step = step != NULL ? story_repeat(step, before, event->t_us)
                         : story_add(self, before, kind, event->t_us, event->node);
     step->who = set_with(step->who, event->node);
+
     const uint32_t term = before->node[event->node].lease_term;
-    if (term != 0 && state_leads(before, event->node, event->t_us)) step->term = term;
+    if (term != 0 && state_leads(before, event->node, event->t_us))
+        step->term = term;
 }
 
 /* A program's exit comes as an ERROR and as a STOP, in either order.  The two are one step. */
@@ -163,7 +174,8 @@ static void add_end(struct story *self, const struct state *before, const struct
     struct story_step *other = newest(self, stop ? STORY_ENDED : STORY_KILL);
     if (other != NULL && other->last_us == event->t_us && set_has(other->who, event->node))
         other->kind = STORY_ENDED;
-    else add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
+    else
+        add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
 }
 
 static void on_command(struct story *self, const struct state *before, const struct event *event) {
@@ -175,11 +187,14 @@ static void on_command(struct story *self, const struct state *before, const str
     const bool fault =
         !cut && (command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
     const bool ends_fault = fault && command_amount(command) == 0;
-    if (!(cut || disk || fault) || state_reflects(before, command)) return;
-    if (ends_fault && self->over) return; /* the fault did no harm */
+    if (!(cut || disk || fault) || state_reflects(before, command))
+        return;
+    if (ends_fault && self->over)
+        return; /* the fault did no harm */
 
     enum story_kind kind = STORY_FAULT;
-    if (cut) kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
+    if (cut)
+        kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
     struct story_step *step = newest(self, kind);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
         story_repeat(step, before, event->t_us);
@@ -191,12 +206,16 @@ static void on_command(struct story *self, const struct state *before, const str
         step->from = command->from;
         step->to = command->to;
     }
+
     step->who = set_or(step->who, command->who);
-    if (cut) step->side_count = cuts_sides(&cuts, step->side);
-    else if (disk) step->disk_hangs = command->hangs;
+    if (cut)
+        step->side_count = cuts_sides(&cuts, step->side);
+    else if (disk)
+        step->disk_hangs = command->hangs;
     else if (command_info[command->kind].shape == SHAPE_DURATION)
         step->delay_us = command->delay_us;
-    else step->ppm = command_amount(command);
+    else
+        step->ppm = command_amount(command);
 }
 
 /* ---- effects ---- */
@@ -204,40 +223,55 @@ static void on_command(struct story *self, const struct state *before, const str
 static void add_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
     const struct story_step *known = find(self, STORY_LAPSE, node, true);
-    if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node))) return;
-    if (known != NULL && (term == 0 || known->term == term)) return;
+    if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node)))
+        return;
+    if (known != NULL && (term == 0 || known->term == term))
+        return;
+
     story_add(self, state, STORY_LAPSE, t_us, node)->term = term;
 }
 
 /* A heartbeat has not reached a majority, or will not. */
 static void on_drop(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->origin;
-    if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes) return;
-    if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled) return;
+    if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes)
+        return;
+    if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled)
+        return;
+
     const bool failed = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
     if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
         return;
 
-    if (!self->over) add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
-    else if (self->early_loss.times > 0) story_repeat(&self->early_loss, before, event->t_us);
-    else self->early_loss = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
+    if (!self->over)
+        add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
+    else if (self->early_loss.times > 0)
+        story_repeat(&self->early_loss, before, event->t_us);
+    else
+        self->early_loss = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
 }
 
 /* Simultaneous candidates are one step, and so is a node that stands again. */
 static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
-    if (self->over || is_led(before, event->node, event->t_us)) return;
+    if (self->over || is_led(before, event->node, event->t_us))
+        return;
     if (!state_reaches_quorum(before, event->node) &&
         state_is_quorum(before, state_connected(before)))
         return;
+
     for (int i = self->count - 1; i >= 0 && !story_step_is_cause(&self->step[i]); i--) {
         struct story_step *step = &self->step[i];
         const bool again = set_has(step->who, event->node);
-        if (step->kind != STORY_PRE_VOTE || (!again && i < self->count - 1)) continue;
-        if (again) story_repeat(step, before, event->t_us);
+        if (step->kind != STORY_PRE_VOTE || (!again && i < self->count - 1))
+            continue;
+        if (again)
+            story_repeat(step, before, event->t_us);
+
         step->who = set_with(step->who, event->node);
         step->last = before->events;
         return;
     }
+
     story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
 }
 
@@ -247,7 +281,9 @@ static void on_role(struct story *self, const struct state *before, const struct
         extend(self, before, STORY_PRE_VOTE, node);
         add_or_repeat(self, before, STORY_ASK, event->t_us, node)->term = event->term;
     }
-    if (event->role != ROLE_FOLLOWER) return;
+
+    if (event->role != ROLE_FOLLOWER)
+        return;
     if (event->why == WHY_RESIGNED) {
         add_cause(self, before, event, STORY_RESIGN);
     } else if (event->why == WHY_NEVER_LED && !self->over) {
@@ -255,9 +291,11 @@ static void on_role(struct story *self, const struct state *before, const struct
         add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node)->term = event->term;
     } else if (event->why == WHY_LEASE_ENDED) {
         /* Its own clock may end the lease before the cluster's does. */
-        if (state_leads(before, node, event->t_us)) add_lapse(self, before, node, event->t_us);
+        if (state_leads(before, node, event->t_us))
+            add_lapse(self, before, node, event->t_us);
         struct story_step *lapse = self->over ? NULL : find(self, STORY_LAPSE, node, true);
-        if (lapse != NULL) lapse->last = before->events;
+        if (lapse != NULL)
+            lapse->last = before->events;
     }
 }
 
@@ -266,7 +304,9 @@ static void on_program_role(struct story *self, const struct state *before,
     const uint8_t node = event->node;
     if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over)
         story_add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
-    if (event->role != ROLE_CANDIDATE) return;
+    if (event->role != ROLE_CANDIDATE)
+        return;
+
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
     if (self->over && !is_led(before, node, event->t_us) &&
         !set_is_empty(state_leaders(before, event->t_us)))
@@ -287,18 +327,23 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
         lead->votes = state_votes(before, event->votes);
     }
-    if (lead != NULL) lead->term = event->term;
+
+    if (lead != NULL)
+        lead->term = event->term;
 }
 
 /* A node finds the leader: a SIGN of the built-in election, or a program's FOLLOW. */
 static void on_follow(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->leader;
-    if (self->over || leader == event->node || leader >= before->elect.nodes) return;
-    if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader) return;
+    if (self->over || leader == event->node || leader >= before->elect.nodes)
+        return;
+    if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader)
+        return;
     if (event->kind == EVENT_VOTE &&
         (!state_leads(before, leader, event->t_us) ||
          state_acknowledged(before, event->node, event->t_us) == leader))
         return;
+
     struct story_step *step = add_or_repeat(self, before, STORY_FOLLOW, event->t_us, leader);
     step->who = set_with(set_without(step->who, leader), event->node);
 }
@@ -310,6 +355,7 @@ static struct story_step *add_damage(struct story *self, const struct state *bef
     struct story_step *step = find(self, kind, node, false);
     if (step != NULL && step->property == event->property)
         return story_repeat(step, before, event->t_us);
+
     step = append(self, new_step(before, kind, event->t_us, node));
     step->property = event->property;
     return step;
@@ -318,7 +364,8 @@ static struct story_step *add_damage(struct story *self, const struct state *bef
 static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                             int64_t now_us) {
     struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
-    if (step != NULL && set_count(leaders) <= set_count(step->who)) return;
+    if (step != NULL && set_count(leaders) <= set_count(step->who))
+        return;
     if (step == NULL || now_us - step->t_us > state->elect.timers.promise_us)
         step = story_add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
     step->who = leaders;
@@ -328,11 +375,14 @@ static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct node_set leaders = state_leaders(before, event->t_us);
     const uint8_t property = event->property;
+
     /* N1 and W1 have steps of their own, from the ERROR and the LOST. */
-    if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT) return;
+    if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
+        return;
     if (property == PROPERTY_S2 && leaders_conflict(leaders))
         add_two_leaders(self, before, leaders, event->t_us);
-    else add_damage(self, before, event, STORY_VIOLATION);
+    else
+        add_damage(self, before, event, STORY_VIOLATION);
 }
 
 /* ---- what time alone does ---- */
@@ -340,22 +390,32 @@ static void on_violation(struct story *self, const struct state *before,
 /* A promise has ended, so the node can be elected, or vote for a node that can. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const struct state_node *n = &state->node[node];
-    if (self->over || !n->live || n->stalled || n->voted == node || n->voted == NODE_NONE) return;
+    if (self->over || !n->live || n->stalled || n->voted == node || n->voted == NODE_NONE)
+        return;
+
     for (const struct story_step *step = self->step; step < self->step + self->count; step++) {
-        if (step->kind == STORY_FREE && step->node == n->voted && step->term == n->term) return;
+        if (step->kind == STORY_FREE && step->node == n->voted && step->term == n->term)
+            return;
     }
+
     if (state_reaches_quorum(state, node) && !is_led(state, node, t_us))
         story_add(self, state, STORY_FREE, t_us, n->voted)->term = n->term;
 }
 
 /* Once until the next leader: no side has a majority. */
 static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
-    if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us) return;
+    if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us)
+        return;
+
     for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
-        if (self->step[i].kind == STORY_STUCK) return;
+        if (self->step[i].kind == STORY_STUCK)
+            return;
     }
+
     const struct node_set largest = state_connected(state);
-    if (!set_is_empty(largest) && state_is_quorum(state, largest)) return;
+    if (!set_is_empty(largest) && state_is_quorum(state, largest))
+        return;
+
     const int64_t since_us = self->step[self->count - 1].last_us;
     story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->largest_side = set_count(largest);
 }
@@ -368,16 +428,21 @@ static bool is_steady_program(const struct story *self, const struct state *stat
     const int64_t caused_us = last_cause_us(self, false);
     const int64_t since_us = time_max(caused_us, state->availability.since_us);
     const struct node_set awake = state_awake(state), side = state_component(state, leader);
-    if (state->node[leader].stalled || !set_is_empty(state->hung_disks)) return false;
+    if (state->node[leader].stalled || !set_is_empty(state->hung_disks))
+        return false;
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(side, i) && state->node[i].role == ROLE_CANDIDATE) return false;
+        if (set_has(side, i) && state->node[i].role == ROLE_CANDIDATE)
+            return false;
     }
+
     if (subject_info[state->subject]
             .runs_in_real_time) { /* it may take a failover's time (P) to notice a fault */
         return writes_ready(&state->writes) && !cuts_any(&state->cuts) &&
                (caused_us < state->writes.ready_us ||
                 now_us >= time_plus(since_us, state->elect.timers.promise_us));
     }
+
     return (set_equal(side, awake) && state_agreed(state, awake, now_us) == leader) ||
            now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
 }
@@ -388,18 +453,23 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
                       int64_t now_us) {
     if (!subject_info[state->subject].has_known_rules)
         return is_steady_program(self, state, leader, now_us);
+
     /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
                   own_us = state->elect.timers.lease_us;
     const int64_t lease_us =
         own_us / rate_ppm * PPM_PER_ONE + own_us % rate_ppm * PPM_PER_ONE / rate_ppm;
     const int64_t sent_us = state->node[leader].lease_us - lease_us;
-    if (sent_us < last_cause_us(self, true)) return false;
+    if (sent_us < last_cause_us(self, true))
+        return false;
 
     const struct node_set side = state_component(state, leader);
     const bool agreed = state_agreed(state, side, now_us) == leader;
+
     /* Without a quorum each side has a leader of its own. */
-    if (state->elect.policy == QUORUM_NONE) return agreed && set_equal(side, state_awake(state));
+    if (state->elect.policy == QUORUM_NONE)
+        return agreed && set_equal(side, state_awake(state));
+
     const struct story_step *lead = find(self, STORY_LEAD, leader, true);
     const int64_t since_us = lead != NULL ? lead->t_us : last_cause_us(self, false);
     return agreed || sent_us > since_us + state->elect.timers.promise_us;
@@ -414,26 +484,33 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
                        now_us - state->availability.since_us > POLL_US;
     if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
         add_two_leaders(self, state, leaders, now_us);
-    if (self->over) return;
-    if (count == 0) add_stuck(self, state, now_us);
-    if (count != 1 || !is_steady(self, state, leader, now_us)) return;
+    if (self->over)
+        return;
+    if (count == 0)
+        add_stuck(self, state, now_us);
+    if (count != 1 || !is_steady(self, state, leader, now_us))
+        return;
 
     /* The story ends with the leader, apart from any damage. */
     const struct story_step *last = &self->step[self->count - 1];
     while (last > self->step && (last->kind == STORY_REFUSED || last->kind == STORY_LOST ||
                                  last->kind == STORY_VIOLATION))
         last--;
+
     if ((last->kind != STORY_LEAD && last->kind != STORY_FOLLOW) || last->node != leader) {
         struct story_step *step = story_add(self, state, STORY_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
         step->votes = state_votes(state, state->node[leader].votes);
     }
+
     self->over = true;
     self->early_loss.times = 0;
 }
 
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
-    if (subject_info[state->subject].has_log_events) return;
+    if (subject_info[state->subject].has_log_events)
+        return;
+
     int64_t t_us = state->now_us;
     settle(self, state, t_us);
     while ((t_us = state_next_change(state, t_us)) <= now_us && t_us != TIME_NEVER) {
@@ -441,12 +518,17 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
             if (state->node[i].led && state->node[i].lease_us == t_us)
                 add_lapse(self, state, i, t_us);
         }
+
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            if (state->node[i].promise_us == t_us) add_free(self, state, i, t_us);
+            if (state->node[i].promise_us == t_us)
+                add_free(self, state, i, t_us);
         }
+
         settle(self, state, t_us);
     }
-    if (now_us > state->now_us) settle(self, state, now_us);
+
+    if (now_us > state->now_us)
+        settle(self, state, now_us);
 }
 
 void story_event(struct story *self, const struct state *before, const struct event *event) {
@@ -455,43 +537,67 @@ void story_event(struct story *self, const struct state *before, const struct ev
         story_logged(self, before, event);
         return;
     }
+
     /* An instant is complete when time moves on, and before a command. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
         story_time(self, before, event->t_us);
-    if (event->kind == EVENT_COMMAND) on_command(self, before, event);
-    if (event->kind == EVENT_DROP) on_drop(self, before, event);
-    if (event->kind == EVENT_VIOLATION) on_violation(self, before, event);
-    if (event->node >= before->elect.nodes) return;
+    if (event->kind == EVENT_COMMAND)
+        on_command(self, before, event);
+    if (event->kind == EVENT_DROP)
+        on_drop(self, before, event);
+    if (event->kind == EVENT_VIOLATION)
+        on_violation(self, before, event);
+    if (event->node >= before->elect.nodes)
+        return;
 
     switch (event->kind) {
     case EVENT_START:
         add_cause(self, before, event, event->revived ? STORY_REVIVE : STORY_START);
         break;
-    case EVENT_STOP: add_end(self, before, event); break;
+    case EVENT_STOP:
+        add_end(self, before, event);
+        break;
     case EVENT_ERROR:
-        if (event->ended) add_end(self, before, event);
-        else add_cause(self, before, event, STORY_ERROR);
+        if (event->ended)
+            add_end(self, before, event);
+        else
+            add_cause(self, before, event, STORY_ERROR);
         break;
     case EVENT_HANG:
-    case EVENT_STALL: add_cause(self, before, event, STORY_STALL); break;
-    case EVENT_WAKE: add_cause(self, before, event, STORY_WAKE); break;
-    case EVENT_PRE_VOTE: on_pre_vote(self, before, event); break;
-    case EVENT_ROLE:
-        if (reports_roles) on_program_role(self, before, event);
-        else on_role(self, before, event);
+    case EVENT_STALL:
+        add_cause(self, before, event, STORY_STALL);
         break;
-    case EVENT_LEASE: on_lease(self, before, event); break;
-    case EVENT_VOTE: on_follow(self, before, event); break;
+    case EVENT_WAKE:
+        add_cause(self, before, event, STORY_WAKE);
+        break;
+    case EVENT_PRE_VOTE:
+        on_pre_vote(self, before, event);
+        break;
+    case EVENT_ROLE:
+        if (reports_roles)
+            on_program_role(self, before, event);
+        else
+            on_role(self, before, event);
+        break;
+    case EVENT_LEASE:
+        on_lease(self, before, event);
+        break;
+    case EVENT_VOTE:
+        on_follow(self, before, event);
+        break;
     case EVENT_FOLLOW:
-        if (reports_roles) on_follow(self, before, event);
+        if (reports_roles)
+            on_follow(self, before, event);
         break;
     case EVENT_LOST:
         add_damage(self, before, event, STORY_LOST)->lost_writes += event->write_count;
         break;
     case EVENT_WRITE:
-        if (!event->accepted) add_damage(self, before, event, STORY_REFUSED);
+        if (!event->accepted)
+            add_damage(self, before, event, STORY_REFUSED);
         break;
-    default: break;
+    default:
+        break;
     }
 }
 
@@ -503,10 +609,14 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
     const uint8_t count = set_count(step->who);
     for (const char *at = sentence; *at != '\0'; at++) {
         if (*at == '@') {
-            if (count == step->nodes) text_add(out, "all");
-            else if (count > (brief ? 5 : 4)) text_addf(out, "%u", count);
-            else if (brief) text_add(out, short_letters(step->who).data);
-            else if (!set_is_empty(step->who)) text_add(out, short_names(step->who).data);
+            if (count == step->nodes)
+                text_add(out, "all");
+            else if (count > (brief ? 5 : 4))
+                text_addf(out, "%u", count);
+            else if (brief)
+                text_add(out, short_letters(step->who).data);
+            else if (!set_is_empty(step->who))
+                text_add(out, short_names(step->who).data);
         } else if (*at == '$') {
             text_add(out, node_name(step->node));
         } else if (*at == '*') {
@@ -538,15 +648,18 @@ static void describe_fault(const struct story_step *step, struct text *out) {
     const uint8_t count = set_count(step->who);
     if (command->shape == SHAPE_DISK) {
         const char *verb = step->disk_hangs ? "hang" : "work";
-        if (count == 1) text_addf(out, "%s's disk %ss", short_set(step->who).data, verb);
-        else text_addf(out, "%u disks %s", count, verb);
+        if (count == 1)
+            text_addf(out, "%s's disk %ss", short_set(step->who).data, verb);
+        else
+            text_addf(out, "%u disks %s", count, verb);
     } else if (command->shape == SHAPE_DURATION ? step->delay_us == 0 : step->ppm == 0) {
         text_addf(out, "no more %s", command->word);
     } else if (command->shape == SHAPE_DURATION) {
         text_addf(out, "%s %s", command->word, short_time(step->delay_us).data);
     } else if (command->shape == SHAPE_DRIFT) {
         text_addf(out, "%s ", command->word);
-        if (count == 1) text_addf(out, "%s ", short_set(step->who).data);
+        if (count == 1)
+            text_addf(out, "%s ", short_set(step->who).data);
         text_add_int(out, step->ppm);
     } else {
         text_addf(out, "%s %s%%", command->word, short_decimal(step->ppm, PPM_PER_ONE / 100).data);
@@ -559,28 +672,39 @@ static void describe_details(const struct story_step *step, struct text *out) {
     switch (step->kind) {
     case STORY_KILL:
     case STORY_STALL:
-        if (step->term != 0 && step->times == 1) expand(": it led*", step, false, out);
+        if (step->term != 0 && step->times == 1)
+            expand(": it led*", step, false, out);
         break;
-    case STORY_HEARTBEAT: text_add(out, step->need > 1 ? " finds no majority" : " is lost"); break;
+    case STORY_HEARTBEAT:
+        text_add(out, step->need > 1 ? " finds no majority" : " is lost");
+        break;
     case STORY_STUCK:
-        if (step->largest_side == 0) text_add(out, "node is running");
-        else text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
+        if (step->largest_side == 0)
+            text_add(out, "node is running");
+        else
+            text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
         break;
     case STORY_PRE_VOTE:
         text_add(out, step->times <= count ? " for election" : " again and again");
         break;
     case STORY_ASK:
-        if (step->need > 1) text_addf(out, ": it needs %u of %u", step->need, step->voters);
-        else if (step->need == 1) text_add(out, " that it leads");
-        else if (step->term != TERM_NONE && count == 1) expand(" in*", step, false, out);
+        if (step->need > 1)
+            text_addf(out, ": it needs %u of %u", step->need, step->voters);
+        else if (step->need == 1)
+            text_add(out, " that it leads");
+        else if (step->term != TERM_NONE && count == 1)
+            expand(" in*", step, false, out);
         break;
     case STORY_LEAD:
     case STORY_STILL_LEAD:
         if (step->need > 1 && step->term < 100)
             text_addf(out, " with %u of %u votes", step->votes, step->voters);
         break;
-    case STORY_VIOLATION: text_addf(out, " (%s)", property_info[step->property].name); break;
-    default: break;
+    case STORY_VIOLATION:
+        text_addf(out, " (%s)", property_info[step->property].name);
+        break;
+    default:
+        break;
     }
 }
 
@@ -589,31 +713,47 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);
     expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
+
     switch (step->kind) {
-    case STORY_CUT: describe_cut(step, out); break;
-    case STORY_FAULT: describe_fault(step, out); break;
+    case STORY_CUT:
+        describe_cut(step, out);
+        break;
+    case STORY_FAULT:
+        describe_fault(step, out);
+        break;
     case STORY_ASK:
-        if (step->need == 0) expand("@ {is a candidate|want to lead}", step, brief, out);
-        else expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
+        if (step->need == 0)
+            expand("@ {is a candidate|want to lead}", step, brief, out);
+        else
+            expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
         break;
     case STORY_TWO_LEADERS:
-        if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
+        if (brief)
+            text_add(out, count > 2 ? "several leaders" : "two leaders");
         break;
     case STORY_LOST:
         text_addf(out, "%s write%s gone", short_count(step->lost_writes).data,
                   plural(step->lost_writes));
         break;
-    case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
-    case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
-    default: break;
+    case STORY_VIOLATION:
+        text_add(out, property_info[step->property].breach);
+        break;
+    case STORY_LOGGED:
+        text_addf(out, "event %lu", (unsigned long)step->first + 1);
+        break;
+    default:
+        break;
     }
-    if (!brief) describe_details(step, out);
+
+    if (!brief)
+        describe_details(step, out);
 }
 
 void story_logged(struct story *self, const struct state *before, const struct event *event) {
     enum { CALM_US = 5000000, QUIET_US = 60000000 };
     const enum logged_weight weight = logged_weight(event);
-    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY) return;
+    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY)
+        return;
 
     /* A new incident begins after a calm time with one leader, or after a long silence. */
     const int64_t gap_us = self->count > 0 ? event->t_us - self->step[self->count - 1].last_us : 0;
@@ -623,13 +763,16 @@ void story_logged(struct story *self, const struct state *before, const struct e
 
     for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
         struct story_step *step = &self->step[i];
-        if (step->weight == WEIGHT_MARK) break;
+        if (step->weight == WEIGHT_MARK)
+            break;
         if (step->logged_kind != event->logged.what || step->node != event->node ||
             step->other_member != event->other_member)
             continue;
+
         story_repeat(step, before, event->t_us);
         return;
     }
+
     struct story_step *step = story_add(self, before, STORY_LOGGED, event->t_us, event->node);
     step->logged_kind = event->logged.what;
     step->weight = (uint8_t)weight;

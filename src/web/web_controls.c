@@ -96,10 +96,15 @@ struct shown {
 /* Step, resume and revive replace the kill button only if the run is stuck without them. */
 static bool is_called_for(const struct dashboard *d, int code) {
     const struct state *state = d->view->state;
-    if (page_on_top(d) != &main_page) return true;
-    if (code == '.') return d->lesson.holds && !d->playhead->past;
-    if (code == ' ') return d->branch->paused || d->playhead->past;
-    if (code != 'r') return true;
+    if (page_on_top(d) != &main_page)
+        return true;
+    if (code == '.')
+        return d->lesson.holds && !d->playhead->past;
+    if (code == ' ')
+        return d->branch->paused || d->playhead->past;
+    if (code != 'r')
+        return true;
+
     return state_leader(state, d->now_us) == NODE_NONE &&
            !state_is_quorum(state, state_connected(state));
 }
@@ -109,33 +114,44 @@ static struct shown button_for(const struct dashboard *d, int code, const char *
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     bool useful = false;
-    if (key == NULL) return (struct shown){ code, "", false };
+    if (key == NULL)
+        return (struct shown){ code, "", false };
+
     for (int i = 0; i < count && !useful; i++) {
         if (strcmp(keys[i]->label, key->label) != 0 || keymap_if_useful(d, keys[i]) == CODE_NONE)
             continue;
         key = keys[i];
         useful = true;
     }
-    if (word == NULL) word = key->word != NULL ? key->word : "";
+
+    if (word == NULL)
+        word = key->word != NULL ? key->word : "";
     return (struct shown){ code, word, useful && is_called_for(d, code) };
 }
 
 static void place_buttons(const struct dashboard *d, struct shown shown[PLACES]) {
     const struct page *page = page_on_top(d);
     bool placed = false;
-    for (int i = 0; i < PLACES; i++) shown[i] = (struct shown){ CODE_NONE, "", false };
+    for (int i = 0; i < PLACES; i++)
+        shown[i] = (struct shown){ CODE_NONE, "", false };
+
     for (size_t i = 0; i < COUNT_OF(buttons); i++) {
         struct shown *place = &shown[buttons[i].place];
-        if (buttons[i].page != page || place->useful) continue;
+        if (buttons[i].page != page || place->useful)
+            continue;
         *place = button_for(d, buttons[i].code, buttons[i].word);
         placed = true;
     }
+
     for (int i = 0; !placed && page->keys != NULL && i < PLACES - 1; i++) {
         int codes[KEY_CODES_MAX];
-        if (page->keys[i].label == NULL || key_codes(&page->keys[i], codes) == 0) break;
+        if (page->keys[i].label == NULL || key_codes(&page->keys[i], codes) == 0)
+            break;
         shown[i] = button_for(d, codes[0], NULL);
     }
-    if (shown[PLACES - 1].code == CODE_NONE) shown[PLACES - 1] = button_for(d, CODE_ESC, NULL);
+
+    if (shown[PLACES - 1].code == CODE_NONE)
+        shown[PLACES - 1] = button_for(d, CODE_ESC, NULL);
 }
 
 /* The key whose word begins what a lesson asks for, as r for "revive A". */
@@ -147,6 +163,7 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
         if (code != CODE_NONE && keys[i]->word != NULL && text_starts(request, keys[i]->word))
             return (struct shown){ code, keys[i]->word, true };
     }
+
     return (struct shown){ CODE_NONE, "", false };
 }
 
@@ -154,16 +171,27 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
-    if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d))) return;
+    if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d)))
+        return;
+
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
-    if (!player_page(&d->session->player, d->present_us, &page)) return;
-    if (lesson_off_track(d, &off_track)) return;
+    if (!player_page(&d->session->player, d->present_us, &page))
+        return;
+    if (lesson_off_track(d, &off_track))
+        return;
+
     struct shown asked = { CODE_NONE, "press", true };
-    if (page.wants == PAGE_COMMAND) asked = button_for_request(d, page.text);
-    if (page.wants == PAGE_KEY) asked.code = code_by_name(page.text, strlen(page.text));
+    if (page.wants == PAGE_COMMAND)
+        asked = button_for_request(d, page.text);
+    if (page.wants == PAGE_KEY)
+        asked.code = code_by_name(page.text, strlen(page.text));
+
     bool is_there = asked.code == CODE_NONE;
-    for (int i = 0; i < PLACES; i++) is_there |= shown[i].code == asked.code;
-    if (!is_there) shown[0] = asked;
+    for (int i = 0; i < PLACES; i++)
+        is_there |= shown[i].code == asked.code;
+    if (!is_there)
+        shown[0] = asked;
+
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
     for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
         shown[i] = (struct shown){ '1' + i, "answer", true };
@@ -177,18 +205,26 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
         key_playlist,
         key_notes,
     };
-    if (key->word == NULL && key->help == NULL) return false;
+    if (key->word == NULL && key->help == NULL)
+        return false;
     if (key->press == press_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
         key == &input_keys[0] || key == &input_keys[1])
         return false;
+
     for (size_t i = 0; i < COUNT_OF(of_lessons); i++) {
-        if (key->press == of_lessons[i] && d->session->player.count == 0) return false;
+        if (key->press == of_lessons[i] && d->session->player.count == 0)
+            return false;
     }
-    if (keymap_if_useful(d, key) != CODE_NONE) return true;
+
+    if (keymap_if_useful(d, key) != CODE_NONE)
+        return true;
+
     /* In the past a footer names only the keys of time.  But a finger has no other way to a fault
      * there, and so to a branch: they are asked for as if this moment were the present. */
     const bool acts = (key->flags & KEY_ACTS) != 0 || key == &prompt_page.key;
-    if (!d->playhead->past || !acts || dashboard_why_not_act(d) != NULL) return false;
+    if (!d->playhead->past || !acts || dashboard_why_not_act(d) != NULL)
+        return false;
+
     d->playhead->past = false;
     const bool useful = keymap_if_useful(d, key) != CODE_NONE;
     d->playhead->past = true;
@@ -202,6 +238,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
     place_buttons(d, shown);
     follow_lesson(d, shown);
     writer_begin(json, "buttons", '[');
+
     for (int i = 0; i < PLACES; i++) {
         writer_begin(json, NULL, '[');
         writer_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code) : "");
@@ -209,32 +246,42 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         writer_put(json, NULL, shown[i].useful);
         writer_end(json);
     }
+
     writer_end(json);
     const bool covered = d->on_top_count > 0;
     writer_put(json, "course", covered ? "" : "L");
     writer_put(json, "link", covered ? "" : "w");
     writer_begin(json, "more", '[');
+
     for (int i = 0; i < count; i++) {
         const char *word = keys[i]->word != NULL ? keys[i]->word : "";
-        if (!is_listed(d, keys[i])) continue;
+        if (!is_listed(d, keys[i]))
+            continue;
+
         writer_begin(json, NULL, '[');
 
         /* The keys in its label; nodes are chosen by a click. */
         const char *at = keys[i]->label;
-        if (strcmp(at, "1-9") == 0) at = "1 2 3";
-        if (strcmp(at, "arrows") == 0) at = keys[i]->also;
+        if (strcmp(at, "1-9") == 0)
+            at = "1 2 3";
+        if (strcmp(at, "arrows") == 0)
+            at = keys[i]->also;
+
         writer_begin(json, NULL, '[');
         for (; *at != '\0'; at += strspn(at, " ")) {
             const size_t length = strcspn(at, " ");
             const int code = code_by_name(at, length);
-            if (code != CODE_NONE) writer_put(json, NULL, code_name(code));
+            if (code != CODE_NONE)
+                writer_put(json, NULL, code_name(code));
             at += length;
         }
+
         writer_end(json);
         writer_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
         writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
         writer_end(json);
     }
+
     writer_end(json);
 }
 
@@ -249,11 +296,14 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
         const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
         const uint32_t rune = cell->rune;
         gap |= at % cells->cols == 0;
+
         if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {
             gap = true;
             continue;
         }
-        if (gap && out->length > 0) text_add_char(out, ' ');
+
+        if (gap && out->length > 0)
+            text_add_char(out, ' ');
         cell_add_text(cell, out);
         gap = false;
     }
@@ -266,12 +316,16 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     struct node_set unreached = SET_EMPTY;
     text_addf(out, "%s: %s, term %u", node_name(node),
               status_word(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
-    if (leader != NODE_NONE && leader != node) text_addf(out, ", follows %s", node_name(leader));
+    if (leader != NODE_NONE && leader != node)
+        text_addf(out, ", follows %s", node_name(leader));
+
     for (uint8_t other = 0; other < d->view->nodes; other++) {
         if (other != node && !cuts_reach(&state->cuts, node, other))
             unreached = set_with(unreached, other);
     }
-    if (!set_is_empty(unreached)) text_addf(out, ", does not reach %s", short_set(unreached).data);
+
+    if (!set_is_empty(unreached))
+        text_addf(out, ", does not reach %s", short_set(unreached).data);
     text_add(out, ". ");
 }
 
@@ -280,8 +334,11 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
     screen_layout(d, &layout);
-    if (layout.too_small) return;
-    if (search_lies_on(d, &menu_page)) page = &menu_page;
+    if (layout.too_small)
+        return;
+    if (search_lies_on(d, &menu_page))
+        page = &menu_page;
+
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -289,12 +346,15 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &help_page) {
         add_rows(d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page == &main_page) {
-        if (d->playhead->past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
-        else if (d->branch->paused) text_add(out, "The clock stands. ");
+        if (d->playhead->past)
+            text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
+        else if (d->branch->paused)
+            text_add(out, "The clock stands. ");
         text_add(out, "Selected is ");
         describe_node(d, d->selected, out);
     } else if (page == &beliefs_page) {
-        for (uint8_t node = 0; node < d->view->nodes; node++) describe_node(d, node, out);
+        for (uint8_t node = 0; node < d->view->nodes; node++)
+            describe_node(d, node, out);
         text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
                   node_name(beliefs_cursor));
     } else if (page == &prompt_page) {
@@ -320,14 +380,18 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
     if (!dashboard_shows_lesson(d) || !player_page(&d->session->player, d->present_us, &page))
         return;
-    for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
+
+    for (int i = 0; i < page.line_count; i++)
+        text_addf(&words, "%s ", page.line[i]);
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.data);
+
     const bool off_track = lesson_pane_describe_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
-    if (off_track || !by_itself) writer_put(json, NULL, wants.data);
+    if (off_track || !by_itself)
+        writer_put(json, NULL, wants.data);
 }
 
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
@@ -337,6 +401,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
         struct text text = text_in(opened, sizeof opened);
         describe_opened(d, &text);
     }
+
     writer_begin(json, "says", '[');
     writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
@@ -345,5 +410,6 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     write_story(&story, "", json);
     if (d->second != NULL)
         write_story(&second_view(d->second, d->now_us)->story, "in the second world ", json);
+
     writer_end(json);
 }

@@ -33,7 +33,8 @@
 /* ---- a screen as JSON, for assets/web/page.js ------------------------------------------------ */
 
 static bool is_foreign(const struct cells *cells, int row, int col) {
-    if (col >= cells->cols) return false;
+    if (col >= cells->cols)
+        return false;
     const struct cell *cell = &cells->cell[row][col];
     return cell_is_foreign(cell) || (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
 }
@@ -42,12 +43,16 @@ static bool is_foreign(const struct cells *cells, int row, int col) {
  * words stay together, so that the browser can join and order their letters. */
 static bool continues_piece(const struct cells *cells, int row, int first, int col) {
     const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
-    if (b->rune == RUNE_RIGHT_HALF) return true;
+    if (b->rune == RUNE_RIGHT_HALF)
+        return true;
     if (cell_look(a) != cell_look(b) || (cells->under[row][first].on != CLICK_NOTHING) !=
                                             (cells->under[row][col].on != CLICK_NOTHING))
         return false;
-    if (is_foreign(cells, row, first)) return is_foreign(cells, row, col + (b->rune == ' '));
-    if (a->rune < 0x80) return b->rune < 0x80 && b->mark[0] == 0;
+    if (is_foreign(cells, row, first))
+        return is_foreign(cells, row, col + (b->rune == ' '));
+    if (a->rune < 0x80)
+        return b->rune < 0x80 && b->mark[0] == 0;
+
     return a->rune == b->rune && b->mark[0] == 0 && picture_stroke(a->rune) != NULL;
 }
 
@@ -57,13 +62,17 @@ static int write_piece(struct writer *json, const struct cells *cells, int row, 
     struct text text = text_in(buffer, sizeof buffer);
     const struct cell *line = cells->cell[row];
     int col = first;
-    do cell_add_text(&line[col++], &text);
+    do
+        cell_add_text(&line[col++], &text);
     while (col < cells->cols && continues_piece(cells, row, first, col));
+
     writer_begin(json, NULL, '[');
     writer_put(json, NULL, buffer);
     writer_put(json, NULL, cell_look(&line[first]));
     writer_put(json, NULL, (cells->under[row][first].on != CLICK_NOTHING) ? 1 : 0);
-    if (is_foreign(cells, row, first)) writer_put(json, NULL, col - first);
+    if (is_foreign(cells, row, first))
+        writer_put(json, NULL, col - first);
+
     writer_end(json);
     return col;
 }
@@ -90,14 +99,18 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     screen_layout(d, &layout);
     writer_begin(&json, NULL, '{');
     writer_begin(&json, "lines", '[');
+
     for (int row = 0; row < cells->rows; row++) {
         writer_begin(&json, NULL, '[');
-        for (int col = 0; col < cells->cols;) col = write_piece(&json, cells, row, col);
+        for (int col = 0; col < cells->cols;)
+            col = write_piece(&json, cells, row, col);
         writer_end(&json);
     }
+
     writer_end(&json);
     if (themed) {
         writer_begin(&json, "looks", '[');
+
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
             const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
@@ -106,22 +119,28 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
             writer_put(&json, NULL, look.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
             writer_end(&json);
         }
+
         writer_end(&json);
         writer_put(&json, "keyLook", 2 * STYLE_KEY);
         enum { LINES_FIRST = 0x2500, LINES_END = 0x25a0 }; /* Unicode's box drawing and blocks */
         writer_begin(&json, "strokes", '{');
+
         for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
             const struct picture_stroke *stroke = picture_stroke(rune);
             struct text name = text_local(CELL_BYTES + 1);
-            if (stroke == NULL) continue;
+            if (stroke == NULL)
+                continue;
+
             cell_add_text(&(struct cell){ .rune = rune }, &name);
             writer_begin(&json, name.data, '[');
             writer_put(&json, NULL, stroke->width);
             writer_put(&json, NULL, stroke->path);
             writer_end(&json);
         }
+
         writer_end(&json);
     }
+
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
     writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
@@ -170,11 +189,16 @@ void display_size(int *rows, int *cols) {
 
 /* Uses the browser's theme until the user chooses one. */
 static void follow_theme(struct dashboard *d) {
-    if (d->theme_chosen) return;
+    if (d->theme_chosen)
+        return;
+
     const bool light = prefers("light");
-    if (prefers("forced")) d->theme = THEME_MONO;
-    else if (prefers("contrast")) d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;
-    else d->theme = light ? THEME_LIGHT : THEME_DARK;
+    if (prefers("forced"))
+        d->theme = THEME_MONO;
+    else if (prefers("contrast"))
+        d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;
+    else
+        d->theme = light ? THEME_LIGHT : THEME_DARK;
 }
 
 static uint32_t mix(uint32_t hash, uint32_t value) {
@@ -185,11 +209,13 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
     struct story story = view->story;
     story_time(&story, view->state, now_us);
     hash = mix(mix(hash, (uint32_t)story.began_us), (uint32_t)story.count);
+
     for (uint8_t i = 0; i < view->nodes; i++) {
         const struct state_node *node = &view->state->node[i];
         hash = mix(mix(hash, state_status(view->state, i, now_us)), node->term);
         hash = mix(mix(hash, node->voted), node->follows);
     }
+
     return hash;
 }
 
@@ -198,7 +224,8 @@ static uint32_t news_hash(const struct dashboard *d) {
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
     hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
-    if (d->second == NULL) return hash;
+    if (d->second == NULL)
+        return hash;
     return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
 }
 
@@ -210,20 +237,28 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     } sent = { .theme = THEME_COUNT };
     struct dashboard *d = tui_dashboard();
     REQUIRE(cells == d->cells);
+
     const uint32_t news = news_hash(d);
     const bool only_moves = !keyed && !dashboard_time_is_stopped(d) && news == sent.news;
-    if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
+    if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US)
+        return true;
+
     follow_theme(d);
 
     char *json = NULL;
     size_t length = 0;
     FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
-    if (out == NULL) return false;
+    if (out == NULL)
+        return false;
+
     frame_write(d, keyed, d->theme != sent.theme, out);
     const bool whole = fclose(out) == 0;
-    if (whole) page_frame(json, length);
+    if (whole)
+        page_frame(json, length);
     free(json);
-    if (!whole) return false;
+    if (!whole)
+        return false;
+
     sent = (struct sent){ d->theme, news, d->real_us };
     keyed = false;
     return true;
@@ -237,9 +272,12 @@ bool display_wait(int ms) {
 struct term_key display_read(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];
-    if (!page_key(name, sizeof name, &key.row, &key.col)) return key;
+    if (!page_key(name, sizeof name, &key.row, &key.col))
+        return key;
+
     key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
-    if (key.code == CODE_NONE) key.code = CODE_OTHER;
+    if (key.code == CODE_NONE)
+        key.code = CODE_OTHER;
     keyed = true;
     return key;
 }

@@ -37,7 +37,8 @@ int main(int argc, char **argv) {
             return setup_refuse("the browser version has no `%s`; " PAGE_ADVICE, names[i]);
     }
     const enum err err = options_parse(&options, argc, argv, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
@@ -45,8 +46,10 @@ int main(int argc, char **argv) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= 1u << SETTING_ENGINE;
     }
-    if (command == &cmd_replay) programs_instead(options.settings.programs.command);
-    if (command != &cmd_tui && command != &cmd_replay) return output_end(command->main(&options));
+    if (command == &cmd_replay)
+        programs_instead(options.settings.programs.command);
+    if (command != &cmd_tui && command != &cmd_replay)
+        return output_end(command->main(&options));
 
     /* The dashboard waits, so it must not be called through a pointer: see page.h. */
     const struct tui_options asked = options_tui(&options);

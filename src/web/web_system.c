@@ -43,8 +43,10 @@ int64_t sys_real_ns(void) {
 }
 
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
-    for (unsigned i = 0; i < count; i++) fds[i].revents = 0;
-    if (timeout_ns > 0) waited_ns += timeout_ns;
+    for (unsigned i = 0; i < count; i++)
+        fds[i].revents = 0;
+    if (timeout_ns > 0)
+        waited_ns += timeout_ns;
     return true;
 }
 
@@ -111,7 +113,8 @@ const int gallery_count = 1 + GALLERY_HIDDEN;
 struct launcher programs_launcher;
 
 enum err programs_find(const char *command, struct err_info *info) {
-    if (page_has_program(command, strlen(command))) return ERR_NONE;
+    if (page_has_program(command, strlen(command)))
+        return ERR_NONE;
     return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
 
@@ -154,7 +157,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
 }
 
 void process_kill(struct process *self) {
-    if (self->pid != 0) page_program_end(self->pid);
+    if (self->pid != 0)
+        page_program_end(self->pid);
     self->pid = 0;
     self->output.begin = self->output.end = 0;
 }
@@ -176,25 +180,36 @@ void process_freeze(struct process *self, bool frozen) {
 /* If the program fails, `output` keeps the reason, with a NUL. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *output = &self->output;
-    if (self->pid == 0) return true;
+    if (self->pid == 0)
+        return true;
+
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
-    if (answered < 0 || output->begin == output->end) output->begin = output->end = 0;
+    if (answered < 0 || output->begin == output->end)
+        output->begin = output->end = 0;
     self->no_memory |= !buffer_reserve(output, bytes + 1);
-    if (self->no_memory) return false;
+    if (self->no_memory)
+        return false;
+
     page_program_hear(self->pid, output->data + output->end, bytes);
     output->end += bytes;
     output->data[output->end] = '\0';
-    if (answered < 0) process_kill(self);
+    if (answered < 0)
+        process_kill(self);
+
     return true;
 }
 
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
-    if (self->pid == 0) return PROCESS_ENDED;
+    if (self->pid == 0)
+        return PROCESS_ENDED;
+
     const size_t rest = output->end - output->begin;
     const char *end = rest > 0 ? memchr(output->data + output->begin, '\n', rest) : NULL;
-    if (end == NULL) return PROCESS_NOTHING;
+    if (end == NULL)
+        return PROCESS_NOTHING;
+
     *line = output->data + output->begin;
     *length = (size_t)(end - *line);
     output->begin += *length + 1;
@@ -236,19 +251,23 @@ size_t ZSTD_compress(void *out, size_t room, const void *data, size_t bytes, int
     uint8_t *to = out;
     while (from < end) {
         uint8_t zeros = 0;
-        for (; from < end && zeros < RUN_MAX && *from == 0; from++) zeros++;
+        for (; from < end && zeros < RUN_MAX && *from == 0; from++)
+            zeros++;
+
         /* A single zero among others costs less than a new pair. */
         const size_t rest = (size_t)(end - from);
         size_t others = 0;
         while (others < rest && others < RUN_MAX &&
                (from[others] != 0 || (others + 1 < rest && from[others + 1] != 0)))
             others++;
+
         *to++ = zeros;
         *to++ = (uint8_t)others;
         memcpy(to, from, others);
         to += others;
         from += others;
     }
+
     return (size_t)(to - (uint8_t *)out);
 }
 
@@ -257,11 +276,14 @@ size_t ZSTD_decompress(void *out, size_t room, const void *data, size_t bytes) {
     uint8_t *to = out, *const last = to + room;
     while (from < end) {
         const size_t zeros = from[0], others = from[1];
-        if ((size_t)(last - to) < zeros + others) return 0;
+        if ((size_t)(last - to) < zeros + others)
+            return 0;
+
         memset(to, 0, zeros);
         memcpy(to + zeros, from + 2, others);
         to += zeros + others;
         from += 2 + others;
     }
+
     return (size_t)(to - (uint8_t *)out);
 }

@@ -202,8 +202,10 @@ static const struct explanation *look_up(const struct decision *d, const struct 
         return &by_reason[why];
     }
 
-    if (heartbeat) why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
-    else why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE, out);
+    if (heartbeat)
+        why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
+    else
+        why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE, out);
     return &by_message[d->token.kind][own];
 }
 
@@ -214,9 +216,11 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     const struct state_node *n = &state->node[node];
     const char *name = node_name(node), *whom = n->voted == node ? "itself" : node_name(n->voted);
     const int64_t left_us = time_minus(n->promise_us, now_us);
+
     /* the rule that its last promise came from: a revival, or a vote */
     enum rule rule = n->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
-    if (n->heartbeat_us == TIME_PAST) rule = RULE_ABSTAIN;
+    if (n->heartbeat_us == TIME_PAST)
+        rule = RULE_ABSTAIN;
 
     if (n->promise_us == TIME_PAST || n->voted == NODE_NONE)
         return why_phrase("free to vote: %s has promised nobody its vote", name);
@@ -232,6 +236,7 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     if (rule_broken(state->elect.broken, rule))
         return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                           whom, rule_table[rule].name);
+
     return why_phrase("free to vote: %s's promise to %s ended %s", name, whom,
                       words_ago(-left_us).data);
 }
@@ -250,17 +255,28 @@ struct phrase decision_quorum_guard(const struct state *state, enum message_kind
 static bool is_true(const struct decision *d, enum guard guard) {
     const struct token *token = &d->token;
     switch (guard) {
-    case IS_FOLLOWER: return d->n->role == ROLE_FOLLOWER;
-    case IS_FREE: return d->n->promise_us <= d->t_us;
-    case HAS_QUORUM: return state_is_quorum(d->state, token->votes);
-    case IS_BETTER: return token->origin < d->node;
-    case HAS_VOTED: return d->n->voted == token->origin;
-    case TERM_HIGHER: return token->term > d->n->term;
-    case IS_LEADING: return d->n->role != ROLE_FOLLOWER;
-    case IN_TERM: return token->term == d->n->term;
-    case IN_TIME: return time_minus(d->t_us, token->sent_us) < d->timers->lease_us;
-    case PROMISE_COVERED: return d->n->term <= token->term;
-    default: UNREACHABLE(); /* the reason decides all others */
+    case IS_FOLLOWER:
+        return d->n->role == ROLE_FOLLOWER;
+    case IS_FREE:
+        return d->n->promise_us <= d->t_us;
+    case HAS_QUORUM:
+        return state_is_quorum(d->state, token->votes);
+    case IS_BETTER:
+        return token->origin < d->node;
+    case HAS_VOTED:
+        return d->n->voted == token->origin;
+    case TERM_HIGHER:
+        return token->term > d->n->term;
+    case IS_LEADING:
+        return d->n->role != ROLE_FOLLOWER;
+    case IN_TERM:
+        return token->term == d->n->term;
+    case IN_TIME:
+        return time_minus(d->t_us, token->sent_us) < d->timers->lease_us;
+    case PROMISE_COVERED:
+        return d->n->term <= token->term;
+    default:
+        UNREACHABLE(); /* the reason decides all others */
     }
 }
 
@@ -268,13 +284,20 @@ static bool is_true(const struct decision *d, enum guard guard) {
 static enum rule rule_of(const struct decision *d, enum guard guard) {
     const bool candidacy = d->token.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
-    case IS_FREE: return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
-    case HAS_QUORUM: return candidacy ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
-    case IS_BETTER: return RULE_EXTINCTION;
-    case IN_TERM: return RULE_RETURNED_TERM;
-    case IN_TIME: return RULE_LEASE_FROM_SEND;
-    case PROMISE_COVERED: return RULE_RELEASE_TERM;
-    default: return RULE_COUNT;
+    case IS_FREE:
+        return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
+    case HAS_QUORUM:
+        return candidacy ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
+    case IS_BETTER:
+        return RULE_EXTINCTION;
+    case IN_TERM:
+        return RULE_RETURNED_TERM;
+    case IN_TIME:
+        return RULE_LEASE_FROM_SEND;
+    case PROMISE_COVERED:
+        return RULE_RELEASE_TERM;
+    default:
+        return RULE_COUNT;
     }
 }
 
@@ -285,6 +308,7 @@ static struct phrase voting_guard(const struct decision *d, enum guard guard, bo
     const char *role = n->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
     const bool directly = state_pre_votes_directly(d->state, d->node);
     const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
+
     switch (guard) {
     case IS_FOLLOWER:
         return why_phrase("a follower: %s %s", d->name,
@@ -298,12 +322,14 @@ static struct phrase voting_guard(const struct decision *d, enum guard guard, bo
     case HAS_WAITED:
         if (n->gave_up)
             return why_phrase("it has let others try: until its promise to itself would be over");
-        if (n->tried_us == TIME_PAST) return NO_PHRASE;
+        if (n->tried_us == TIME_PAST)
+            return NO_PHRASE;
         return why_phrase("E has passed since it or a better node stood: that was %s, E = %s",
                           words_ago(time_minus(d->t_us, n->tried_us)).data,
                           short_time(d->timers->pre_vote_interval_us).data);
     case HAS_TURN:
-        if (d->node == 0) return NO_PHRASE;
+        if (d->node == 0)
+            return NO_PHRASE;
         return why_phrase("its turn: as node number %u it has waited %s longer", d->node,
                           short_time(d->node * turn_us).data);
     case RING_ELECTED:
@@ -328,6 +354,7 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
     const struct token *token = &d->token;
     const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
     const struct short_text lease = short_time(d->timers->lease_us);
+
     switch (guard) {
     case IS_LEADING:
         return why_phrase("leading, or asking for votes: %s %s", d->name,
@@ -337,7 +364,8 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
     case TERM_UNUSED:
         return why_phrase("a new term: another node was granted %u or a later one", token->term);
     case IN_TIME:
-        if (!token->known || token->sent_us == TIME_PAST) return NO_PHRASE;
+        if (!token->known || token->sent_us == TIME_PAST)
+            return NO_PHRASE;
         return why_phrase("less than L since it was sent: that was %s, L = %s",
                           words_ago(time_minus(d->t_us, token->sent_us)).data, lease.data);
     case IS_NEWEST:
@@ -357,11 +385,13 @@ static struct phrase leading_guard(const struct decision *d, enum guard guard, b
         return why_phrase("a quorum voted around the ring: not for the last heartbeat of %s",
                           d->name);
     case LEASE_OVER:
-        if (n->lease_us == TIME_PAST) return why_phrase("its lease is over: it had none");
+        if (n->lease_us == TIME_PAST)
+            return why_phrase("its lease is over: it had none");
         return why_phrase("its lease is over: it ran out %s",
                           words_ago(time_minus(d->t_us, n->lease_us)).data);
     case LEASE_RENEWED:
-        if (n->lease_us == TIME_PAST) return NO_PHRASE;
+        if (n->lease_us == TIME_PAST)
+            return NO_PHRASE;
         return why_phrase("renewed in time: the last renewal was %s",
                           words_ago(time_minus(d->t_us, n->leased_us)).data);
     case TIMED_OUT:
@@ -382,18 +412,24 @@ static void describe_clause(const struct decision *d, struct clause clause, stru
     const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
     const bool held = clause.outcome == LOOK || skipped ? is_true(d, guard) : clause.outcome == YES;
     struct phrase words = NO_PHRASE;
-    if (guard == IS_FREE) words = decision_free_guard(d->state, d->node, d->t_us, held);
-    else if (guard >= IS_LEADING) words = leading_guard(d, guard, held);
-    else if (guard != HAS_QUORUM) words = voting_guard(d, guard, held);
-    else if (d->token.known) words = decision_quorum_guard(d->state, d->token.kind, d->token.votes);
-    if (why_phrase_is_empty(&words)) return;
+    if (guard == IS_FREE)
+        words = decision_free_guard(d->state, d->node, d->t_us, held);
+    else if (guard >= IS_LEADING)
+        words = leading_guard(d, guard, held);
+    else if (guard != HAS_QUORUM)
+        words = voting_guard(d, guard, held);
+    else if (d->token.known)
+        words = decision_quorum_guard(d->state, d->token.kind, d->token.votes);
+    if (why_phrase_is_empty(&words))
+        return;
 
     const bool holds = held || (guard == HAS_QUORUM && d->state->elect.policy == QUORUM_NONE);
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     why_guard(out, holds, "%s", words.data);
     out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
-    if (clause.outcome == YES && !holds) (void)why_broken(d->state, rule, out);
+    if (clause.outcome == YES && !holds)
+        (void)why_broken(d->state, rule, out);
 }
 
 /* ---- what would have changed it -------------------------------------------------------------- */
@@ -408,7 +444,8 @@ static void describe_if_promise(const struct decision *d, unsigned what_ifs, str
 
     if (what_ifs & IF_BOUND) {
         const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
-        if (heartbeat) then = "not have voted for it";
+        if (heartbeat)
+            then = "not have voted for it";
         if (promised && free_us <= d->timers->promise_us)
             why_if(out, "had %s's promise to %s run %s longer, it would %s", d->name,
                    n->voted == d->node ? "itself" : node_name(n->voted),
@@ -417,10 +454,12 @@ static void describe_if_promise(const struct decision *d, unsigned what_ifs, str
             why_if(out, "had %s promised another within the last P = %s, it would %s", d->name,
                    promise.data, then);
     }
+
     if (what_ifs & IF_FREE) {
         const struct short_text left = short_time(time_minus(n->promise_us, d->t_us));
         const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
-        if (d->token.origin > d->node) then = "still stop it, being the better candidate";
+        if (d->token.origin > d->node)
+            then = "still stop it, being the better candidate";
         if (heartbeat && d->token.term <= n->term)
             why_if(out,
                    "it would take both: a term above %u, and %s free to vote, which it is in %s",
@@ -429,6 +468,7 @@ static void describe_if_promise(const struct decision *d, unsigned what_ifs, str
             why_if(out, "%s later %s would be free to vote, and would %s", left.data, d->name,
                    heartbeat ? "have voted for it" : then);
     }
+
     /* One more heartbeat would have renewed the promise, but only for P. */
     if (what_ifs & IF_PROMISED) {
         if (promised && n->voted != d->node && free_us <= d->timers->pre_vote_interval_us &&
@@ -454,7 +494,8 @@ static void describe_if_token(const struct decision *d, unsigned what_ifs, struc
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
                d->n->term + (d->n->term < UINT32_MAX));
-    if (!token->known) return;
+    if (!token->known)
+        return;
 
     if ((what_ifs & IF_LATE) && token->sent_us != TIME_PAST &&
         !rule_broken(broken, RULE_LEASE_FROM_SEND)) {
@@ -467,10 +508,12 @@ static void describe_if_token(const struct decision *d, unsigned what_ifs, struc
             why_if(out, "had it come back %s sooner, %s would have the lease",
                    short_time(time_plus(-left_us, 1)).data, d->name);
     }
+
     if ((what_ifs & IF_QUORUM) && d->state->elect.policy != QUORUM_NONE &&
         !rule_broken(broken, rule_of(d, HAS_QUORUM))) {
         const int spare = state_votes(d->state, token->votes) - state_quorum_size(d->state);
-        if (spare >= 0) why_if(out, "with %d fewer it would have been ignored", spare + 1);
+        if (spare >= 0)
+            why_if(out, "with %d fewer it would have been ignored", spare + 1);
         else
             why_if(out, "%d more of %s would have been enough", -spare,
                    words_names(set_minus(state_voters(d->state), token->votes)).data);
@@ -486,7 +529,9 @@ static void follows_stand(const struct decision *d, struct why *out) {
     if (state_pre_votes_directly(state, d->node))
         why_so(out,
                "the ring has elected nobody, so this time it asks the others directly (rule 8)");
-    if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM)) return;
+    if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
+        return;
+
     why_so(out,
            "once a quorum (%u of %u) has passed its candidacy on it asks for votes, in term %u",
            state_quorum_size(state), set_count(state_voters(state)), d->n->term + 1);
@@ -495,8 +540,11 @@ static void follows_stand(const struct decision *d, struct why *out) {
 static void follows_vote(const struct decision *d, const struct event *event, struct why *out) {
     const struct short_text left = short_time(time_minus(event->promise_until_us, event->t_us));
     const bool own = event->leader == event->node;
-    if (event->why == WHY_ANY_TERM) (void)why_broken(d->state, RULE_TERM_ORDER, out);
-    if (event->why == WHY_SECOND_VOTE) (void)why_broken(d->state, RULE_VOTE_ONCE, out);
+    if (event->why == WHY_ANY_TERM)
+        (void)why_broken(d->state, RULE_TERM_ORDER, out);
+    if (event->why == WHY_SECOND_VOTE)
+        (void)why_broken(d->state, RULE_VOTE_ONCE, out);
+
     if (event->promise_until_us <= event->t_us) {
         (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
@@ -508,6 +556,7 @@ static void follows_vote(const struct decision *d, const struct event *event, st
         why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
                left.data);
     }
+
     (void)why_broken(d->state, RULE_LEASE_WITHIN_PROMISE, out);
 }
 
@@ -544,7 +593,8 @@ static void follows_role(const struct decision *d, const struct event *event, st
     case WHY_BETTER_LEADER:
         why_so(out, "quorum none: votes are not counted, so two may lead at once");
         break;
-    default: why_so(out, "a node that votes for another stops leading");
+    default:
+        why_so(out, "a node that votes for another stops leading");
     }
 }
 
@@ -565,22 +615,27 @@ static void follows_send(const struct decision *d, const struct event *event, st
                state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
         why_so(out, "it has no objection, and %s", forwards);
-        if (event->origin < event->from) (void)why_broken(state, RULE_GIVE_WAY, out);
+        if (event->origin < event->from)
+            (void)why_broken(state, RULE_GIVE_WAY, out);
     } else if (set_has(event->votes, event->from)) {
         why_so(out, "it has voted for it, and %s", forwards);
     } else {
         why_so(out, "it does not vote for it, but still %s", forwards);
-        if (event->why == WHY_PROMISED && asks) (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
+        if (event->why == WHY_PROMISED && asks)
+            (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
         if (event->why != WHY_PROMISED && !why_broken(state, RULE_NEED, out) && asks)
             why_so(out, "being free to vote it asks for term %u, in which it could", event->need);
     }
-    if (event->direct) return;
+
+    if (event->direct)
+        return;
 
     /* the nodes that the message skips */
     uint8_t node = event->from;
     for (int hops = 1; hops < state->elect.nodes; hops++) {
         node = state->elect.next[node];
-        if (node == event->to || node >= state->elect.nodes) break;
+        if (node == event->to || node >= state->elect.nodes)
+            break;
         const bool listed = set_has(state->members, node) || state->elect.policy != QUORUM_ACTIVE;
         why_so(out, "%s comes before it on the ring, but %s", node_name(node),
                listed ? "did not answer (rule 7)" : "is off the active list");
@@ -590,15 +645,25 @@ static void follows_send(const struct decision *d, const struct event *event, st
 static void describe_consequences(const struct decision *d, const struct event *event,
                                   struct why *out) {
     switch (event->kind) {
-    case EVENT_PRE_VOTE: follows_stand(d, out); break;
-    case EVENT_VOTE: follows_vote(d, event, out); break;
-    case EVENT_ROLE: follows_role(d, event, out); break;
-    case EVENT_SEND: follows_send(d, event, out); break;
+    case EVENT_PRE_VOTE:
+        follows_stand(d, out);
+        break;
+    case EVENT_VOTE:
+        follows_vote(d, event, out);
+        break;
+    case EVENT_ROLE:
+        follows_role(d, event, out);
+        break;
+    case EVENT_SEND:
+        follows_send(d, event, out);
+        break;
     case EVENT_FOLLOW:
         why_so(out, "by its vote it acknowledges %s as leader of term %u", node_name(event->leader),
                event->term);
         break;
-    case EVENT_RELEASE: why_so(out, "it may vote for another at once, or stand itself"); break;
+    case EVENT_RELEASE:
+        why_so(out, "it may vote for another at once, or stand itself");
+        break;
     case EVENT_LEASE:
         why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).data,
                short_time(time_minus(event->lease_until_us, event->t_us)).data);
@@ -607,14 +672,17 @@ static void describe_consequences(const struct decision *d, const struct event *
                         "outlast the promises it rests on (--break lease-from-send)");
         (void)why_broken(d->state, RULE_GRANTED_TERM, out);
         break;
-    case EVENT_DROP: why_so(out, "it ends here: %s", drop_table[event->reason].words); break;
+    case EVENT_DROP:
+        why_so(out, "it ends here: %s", drop_table[event->reason].words);
+        break;
     default: /* a message arrived, and no event followed */
         if (d->token.origin == d->node) {
             why_so(out, "it ends here%s", event->direct ? "; other answers may still come" : "");
             break;
         }
         why_so(out, event->direct ? "it does not answer" : "it goes no further");
-        if (d->t_us >= d->n->promise_us) (void)why_broken(d->state, RULE_NEED, out);
+        if (d->t_us >= d->n->promise_us)
+            (void)why_broken(d->state, RULE_NEED, out);
     }
 }
 
@@ -630,16 +698,20 @@ static struct token token_as_sent(const struct state *state, const struct event 
                            .votes = sent->votes,
                            .known = true };
     const struct state_flight *flight = state_flight(state, sent->id);
+
     /* direct answers are counted together */
-    if (flight != NULL) token.votes = set_or(token.votes, state_answers(state, flight));
+    if (flight != NULL)
+        token.votes = set_or(token.votes, state_answers(state, flight));
     return token;
 }
 
 static struct token find_token(const struct state *state, const struct why_case *about) {
     const struct event *event = about->event, *sent = about->sent;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
-    if (event->kind == EVENT_SEND) return token_as_sent(state, event);
-    if (arrives && sent != NULL) return token_as_sent(state, sent);
+    if (event->kind == EVENT_SEND)
+        return token_as_sent(state, event);
+    if (arrives && sent != NULL)
+        return token_as_sent(state, sent);
 
     /* What the event itself shows of it. */
     struct token token = {
@@ -667,22 +739,28 @@ static struct token find_token(const struct state *state, const struct why_case 
         token.known = true;
     }
 
-    if (event->why == WHY_TERM_NEEDED) token.need = event->term;
+    if (event->why == WHY_TERM_NEEDED)
+        token.need = event->term;
     if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {
         token.votes =
             event->kind == EVENT_LEASE ? event->votes : state_votes_for(state, event->node);
         token.known = true;
     }
+
     return token;
 }
 
 void decision_explain(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const struct event *outcome = about->answer != NULL ? about->answer : event;
+
     /* not every trace gives a message's event a node */
     uint8_t node = event->node;
-    if (event->kind == EVENT_SEND) node = event->from;
-    if (event->kind == EVENT_DELIVER) node = event->to;
+    if (event->kind == EVENT_SEND)
+        node = event->from;
+    if (event->kind == EVENT_DELIVER)
+        node = event->to;
+
     const struct decision d = { .state = before,
                                 .n = &before->node[node],
                                 .timers = &before->elect.timers,
@@ -696,8 +774,10 @@ void decision_explain(const struct state *before, const struct why_case *about, 
         describe_clause(&d, *clause, out);
     describe_if_promise(&d, explanation->what_ifs, out);
     describe_if_token(&d, explanation->what_ifs, out);
-    if (explanation->what_if != NULL) why_if(out, "%s", explanation->what_if);
+    if (explanation->what_if != NULL)
+        why_if(out, "%s", explanation->what_if);
 
-    if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE) why_so(out, "it votes for it");
+    if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE)
+        why_so(out, "it votes for it");
     describe_consequences(&d, event->kind == EVENT_DELIVER ? outcome : event, out);
 }

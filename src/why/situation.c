@@ -34,10 +34,12 @@ static struct phrase of_term(uint32_t term) {
 static struct phrase with_lease_terms(const struct state *state, struct node_set set) {
     struct text list = text_local(WHY_TEXT_BYTES);
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
-        if (!set_has(set, node)) continue;
+        if (!set_has(set, node))
+            continue;
         text_add_separator(&list, index++, set_count(set), " and ");
         text_addf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
     }
+
     return why_phrase("%s", list.data);
 }
 
@@ -46,9 +48,11 @@ static struct node_set unaware(const struct state *state, uint8_t leader, int64_
     struct node_set set = state_awake(state);
     bool reported = !subject_info[state->subject].reports_roles;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (state_acknowledged(state, node, now_us) == leader) set = set_without(set, node);
+        if (state_acknowledged(state, node, now_us) == leader)
+            set = set_without(set, node);
         reported |= state->node[node].follows != NODE_NONE;
     }
+
     return reported ? set : SET_EMPTY;
 }
 
@@ -60,6 +64,7 @@ static struct node_set pair_in_one_term(const struct state *state, struct node_s
                 return set_with(set_of(i), j);
         }
     }
+
     return SET_EMPTY;
 }
 
@@ -70,8 +75,10 @@ static struct node_set with_status(const struct state *state, enum node_status s
         /* a node of the built-in election that reaches no quorum will never lead */
         if (subject_info[state->subject].has_known_quorum && !state_reaches_quorum(state, node))
             continue;
-        if (state_status(state, node, now_us) == status) set = set_with(set, node);
+        if (state_status(state, node, now_us) == status)
+            set = set_with(set, node);
     }
+
     return set;
 }
 
@@ -84,11 +91,13 @@ struct node_set beliefs_leaders(const struct state *state, int64_t now_us) {
 bool beliefs_old_leaders_linger(const struct state *state, struct node_set leaders) {
     if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
         return false;
+
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *n = &state->node[node];
         if (set_has(leaders, node) && (n->term == TERM_NONE || n->lease_us != TIME_NEVER))
             return false;
     }
+
     return set_is_empty(pair_in_one_term(state, leaders));
 }
 
@@ -100,7 +109,8 @@ bool beliefs_old_leaders_linger(const struct state *state, struct node_set leade
 /* What would bring a quorum together again. */
 static enum remedy remedy_for_quorum(const struct state *state) {
     const uint8_t needed = state_quorum_size(state);
-    if (state_votes(state, state_awake(state)) >= needed) return REMEDY_HEAL;
+    if (state_votes(state, state_awake(state)) >= needed)
+        return REMEDY_HEAL;
     return state_votes(state, state_live(state)) >= needed ? REMEDY_WAKE : REMEDY_REVIVE;
 }
 
@@ -109,8 +119,10 @@ static enum remedy remedy_for_quorum(const struct state *state) {
 static bool votes_outlast_leases(const struct state *state) {
     const struct elect_config *elect = &state->elect;
     for (uint8_t node = 0; node < elect->nodes; node++) {
-        if (llabs(state->drift_ppm[node]) > elect->timers.drift_ppm) return false;
+        if (llabs(state->drift_ppm[node]) > elect->timers.drift_ppm)
+            return false;
     }
+
     return elect->policy != QUORUM_NONE && elect->broken.bits == 0 &&
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
@@ -122,13 +134,17 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     out->remedy = REMEDY_ASK_WHY;
     if (state->elect.policy == QUORUM_NONE)
         return why_phrase("a leader needs no majority here, so two can lead");
+
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(leaders, node) || state->node[node].refused == 0) continue;
-        if (!set_is_empty(pair_in_one_term(state, leaders))) break; /* the fence cannot help */
+        if (!set_has(leaders, node) || state->node[node].refused == 0)
+            continue;
+        if (!set_is_empty(pair_in_one_term(state, leaders)))
+            break; /* the fence cannot help */
         out->remedy = REMEDY_NONE;
         return why_phrase("%s lead; the resource has refused a write of %s", who.data,
                           node_name(node));
     }
+
     return why_phrase("%s hold valid leases at once", who.data);
 }
 
@@ -184,6 +200,7 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
                                                  : "a majority still backs the old term");
     if (set_count(old) > 1)
         return why_phrase("%s do no harm: they reach too few to commit", words_names(old).data);
+
     return why_phrase(
         "%s does no harm: %u of %u nodes back it, too few to commit", words_names(old).data,
         state_votes(state, state_backers(state, set_first(old))), set_count(state_voters(state)));
@@ -197,7 +214,8 @@ static struct node_set cut_off_from(const struct state *state, uint8_t leader) {
 /* "all 5 nodes", "both nodes" or "the 3 nodes that run" */
 static struct phrase all_awake(const struct state *state) {
     const uint8_t awake = set_count(state_awake(state));
-    if (state->elect.nodes == 2) return why_phrase("both nodes");
+    if (state->elect.nodes == 2)
+        return why_phrase("both nodes");
     return why_phrase(awake == state->elect.nodes ? "all %u nodes" : "the %u nodes that run",
                       awake);
 }
@@ -213,9 +231,11 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
                           words_duration(time_minus(n->lease_us, now_us)).data);
     }
 
-    if (state_reaches_quorum(state, leader)) return NO_PHRASE;
+    if (state_reaches_quorum(state, leader))
+        return NO_PHRASE;
     if (votes_outlast_leases(state))
         return why_phrase("others can be elected only after %s's lease, so two never lead", name);
+
     out->remedy = remedy_for_quorum(state);
     return why_phrase("%s cannot renew its lease: it reaches %s votes, %u needed", name,
                       words_votes(state, state_component(state, leader)).data,
@@ -230,7 +250,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
     if (old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
-        if (same) out->tone = TONE_BAD;
+        if (same)
+            out->tone = TONE_BAD;
         return why_phrase("%s still calls itself leader of%s, but its lease is over: %s",
                           node_name(old), of_term(state->node[old].term).data,
                           same ? "two leaders in one term" : "it cannot act");
@@ -250,21 +271,28 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
         if (counts_votes)
             return why_phrase("%s, and %s votes elect nobody", cut.data,
                               words_votes(state, far).data);
+
         return why_phrase("%s, and will choose %s", cut.data,
                           verb(far, "itself", "their own leader"));
     }
 
     const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
+        if (cuts_any(&state->cuts))
+            out->remedy = REMEDY_HEAL;
         return why_phrase("%s %s not acknowledge %s", words_names(others).data,
                           verb(others, "does", "do"), name);
     }
 
-    if (set_count(state_voters(state)) < state->elect.nodes) return why_phrase(SHRUNKEN_LIST);
-    if (set_count(state_awake(state)) == 1) return why_phrase("%s leads alone", name);
+    if (set_count(state_voters(state)) < state->elect.nodes)
+        return why_phrase(SHRUNKEN_LIST);
+    if (set_count(state_awake(state)) == 1)
+        return why_phrase("%s leads alone", name);
+
     const struct phrase who = all_awake(state);
-    if (!counts_votes) return why_phrase("%s agree, and each ♥ says that %s leads", who.data, name);
+    if (!counts_votes)
+        return why_phrase("%s agree, and each ♥ says that %s leads", who.data, name);
+
     return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.data, name);
 }
 
@@ -276,6 +304,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
         out->remedy = REMEDY_FREE;
         return why_phrase("%s stays in office, but its disk hangs", name);
     }
+
     if (state->node[leader].stalled) {
         out->remedy = REMEDY_WAKE;
         return why_phrase("%s is stalled, and led when it froze", name);
@@ -286,10 +315,13 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
         out->remedy = REMEDY_HEAL;
         return why_phrase("%s leads, but reaches too few to commit", name);
     }
+
     if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
-        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
+        if (!set_is_empty(state->hung_disks))
+            out->remedy = REMEDY_FREE;
         return why_phrase("%s says that it leads, but no client's write is confirmed", name);
     }
+
     return NO_PHRASE;
 }
 
@@ -311,38 +343,49 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
 
     const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
+        if (cuts_any(&state->cuts))
+            out->remedy = REMEDY_HEAL;
         return why_phrase("%s %s not follow %s yet", words_names(others).data,
                           verb(others, "does", "do"), name);
     }
 
     const struct node_set awake = state_awake(state);
-    if (set_count(awake) == 1) return why_phrase("%s leads alone", name);
+    if (set_count(awake) == 1)
+        return why_phrase("%s leads alone", name);
     if (state_agreed(state, awake, now_us) != leader)
         return why_phrase("%s says that it leads", name);
+
     return why_phrase("%s agree that %s leads", all_awake(state).data, name);
 }
 
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                                       struct summary *out) {
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
-    if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
-    if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
+    if (!set_is_empty(state->hung_disks))
+        out->remedy = REMEDY_FREE;
+    if (cuts_any(&state->cuts))
+        out->remedy = REMEDY_HEAL;
     if (set_count(candidates) > 1)
         return why_phrase("%s want to lead", words_names(candidates).data);
     if (!set_is_empty(candidates))
         return why_phrase("%s wants to lead%s", words_names(candidates).data,
                           of_term(state->node[set_first(candidates)].term).data);
+
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_awake(state), leader);
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            if (state->node[node].follows != leader) followers = set_without(followers, node);
+            if (state->node[node].follows != leader)
+                followers = set_without(followers, node);
         }
-        if (set_is_empty(followers)) continue;
+
+        if (set_is_empty(followers))
+            continue;
+
         return why_phrase("%s still %s %s, which %s", words_names(followers).data,
                           verb(followers, "follows", "follow"), node_name(leader),
                           state->node[leader].live ? "no longer leads" : "is down");
     }
+
     return why_phrase("nobody says that it leads, or wants to");
 }
 
@@ -352,11 +395,13 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     const uint8_t whom = state->node[first].voted;
     bool bound = whom < state->elect.nodes; /* all of them, to the same node */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(waiting, node)) continue;
+        if (!set_has(waiting, node))
+            continue;
         if (state_next_pre_vote_us(state, node) < state_next_pre_vote_us(state, first))
             first = node;
         bound &= now_us < state->node[node].promise_us && state->node[node].voted == whom;
     }
+
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
     const int64_t stands_us = time_minus(state_next_pre_vote_us(state, first), now_us);
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
@@ -373,7 +418,10 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
                     : verb(waiting, "has promised its vote", "have promised their votes"),
             node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).data);
     }
-    if (stands_us <= 0) return why_phrase("%s stands for election in a moment", node_name(first));
+
+    if (stands_us <= 0)
+        return why_phrase("%s stands for election in a moment", node_name(first));
+
     return why_phrase("%s %s in %s", node_name(first),
                       free_us > 0 ? "may vote again" : "stands for election",
                       words_duration(stands_us).data);
@@ -387,9 +435,11 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
         if (2 * together > set_count(set_minus(voters, state->leaving)))
             return why_phrase(
                 "the dead are struck off a list, one by one; then fewer votes will do");
+
         out->remedy = remedy_for_quorum(state);
         if (set_is_empty(voters))
             return why_phrase("the active list is empty until a revived node joins");
+
         return why_phrase("%s votes in reach, %u needed, so that two never lead",
                           words_votes(state, connected).data, needed);
     }
@@ -413,14 +463,20 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
             return why_phrase("%s tells the others, and leads when ◉ is home", name);
         if (state_votes(state, state_votes_for(state, node)) >= needed)
             return why_phrase("%s has enough votes, and leads when ◉ is home", name);
+
         return why_phrase("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
     }
-    if (set_count(standing) > 1) return why_phrase("each candidate stops the ◇ of worse ones");
+
+    if (set_count(standing) > 1)
+        return why_phrase("each candidate stops the ◇ of worse ones");
     if (!set_is_empty(standing))
         return why_phrase("◇ asks: is there a better candidate than %s?",
                           words_names(standing).data);
-    if (releasing) return why_phrase("○ sets the others free to vote: nobody has to wait");
-    if (set_is_empty(waiting)) return why_phrase("nobody is awake to stand");
+    if (releasing)
+        return why_phrase("○ sets the others free to vote: nobody has to wait");
+    if (set_is_empty(waiting))
+        return why_phrase("nobody is awake to stand");
+
     return all_wait(state, waiting, now_us);
 }
 
@@ -435,6 +491,7 @@ void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct te
         if (state_reaches(state, x, y) && state->delay_us[x][y] > 0)
             text_addf(out, ", slower by %s", short_time(state->delay_us[x][y]).data);
     }
+
     if (state_reaches(state, from, to) != state_reaches(state, to, from))
         text_add(out, ": one way only, so no message is acknowledged");
 }
@@ -447,12 +504,14 @@ static void describe_groups(const struct state *state, struct text *out) {
             if (set_has(left, node) && set_count(state_component(state, node)) > set_count(group))
                 group = state_component(state, node);
         }
+
         text_addf(out, "%s%s", out->length > 0 ? "; " : "", short_set(group).data);
         if (state->elect.policy != QUORUM_NONE)
             text_addf(out, ": %s, %s quorum", words_votes(state, group).data,
                       state_is_quorum(state, group) ? "a" : "no");
         left = set_minus(left, group);
     }
+
     const struct node_set down = set_minus(set_all(state->elect.nodes), state_live(state));
     const struct node_set stalled = set_minus(state_live(state), state_awake(state));
     if (!set_is_empty(down))
@@ -490,6 +549,7 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
                   same ? "not even the fence tells their writes apart"
                        : "only the fence still orders their writes");
     }
+
     if (state->elect.policy == QUORUM_NONE)
         text_add(means, "; quorum none allows it: the textbook ring");
     return BELIEFS_VIOLATED;
@@ -509,7 +569,8 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     else
         text_addf(says, "; %s %s not acknowledge it", words_names(others).data,
                   verb(others, "does", "do"));
-    if (!subject_info[state->subject].has_promises) return is;
+    if (!subject_info[state->subject].has_promises)
+        return is;
 
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
@@ -519,7 +580,9 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
                   left.data);
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
         text_add(means, "legal: its next heartbeat tells them");
-    else text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");
+    else
+        text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");
+
     return is;
 }
 
@@ -531,8 +594,10 @@ static enum beliefs_case describe_no_leader(struct text *says) {
 static enum beliefs_case describe_programs(const struct state *state, int64_t now_us,
                                            struct text *says, struct text *means) {
     const struct node_set leaders = beliefs_leaders(state, now_us);
-    if (set_is_empty(leaders)) return describe_no_leader(says);
-    if (leaders_conflict(leaders)) return describe_rival_programs(state, leaders, says, means);
+    if (set_is_empty(leaders))
+        return describe_no_leader(says);
+    if (leaders_conflict(leaders))
+        return describe_rival_programs(state, leaders, says, means);
     return describe_leader(state, set_first(leaders), now_us, says, means);
 }
 
@@ -553,11 +618,15 @@ static enum beliefs_case describe_election(const struct state *state, int64_t no
         else
             text_addf(means, "legal: %s leads term %s with the only valid lease", node_name(leader),
                       words_term(state->node[leader].lease_term).data);
+
         text_addf(means, "; %s steps down %s", node_name(old),
                   state->node[old].stalled ? "when it wakes" : "in its next step");
         return BELIEFS_OLD_LEADER;
     }
-    if (leader != NODE_NONE) return describe_leader(state, leader, now_us, says, means);
+
+    if (leader != NODE_NONE)
+        return describe_leader(state, leader, now_us, says, means);
+
     return describe_no_leader(says);
 }
 
@@ -586,19 +655,25 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     const struct teller *teller = &tellers[state->subject];
     const struct node_set leaders = beliefs_leaders(state, now_us);
     bool started = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
+    for (uint8_t node = 0; node < state->elect.nodes; node++)
+        started |= state->node[node].started;
 
-    if (!started) return why_phrase("the nodes wait for their common start");
+    if (!started)
+        return why_phrase("the nodes wait for their common start");
     if (set_is_empty(state_live(state))) {
         out->tone = TONE_WARN;
         out->remedy = REMEDY_REVIVE;
         return why_phrase("every node is down");
     }
+
     if (!writes_ready(&state->writes))
         return why_phrase("starting: ready when every member answers and just one leads");
 
-    if (set_is_empty(leaders)) return teller->no_leader(state, now_us, out);
-    if (leaders_conflict(leaders)) return teller->rivals(state, leaders, out);
+    if (set_is_empty(leaders))
+        return teller->no_leader(state, now_us, out);
+    if (leaders_conflict(leaders))
+        return teller->rivals(state, leaders, out);
+
     return teller->one_leader(state, set_first(leaders), now_us, out);
 }
 

@@ -12,10 +12,13 @@ void why_add_short(const struct why *why, struct text *out) {
         [WHY_IS_HELD] = "", [WHY_IS_FAILED] = "not ", [WHY_IS_BROKEN] = "but "
     };
     const char *separator = why->rule >= 0 ? ": " : "";
-    if (why->rule >= 0) text_addf(out, "rule %d", why->rule);
+    if (why->rule >= 0)
+        text_addf(out, "rule %d", why->rule);
+
     for (int i = 0; i < why->count; i++) {
         const struct why_line *line = &why->line[i];
-        if (prefix[line->kind] == NULL || line->minor) continue;
+        if (prefix[line->kind] == NULL || line->minor)
+            continue;
         text_addf(out, "%s%s%s", separator, prefix[line->kind], line->text);
         separator = "; ";
     }

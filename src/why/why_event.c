@@ -32,10 +32,14 @@ struct fixed_lines {
 };
 
 static void describe_fixed(const struct fixed_lines *lines, struct why *out) {
-    if (lines->rule != NULL) why_add_plain(out, WHY_IS_RULE, "%s", lines->rule);
-    if (lines->so != NULL) why_so(out, "%s", lines->so);
-    if (lines->what_if != NULL) why_if(out, "%s", lines->what_if);
-    if (lines->see != NULL) why_see(out, "%s", lines->see);
+    if (lines->rule != NULL)
+        why_add_plain(out, WHY_IS_RULE, "%s", lines->rule);
+    if (lines->so != NULL)
+        why_so(out, "%s", lines->so);
+    if (lines->what_if != NULL)
+        why_if(out, "%s", lines->what_if);
+    if (lines->see != NULL)
+        why_see(out, "%s", lines->see);
 }
 
 /* ---- commands -------------------------------------------------------------------------------- */
@@ -58,33 +62,42 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
 
 /* What a cut means for one of its sides. */
 static void describe_side(const struct state *state, struct node_set side, struct why *out) {
-    if (set_is_empty(side)) return;
+    if (set_is_empty(side))
+        return;
     if (state->elect.policy == QUORUM_NONE) {
         why_so(out, "%s: without a quorum rule each side may have a leader",
                words_names(side).data);
         return;
     }
+
     const char *outlook = "no quorum, it can elect nobody";
-    if (state_is_quorum(state, side)) outlook = "can elect";
+    if (state_is_quorum(state, side))
+        outlook = "can elect";
     else if (!set_is_empty(set_and(side, state_leaders(state, state->now_us))))
         outlook = "no quorum, its leader's lease will run out";
+
     why_so(out, "%s: %s, %u needed: %s", words_names(side).data, words_votes(state, side).data,
            state_quorum_size(state), outlook);
 }
 
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
-    if (command->kind >= COMMAND_COUNT) return;
+    if (command->kind >= COMMAND_COUNT)
+        return;
+
     const enum command_shape shape = command_info[command->kind].shape;
     const char *word = command_word(command->kind);
     why_so(out, "%s: %s", word, command_info[command->kind].help);
     describe_fixed(&by_command[command->kind], out);
-    if (command_info[command->kind].cuts) why_if(out, "`heal` (the key h) restores all links");
-    if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT) why_if(out, "`%s 0` turns it off", word);
+    if (command_info[command->kind].cuts)
+        why_if(out, "`heal` (the key h) restores all links");
+    if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
+        why_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE) {
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            if (set_has(command->who, node)) describe_side(state, set_of(node), out);
+            if (set_has(command->who, node))
+                describe_side(state, set_of(node), out);
         }
         describe_side(state, set_minus(state_connected(state), command->who), out);
     } else if (command->kind == COMMAND_PARTITION) {
@@ -113,6 +126,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
     const char *from = node_name(event->from), *to = node_name(event->to);
     const bool ack = event->message == MESSAGE_HOPACK;
     why_add_plain(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
+
     switch (event->reason) {
     case DROP_PARTITION:
         why_guard(out, false, "the link is open: %s > %s is cut", from, to);
@@ -130,11 +144,13 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_guard(out, false, "delivered: it was lost at random on the link %s > %s", from, to);
         why_if(out, "`loss 0` turns the fault off; the seed decides which are lost");
     }
+
     if (!ack && about->sent != NULL && about->sent->direct)
         why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
     else
         why_so(out, "without an answer %s skips %s after TH = %s (rule 7)", ack ? to : from,
                ack ? from : to, short_time(state->elect.timers.hop_timeout_us).data);
+
     why_see(out, "ringleader list drops; ringleader list statements");
 }
 
@@ -150,12 +166,14 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (waited_us >= 2 * timeout_us)
         why_so(out, "nor within %s: it waits longer because other answers came late",
                short_time(waited_us).data);
-    if (next >= state->elect.nodes) return;
+    if (next >= state->elect.nodes)
+        return;
 
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,
                state->elect.policy == QUORUM_ACTIVE ? ", and still on the active list" : "");
-    else if (state->node[next].stalled) why_so(out, "%s is stalled: it reads nothing", to);
+    else if (state->node[next].stalled)
+        why_so(out, "%s is stalled: it reads nothing", to);
     else if (!state_reaches(state, node, next))
         why_so(out, "the link %s > %s is cut: the message is lost", me, to);
     else if (!state_reaches(state, next, node))
@@ -165,7 +183,9 @@ static void explain_skip(const struct state *state, const struct why_case *about
                short_time(state->delay_us[node][next]).data,
                short_time(state->delay_us[next][node]).data,
                short_time(state->elect.timers.hop_us).data);
-    else why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
+    else
+        why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
+
     why_so(out, "the node after %s is tried; the next message tries %s again", to, to);
     why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
 }
@@ -268,11 +288,13 @@ static void explain_start(const struct state *state, const struct event *event, 
                   node_name(event->node));
         if (state->node[event->node].term > event->term)
             (void)why_broken(state, RULE_STABLE_STORAGE, out);
+
         why_so(out, "it is free to vote at once, in term %u, and stands by rule 1", event->term);
         why_if(out, "had it ever voted, it would vote for nobody else for P = %s first",
                short_time(state->elect.timers.promise_us).data);
         return;
     }
+
     why_guard(out, true, "a vote on stable storage: for %s, in term %u",
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
     if (!why_broken(state, RULE_ABSTAIN, out))
@@ -280,6 +302,7 @@ static void explain_start(const struct state *state, const struct event *event, 
                "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
                "promised is over by then",
                short_time(time_minus(event->promise_until_us, event->t_us)).data);
+
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
                 "vote (--break abstain shows it)");
 }
@@ -306,6 +329,7 @@ static void explain_list(const struct state *state, const struct event *event, s
                "%s joins P+H+R = %s after its revival, when it is free to vote and has voted for "
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
+
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
@@ -322,6 +346,7 @@ static void explain_violation(const struct state *state, const struct event *eve
     } else {
         why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
     }
+
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
     if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
@@ -336,12 +361,15 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     case EVENT_COMMAND:
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
-    case EVENT_CLOCK: return true;
+    case EVENT_CLOCK:
+        return true;
     case EVENT_SEND:
-    case EVENT_DELIVER: return event->from < nodes && event->to < nodes && event->origin < nodes;
+    case EVENT_DELIVER:
+        return event->from < nodes && event->to < nodes && event->origin < nodes;
     case EVENT_DROP:
         return !drop_table[event->reason].arrived || (event->node < nodes && event->origin < nodes);
-    default: return event->node < nodes;
+    default:
+        return event->node < nodes;
     }
 }
 
@@ -354,30 +382,48 @@ static void explain_election(const struct state *state, const struct why_case *a
         why_see(out, "ringleader list events");
         return;
     }
+
     const struct state_node *n = &state->node[event->node < NODES_MAX ? event->node : 0];
     const int64_t lease_us = time_minus(n->lease_us, event->t_us);
     describe_fixed(&by_kind[event->kind], out);
+
     switch (event->kind) {
-    case EVENT_COMMAND: explain_command(state, &event->command, out); break;
+    case EVENT_COMMAND:
+        explain_command(state, &event->command, out);
+        break;
     case EVENT_SEND:
     case EVENT_DELIVER:
-    case EVENT_DROP: explain_message(state, about, out); break;
-    case EVENT_SKIP: explain_skip(state, about, out); break;
-    case EVENT_START: explain_start(state, event, out); break;
-    case EVENT_MEMBERSHIP: explain_list(state, event, out); break;
-    case EVENT_VIOLATION: explain_violation(state, event, out); break;
-    case EVENT_EXPECT: why_guard(out, event->met, "true in time: %s", event->statement); break;
+    case EVENT_DROP:
+        explain_message(state, about, out);
+        break;
+    case EVENT_SKIP:
+        explain_skip(state, about, out);
+        break;
+    case EVENT_START:
+        explain_start(state, event, out);
+        break;
+    case EVENT_MEMBERSHIP:
+        explain_list(state, event, out);
+        break;
+    case EVENT_VIOLATION:
+        explain_violation(state, event, out);
+        break;
+    case EVENT_EXPECT:
+        why_guard(out, event->met, "true in time: %s", event->statement);
+        break;
     case EVENT_STOP:
         if (state_leads(state, event->node, event->t_us))
             why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
                    short_time(lease_us).data);
-        if (why_broken(state, RULE_STABLE_STORAGE, out)) why_so(out, "all that it knew is lost");
+        if (why_broken(state, RULE_STABLE_STORAGE, out))
+            why_so(out, "all that it knew is lost");
         else
             why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
                    n->term, node_name(n->voted));
         break;
     case EVENT_LEADER_WRITE:
-        if (lease_us <= 0) why_guard(out, false, "its lease runs: by the events, it is over");
+        if (lease_us <= 0)
+            why_guard(out, false, "its lease runs: by the events, it is over");
         else
             why_guard(out, true, "its lease runs: in term %u, for another %s", event->term,
                       short_time(lease_us).data);
@@ -390,7 +436,8 @@ static void explain_election(const struct state *state, const struct why_case *a
             why_so(out, "a leader of a later term has written: this one is late, and does no harm");
         break;
     default:
-        if (by_kind[event->kind].rule != NULL) break;
+        if (by_kind[event->kind].rule != NULL)
+            break;
         if (event->why != WHY_CLOCK) {
             decision_explain(state, about, out);
             break;
@@ -411,16 +458,20 @@ static void explain_program(const struct state *state, const struct why_case *ab
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
     const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
-    if (meaning != NULL) why_so(out, "%s", meaning);
+    if (meaning != NULL)
+        why_so(out, "%s", meaning);
 
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
         why_fact(out, "answers", "the wake that it had asked for");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
         why_fact(out, "answers", "%s from %s%s%s", cause->message_type, node_name(cause->from),
                  sent != NULL ? ": " : "", sent != NULL ? sent->body : "");
+
     const struct event *message = event->kind == EVENT_SEND ? event : NULL;
-    if (arrives) message = sent;
-    if (message != NULL && message->body[0] != '\0') why_fact(out, "body", "%s", message->body);
+    if (arrives)
+        message = sent;
+    if (message != NULL && message->body[0] != '\0')
+        why_fact(out, "body", "%s", message->body);
 
     if (event->kind == EVENT_HANG)
         why_so(out, "it hears and says nothing until its disk is freed; a kill loses the value");
@@ -435,8 +486,10 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     *out = (struct why){ .rule = -1 };
     event_describe_broken(event, before->elect.broken, &says);
     why_answer(out, "%s", says.data);
-    if (subject_info[before->subject].has_known_rules) explain_election(before, about, out);
-    else explain_program(before, about, out);
+    if (subject_info[before->subject].has_known_rules)
+        explain_election(before, about, out);
+    else
+        explain_program(before, about, out);
     if (violation && event->cause_seq > 0)
         why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);
 
@@ -448,5 +501,6 @@ void why_event(const struct state *before, const struct why_case *about, struct 
             why_add_plain(out, WHY_IS_NOTE, "this run breaks a rule on purpose (--break %s): %s",
                           rule_table[rule].name, rule_table[rule].change);
     }
+
     why_sort(out);
 }

@@ -10,7 +10,9 @@
 #include "why/why.h"
 
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...) {
-    if (out->count == WHY_LINES_MAX) return;
+    if (out->count == WHY_LINES_MAX)
+        return;
+
     struct why_line *line = &out->line[out->count++];
     *line = (struct why_line){ .kind = kind, .label = label };
     struct text text = text_in(line->text, sizeof line->text);
@@ -30,10 +32,12 @@ void why_rule(enum protocol_rule rule, struct why *out) {
 }
 
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
-    if (!rule_broken(state->elect.broken, rule)) return false;
+    if (!rule_broken(state->elect.broken, rule))
+        return false;
     if (!rule_broken(out->broken, rule))
         why_add_plain(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
                       rule_table[rule].change);
+
     out->broken = rule_break(out->broken, rule);
     return true;
 }
@@ -47,6 +51,7 @@ void why_sort(struct why *out) {
              at > 0 && why_kind_info[out->line[at - 1].kind].order > why_kind_info[line.kind].order;
              at--)
             out->line[at] = out->line[at - 1];
+
         out->line[at] = line;
     }
 }

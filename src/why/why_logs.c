@@ -37,6 +37,7 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     const bool hearsay = member->status == MEMBER_HEARSAY;
     const uint32_t term = view->state->node[leader].term;
     text_addf(&line[0], "★ %s %sleads", names->of[leader], hearsay ? "probably " : "");
+
     if (logs->outage_us != TIME_NEVER) {
         text_add(&line[1], "probably out of reach");
         text_add(&line[2], "outage: ");
@@ -48,10 +49,12 @@ static enum tone describe_leader(const struct view *view, const struct names *na
                   : view->header.logs.majority                 ? "has no majority"
                                                                : "cannot act");
     } else {
-        if (term != TERM_NONE) text_addf(&line[1], "%s %u", view->header.logs.term, term);
+        if (term != TERM_NONE)
+            text_addf(&line[1], "%s %u", view->header.logs.term, term);
         add_since(view, hearsay, member->since_us, now_us, &line[line[1].length > 0 ? 2 : 1]);
         return TONE_CALM;
     }
+
     return TONE_WARN;
 }
 
@@ -60,26 +63,34 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
     const struct logs_state *logs = &view->state->logs;
     const uint8_t actors = set_count(logs_actors(logs));
     struct text line[3];
-    for (int i = 0; i < 3; i++) line[i] = text_in(out->says[i], sizeof out->says[i]);
+    for (int i = 0; i < 3; i++)
+        line[i] = text_in(out->says[i], sizeof out->says[i]);
+
     out->tone = TONE_WARN;
     if (actors > 1) {
         const bool proven = !set_is_empty(logs->two_act), two = actors == 2;
         text_addf(&line[0], "%s LEADERS%s", two ? "TWO" : "SEVERAL", proven ? "" : "?");
         names_add(&line[1], names, logs_actors(logs));
         text_addf(&line[2], "%s %s act", two ? "both" : "all", proven && two ? "can" : "may");
-        if (proven) out->tone = TONE_BAD;
+        if (proven)
+            out->tone = TONE_BAD;
     } else if (actors == 1) {
         out->tone = describe_leader(view, names, now_us, line);
     } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
         text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
-        if (!logs->accounted) text_add(&line[1], "the logs do not say");
+        if (!logs->accounted)
+            text_add(&line[1], "the logs do not say");
     } else {
         uint8_t node = 0;
-        while (node < view->nodes && logs->member[node].status != MEMBER_ELECTED) node++;
-        if (node < view->nodes) text_addf(&line[0], "☆ %s cannot act yet", names->of[node]);
-        else text_add(&line[0], "no leader");
+        while (node < view->nodes && logs->member[node].status != MEMBER_ELECTED)
+            node++;
+        if (node < view->nodes)
+            text_addf(&line[0], "☆ %s cannot act yet", names->of[node]);
+        else
+            text_add(&line[0], "no leader");
+
         text_add(&line[1], "this outage: ");
         duration_range_describe(logs->outage, &line[1]);
         add_since(view, true, logs->outage_us, now_us, &line[2]);
@@ -91,23 +102,28 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
     const struct logs_header *logs = &header->logs;
     const char *between = "; in the end ";
     text_addf(out, "Times are by the clock of %s", names->of[logs->clock]);
+
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
         const int64_t ahead_us = logs->ahead_us[node], within_us = logs->within_us[node];
         const int64_t off_us = ahead_us < 0 ? -ahead_us : ahead_us;
         const bool open = within_us == TIME_NEVER;
-        if (node == logs->clock || set_has(logs->unlogged, node)) continue;
+        if (node == logs->clock || set_has(logs->unlogged, node))
+            continue;
+
         text_addf(out, "%s%s's ", between, names->of[node]);
         between = ", ";
         if (ahead_us == TIME_NEVER || (off_us < US_PER_MS && (open || within_us == 0))) {
             text_add(out, "is assumed to agree");
             continue;
         }
+
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
             text_add(out, "differs by ");
             duration_range_describe(
                 (struct duration_range){ 0, off_us + within_us + US_PER_MS, false }, out);
             continue;
         }
+
         text_add(out, "is ");
         duration_range_describe((struct duration_range){ open ? off_us : off_us - within_us,
                                                          open ? TIME_NEVER : off_us + within_us,
@@ -115,6 +131,7 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
                                 out);
         text_add(out, ahead_us > 0 ? " fast" : " slow");
     }
+
     text_add_char(out, '.');
 }
 
@@ -137,10 +154,12 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
     const bool unknown = member->status == MEMBER_UNKNOWN;
-    if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no line of its own");
+    if (unknown && set_has(view->header.logs.unlogged, node))
+        text_add(out, "no line of its own");
     else if (unknown && member->was != MEMBER_UNKNOWN)
         text_addf(out, "was: %s", member_status_info[member->was].word);
-    else if (remarks[member->status] != NULL) text_add(out, remarks[member->status]);
+    else if (remarks[member->status] != NULL)
+        text_add(out, remarks[member->status]);
     else if (member->status == MEMBER_FOLLOWER && follows != NODE_NONE)
         text_addf(out, "follows %s", names->of[follows]);
 }
@@ -157,13 +176,19 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
     const int64_t heard_us = view->state->logs.member[node].heard_us;
     const int64_t ago_us = time_minus(now_us, heard_us);
     if (heard_us == TIME_PAST || ago_us < US_PER_S) {
-        if (heard_us == TIME_PAST) text_addf(out, "not %s yet", heard);
-        else text_addf(out, "%s just now", heard);
+        if (heard_us == TIME_PAST)
+            text_addf(out, "not %s yet", heard);
+        else
+            text_addf(out, "%s just now", heard);
         return;
     }
+
     text_addf(out, "last %s ", heard);
-    if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
-    else text_add(out, words_duration(ago_us).data);
+    if (ago_us < 10 * US_PER_S)
+        text_addf(out, "%d s", (int)(ago_us / US_PER_S));
+    else
+        text_add(out, words_duration(ago_us).data);
+
     text_add(out, " ago");
 }
 
@@ -194,7 +219,9 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     why_add_plain(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->status],
                   text.length > 0 ? ": " : "", text.data,
                   member->cut_off ? "; it is " LOGS_CUT_OFF : "");
-    if (term != TERM_NONE) why_add_plain(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
+    if (term != TERM_NONE)
+        why_add_plain(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
+
     text = text_in(text.data, text.bytes);
     logs_add_heard(view, node, now_us, false, &text);
     why_add_plain(out, WHY_IS_NOTE, "%s", text.data);
@@ -223,7 +250,9 @@ static const char *how_known(const struct event *event) {
         return "each says so in its own log, and no difference of their clocks explains it";
     if (event->logged.what == LOGGED_LOG_ENDS)
         return "its log has ended, and no other member hears or follows it later";
-    if (!event->logged.inferred) return NULL;
+    if (!event->logged.inferred)
+        return NULL;
+
     const char *how = inferred[event->logged.what];
     return how != NULL ? how : "from what the logs say before and after";
 }
@@ -235,10 +264,12 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     *out = (struct why){ .rule = -1 };
     logged_describe(header, &names, event, false, &text);
     why_add_plain(out, WHY_IS_SAYS, "%s", text.data);
+
     if (event->kind != EVENT_LOG) {
         why_so(out, "broken by event %u: ask about that one", event->cause_seq);
         return;
     }
+
     const struct logged *logged = &event->logged;
     if (logged->text[0] != '\0') {
         why_add(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", "%s:%u", logged->file,
@@ -252,6 +283,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
                           "its writer's clock differs: times here are by the clock of %s",
                           names.of[header->logs.clock]);
     }
+
     const char *how = how_known(event);
     if (how != NULL)
         why_add(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", "%s", how);
@@ -262,6 +294,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
                text.data);
         text = text_in(text.data, text.bytes);
     }
+
     logged_add_span(&header->logs, event, &text);
-    if (text.length > 0) why_add_plain(out, WHY_IS_WHEN, "%s", text.data);
+    if (text.length > 0)
+        why_add_plain(out, WHY_IS_WHEN, "%s", text.data);
 }

@@ -25,7 +25,8 @@
 
 static void guard_reach(const struct state *state, uint8_t node, struct why *out) {
     const struct node_set reach = set_and(state_component(state, node), state_voters(state));
-    if (state->elect.policy == QUORUM_NONE) return;
+    if (state->elect.policy == QUORUM_NONE)
+        return;
     why_guard(out, state_reaches_quorum(state, node),
               "a quorum in reach: it can talk to %s (%s), %u needed",
               words_votes(state, reach).data, words_names(reach).data, state_quorum_size(state));
@@ -40,6 +41,7 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
         why_if(out, "once all are ready the clock leaves 0 and all start at once");
         return;
     }
+
     why_answer(out, "%s does not lead: it went down %s", name,
                words_ago(time_minus(now_us, n->changed_us)).data);
     why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
@@ -62,6 +64,7 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     else
         why_answer(out, "%s does not lead: it was stalled %s", name,
                    words_ago(time_minus(now_us, n->changed_us)).data);
+
     why_guard(out, false, "running: %s is stalled", name);
     if (n->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
@@ -88,6 +91,7 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
                words_moment(n->lease_us).data);
         return;
     }
+
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
                n->lease_term, short_time(left_us).data, words_names(n->votes).data);
     why_guard(out, true, "its lease runs: until %s", words_moment(n->lease_us).data);
@@ -97,6 +101,7 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     if (!set_is_empty(rivals))
         why_guard(out, false, "the only leader: %s holds a lease, too (S2)",
                   words_names(rivals).data);
+
     why_if(out, "no quorum voted again within %s: it would step down (rule 6)",
            short_time(left_us).data);
 }
@@ -111,6 +116,7 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
                    node_name(node));
         return;
     }
+
     why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
                node_name(node), n->term, words_votes(state, votes).data, state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
@@ -141,6 +147,7 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
                "%s is the better candidate: if free to vote it ends this candidacy (rule 2), and "
                "stands itself",
                node_name(best));
+
     why_if(out, "%s %s %s in %s (rule 1)",
            has_chance ? "it does not come back:" : "back without a quorum it is ignored;",
            node_name(node),
@@ -173,7 +180,8 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
                             node_name(n->voted), left.data);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
         reason = why_phrase("lets others try before it stands, in %s", short_time(stands_us).data);
-    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.data);
+    if (bound || !reach)
+        why_answer(out, "%s does not lead: %s", name, reason.data);
     else
         why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
                    reason.data);
@@ -192,8 +200,10 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
             out,
             "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
             node_name(n->voted), left.data, reach ? "" : ", but find no quorum");
-    else if (reach) why_if(out, "it would vote for the first node that asks");
-    else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
+    else if (reach)
+        why_if(out, "it would vote for the first node that asks");
+    else
+        why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
 }
 
 static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
@@ -213,26 +223,44 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     const struct state_node *n = &state->node[node];
     const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
     const char *status = text_temp("follows %s", node_name(leader));
+
     switch (state_status(state, node, now_us)) {
-    case STATUS_DOWN: status = n->started ? "is down" : "has not started"; break;
-    case STATUS_STALLED: status = n->hung ? "waits for its disk" : "is stalled"; break;
-    case STATUS_LEADER: status = "leads"; break;
-    case STATUS_LAPSED: status = "leads nobody: its lease is over"; break;
-    case STATUS_CANDIDATE: status = "wants to lead"; break;
-    default: break;
+    case STATUS_DOWN:
+        status = n->started ? "is down" : "has not started";
+        break;
+    case STATUS_STALLED:
+        status = n->hung ? "waits for its disk" : "is stalled";
+        break;
+    case STATUS_LEADER:
+        status = "leads";
+        break;
+    case STATUS_LAPSED:
+        status = "leads nobody: its lease is over";
+        break;
+    case STATUS_CANDIDATE:
+        status = "wants to lead";
+        break;
+    default:
+        break;
     }
-    if (n->term == TERM_NONE) why_answer(out, "%s %s", node_name(node), status);
-    else why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).data);
-    if (!n->started) return;
+
+    if (n->term == TERM_NONE)
+        why_answer(out, "%s %s", node_name(node), status);
+    else
+        why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).data);
+    if (!n->started)
+        return;
 
     if (report->role[0] != '\0')
         why_fact(out, "role", "%s %s %s", report->role, n->live ? "since" : "until",
                  words_moment(n->changed_us).data);
-    if (report->why[0] != '\0') why_fact(out, "why", "%s", report->why);
+    if (report->why[0] != '\0')
+        why_fact(out, "why", "%s", report->why);
     if (report->follows_us != TIME_PAST && n->live)
         why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
                  words_moment(report->follows_us).data);
-    if (set_has(state->hung_disks, node)) why_fact(out, "disk", "hangs");
+    if (set_has(state->hung_disks, node))
+        why_fact(out, "disk", "hangs");
     if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
                  short_count(state->writes.node[node].acknowledged).data,
@@ -245,6 +273,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                "it leads along with %s: an old leader goes on until it learns of a new "
                "one, or gives up. What it confirms until then may be lost",
                words_names(rivals).data);
+
     /* in a real system only a few heartbeats have events */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
         (n->live || n->heartbeat_us != TIME_PAST))

@@ -13,22 +13,27 @@ const char *why_in_system(const struct event *event) {
     case EVENT_FOLLOW:
         return "the member is asked a few times a second, and this is its answer; its log may say "
                "why";
-    case EVENT_STALL: return "all its processes are stopped; their clocks keep running";
+    case EVENT_STALL:
+        return "all its processes are stopped; their clocks keep running";
     case EVENT_READY:
         return "every member answers and one leads: scenarios and costs count from here";
     case EVENT_ACKNOWLEDGED:
         return "each was confirmed to a client; only a later read shows whether they are durable";
-    case EVENT_LOST: return "each was confirmed to a client, but a later read did not find them";
-    case EVENT_READ: return "a confirmed write that is missing in such a read counts as gone";
+    case EVENT_LOST:
+        return "each was confirmed to a client, but a later read did not find them";
+    case EVENT_READ:
+        return "a confirmed write that is missing in such a read counts as gone";
     case EVENT_SEND:
     case EVENT_DELIVER:
     case EVENT_DROP:
         return event->routine ? "routine packets are sampled: about one a second on each link"
                               : NULL;
     case EVENT_VIOLATION:
-        if (event->property != PROPERTY_W1) return NULL;
+        if (event->property != PROPERTY_W1)
+            return NULL;
         return "writes were confirmed to clients, but a later read did not find them. A common "
                "cause: a leader confirms before a majority has the write, and is then replaced";
-    default: return NULL;
+    default:
+        return NULL;
     }
 }

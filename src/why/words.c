@@ -11,11 +11,17 @@
 
 struct short_text words_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, s = ms / 1000, hours = s / 3600;
-    if (s == 0) return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
-    if (s < 10) return short_format("%d.%d s", (int)s, (int)(ms % 1000 / 100));
-    if (s < 100) return short_format("%d s", (int)s);
-    if (s / 60 < 100) return short_format("%d min", (int)(s / 60));
-    if (hours < 100) return short_format("%d h", (int)hours);
+    if (s == 0)
+        return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
+    if (s < 10)
+        return short_format("%d.%d s", (int)s, (int)(ms % 1000 / 100));
+    if (s < 100)
+        return short_format("%d s", (int)s);
+    if (s / 60 < 100)
+        return short_format("%d min", (int)(s / 60));
+    if (hours < 100)
+        return short_format("%d h", (int)hours);
+
     return short_format("%d d", (int)time_min(hours / 24, 999));
 }
 
@@ -27,19 +33,25 @@ struct short_text words_hours(int64_t us) {
 struct short_text words_clock(int64_t us) {
     const int64_t s = time_max(us, 0) / US_PER_S;
     const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
-    if (s >= 3600) return short_format("%s.%d", words_hours(us).data, tenths);
-    if (s >= 60) return short_format("%d:%02d.%d", (int)(s / 60), (int)(s % 60), tenths);
+    if (s >= 3600)
+        return short_format("%s.%d", words_hours(us).data, tenths);
+    if (s >= 60)
+        return short_format("%d:%02d.%d", (int)(s / 60), (int)(s % 60), tenths);
+
     return short_format("%d.%d s", (int)s, tenths);
 }
 
 struct short_text words_term(uint32_t term) {
-    if (term_is_named(term) || term < 100000) return short_term(term);
-    if (term < 10000000) return short_format("%uk", term / 1000);
+    if (term_is_named(term) || term < 100000)
+        return short_term(term);
+    if (term < 10000000)
+        return short_format("%uk", term / 1000);
     return short_format("%uM", term / 1000000);
 }
 
 struct short_text words_ago(int64_t us) {
-    if (us < US_PER_MS / 10) return short_format("just now");
+    if (us < US_PER_MS / 10)
+        return short_format("just now");
     return short_format("%s ago", short_time(us).data);
 }
 

@@ -27,7 +27,8 @@ enum { NODES = 4, CYCLES = 10000, WARM_UP = 500, GROWTH_KB_MAX = 1024 };
 static long resident_kb(void) {
     long whole, resident;
     FILE *file = SANITIZED ? NULL : fopen("/proc/self/statm", "r");
-    if (file == NULL) return -1;
+    if (file == NULL)
+        return -1;
     const int got = fscanf(file, "%ld %ld", &whole, &resident);
     fclose(file);
     return got == 2 ? resident * (sysconf(_SC_PAGESIZE) / 1024) : -1;
@@ -43,10 +44,12 @@ TEST(restarts_leak_no_thread_no_descriptor_and_no_memory) {
         submit(text_temp("kill %s", node_name((uint8_t)(i % NODES))));
         submit(text_temp("revive %s", node_name((uint8_t)(i % NODES))));
         run_for(0);
-        if (i == WARM_UP) kb = resident_kb();
+        if (i == WARM_UP)
+            kb = resident_kb();
     }
     assert_no_leak(running);
-    if (kb >= 0) assert_in_range(resident_kb(), 1, kb + GROWTH_KB_MAX);
+    if (kb >= 0)
+        assert_in_range(resident_kb(), 1, kb + GROWTH_KB_MAX);
     RUN_UNTIL(all_agree());
     finish();
     assert_int_equal(TOTAL(EVENT_STOP), CYCLES);

@@ -61,7 +61,8 @@ static const char *const meanings[] = { "leader",
 enum { MEANINGS_USED = sizeof meanings / sizeof *meanings };
 
 static void must(bool holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
@@ -89,19 +90,24 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
         const int me = at[0] % MEMBERS, step = at[2] % 64;
         char line[128], fraction[8] = "";
         term += at[0] >> 7;
-        if (at[1] >= 248) ahead_ms[me] = (at[2] - 128) * 997;
-        else now_ms += step * (at[2] < 128 ? 3 : at[2] < 224 ? 97 : 1499);
+        if (at[1] >= 248)
+            ahead_ms[me] = (at[2] - 128) * 997;
+        else
+            now_ms += step * (at[2] < 128 ? 3 : at[2] < 224 ? 97 : 1499);
         const long ms = now_ms + ahead_ms[me];
-        if ((data[0] & 8) == 0) (void)snprintf(fraction, sizeof fraction, ".%03ld", ms % 1000);
+        if ((data[0] & 8) == 0)
+            (void)snprintf(fraction, sizeof fraction, ".%03ld", ms % 1000);
         const int length =
             snprintf(line, sizeof line, "2026-03-04 %02ld:%02ld:%02ld%s says %d of %c in %d %ds\n",
                      ms / 3600000, ms / 60000 % 60, ms / 1000 % 60, fraction, at[1] % MEANINGS_USED,
                      'a' + at[0] / 4 % 8, term - (at[0] >> 6 & 1), step);
-        if (inputs[me] == NULL) inputs[me] = log_input_open(reader, paths[me], NULL);
+        if (inputs[me] == NULL)
+            inputs[me] = log_input_open(reader, paths[me], NULL);
         (void)log_input_feed(inputs[me], line, (size_t)length, &info);
     }
     for (int i = 0; i < MEMBERS; i++) {
-        if (inputs[i] != NULL) (void)log_input_end(inputs[i], &info);
+        if (inputs[i] != NULL)
+            (void)log_input_end(inputs[i], &info);
     }
 }
 
@@ -163,7 +169,8 @@ static void check_telling(const struct analysis *analysis) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    if (size < 4 || size > 1 + 3 * LINES_MAX) return 0;
+    if (size < 4 || size > 1 + 3 * LINES_MAX)
+        return 0;
     struct log_reader *reader = log_reader_open();
     struct analysis analysis;
     struct err_info info;

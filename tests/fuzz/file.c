@@ -28,13 +28,15 @@ static int play(int (*command)(const struct options *), char **words) {
     struct options options;
     struct err_info info = { "" };
     int count = 0;
-    while (words[count] != NULL) count++;
+    while (words[count] != NULL)
+        count++;
     if (options_parse(&options, count, words, &info) != ERR_NONE) {
         fprintf(stderr, "%s\n", info.text);
         abort();
     }
     const int code = command(&options);
-    if (code > EXIT_INCONCLUSIVE) abort(); /* nothing here is the environment's fault */
+    if (code > EXIT_INCONCLUSIVE)
+        abort(); /* nothing here is the environment's fault */
     return code;
 }
 
@@ -44,15 +46,18 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (file == NULL) {
         file = tmpfile();
         nowhere = fopen("/dev/null", "w");
-        if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0) abort();
+        if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0)
+            abort();
         snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     }
     rewind(file);
-    if (ftruncate(fileno(file), 0) != 0 || fwrite(data, 1, size, file) != size) abort();
+    if (ftruncate(fileno(file), 0) != 0 || fwrite(data, 1, size, file) != size)
+        abort();
     fflush(file);
 #define PLAY(command, ...)                                                                         \
     play(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
-    if (PLAY(cmd_verify.main, "verify") == EXIT_USAGE) return 0; /* refused by all */
+    if (PLAY(cmd_verify.main, "verify") == EXIT_USAGE)
+        return 0; /* refused by all */
     PLAY(cmd_replay.main, "replay", "--headless");
     PLAY(cmd_why.main, "why", "--format", "json");
     PLAY(cmd_export.main, "export");

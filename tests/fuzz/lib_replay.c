@@ -10,11 +10,13 @@ int main(int argc, char **argv) {
     for (int i = 1; i < argc; i++) {
         FILE *file = fopen(argv[i], "rb");
         struct stat info;
-        if (file == NULL || fstat(fileno(file), &info) != 0) return 2;
+        if (file == NULL || fstat(fileno(file), &info) != 0)
+            return 2;
         const size_t size = (size_t)info.st_size;
         /* exactly as long as the input, so that a sanitizer sees a read past it */
         uint8_t *data = malloc(size > 0 ? size : 1);
-        if (data == NULL || fread(data, 1, size, file) != size) return 2;
+        if (data == NULL || fread(data, 1, size, file) != size)
+            return 2;
         fclose(file);
         fprintf(stderr, "# %s\n", argv[i]); /* after a crash it is the last line */
         LLVMFuzzerTestOneInput(data, size);

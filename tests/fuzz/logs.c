@@ -24,7 +24,8 @@ static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
                                   "start  :M |...Ready\n";
 
 static void must(int holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
@@ -62,13 +63,15 @@ static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t most
     const struct facts *facts = log_reader_facts(reader);
     uint64_t sum = facts->lines;
     must(facts->unstamped <= facts->lines && facts->damaged <= facts->lines, "more than all lines");
-    for (size_t i = 0; i < facts->log_count; i++) sum = sum * 31 + check_log(&facts->logs[i]);
+    for (size_t i = 0; i < facts->log_count; i++)
+        sum = sum * 31 + check_log(&facts->logs[i]);
     log_reader_close(reader);
     return sum;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    if (size == 0 || size > LOG_LINE_BYTES) return 0;
+    if (size == 0 || size > LOG_LINE_BYTES)
+        return 0;
     struct slice rules = slice_of(plain_rules), log = { (const char *)data, size };
     const char *between = slice_find(log, slice_of("\n%%\n"));
     if (between != NULL) {

@@ -14,7 +14,8 @@
 static FILE *in, *out;
 
 static void must(int holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
@@ -51,7 +52,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     }
     put_in(data, size);
     const size_t length = merge(first, sizeof first);
-    if (length == 0) return 0;
+    if (length == 0)
+        return 0;
     put_in(first, length);
     must(merge(second, sizeof second) > 0, "the printed sum is no good");
     must(strstr(first, "\"missing\"") != NULL || strcmp(first, second) == 0,

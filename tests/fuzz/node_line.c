@@ -19,13 +19,15 @@
 #include "fuzz/fuzz.h"
 
 static void must(int holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
 
 static void check_value(const char *value, const char *line, size_t size) {
-    if (value == NULL) return;
+    if (value == NULL)
+        return;
     must(value >= line && value < line + size, "a value outside the line");
     must(json_length(value) <= (size_t)(line + size - value),
          "a value that goes on behind the line");
@@ -53,13 +55,17 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     check_value(parsed.stored_value, line, size);
     check_value(parsed.why, line, size);
     check_value(parsed.memory, line, size);
-    if (parsed.kind == PARSED_MESSAGE) must(parsed.to < header->elect.nodes, "to nobody");
-    if (parsed.kind == PARSED_UNKNOWN) must(parsed.to == NODE_NONE, "to somebody");
+    if (parsed.kind == PARSED_MESSAGE)
+        must(parsed.to < header->elect.nodes, "to nobody");
+    if (parsed.kind == PARSED_UNKNOWN)
+        must(parsed.to == NODE_NONE, "to somebody");
     if ((parsed.fields & STATE_HAS_LEADER) != 0) {
         must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes, "nobody leads");
     }
-    if ((parsed.fields & STATE_HAS_WAKE) != 0) must(parsed.wake_us > 0, "woken in the past");
-    if ((parsed.fields & STATE_HAS_LEASE) != 0) must(parsed.lease_us > 0, "leads in the past");
+    if ((parsed.fields & STATE_HAS_WAKE) != 0)
+        must(parsed.wake_us > 0, "woken in the past");
+    if ((parsed.fields & STATE_HAS_LEASE) != 0)
+        must(parsed.lease_us > 0, "leads in the past");
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
@@ -69,7 +75,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         free(line);
         return 0;
     }
-    if (size > 0) memcpy(line, data, size);
+    if (size > 0)
+        memcpy(line, data, size);
     header.elect.nodes = (uint8_t)(NODES_MIN + size % (NODES_MAX - NODES_MIN + 1));
     try_line(&header, line, size);
     text_copy(header.programs.names, sizeof header.programs.names, "node0");

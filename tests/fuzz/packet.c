@@ -14,7 +14,8 @@
 
 static bool is_plain(const char *text) {
     for (const char *at = text; *at != '\0'; at++) {
-        if (*at < ' ' || *at > '~') return false;
+        if (*at < ' ' || *at > '~')
+            return false;
     }
     return *text != '\0';
 }
@@ -29,10 +30,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct payload rest = { .at = data, .length = size };
     for (int64_t now_us = 0; rest.length > 2; now_us += US_PER_S) {
         size_t length = payload_number(rest, 0, 2);
-        if (length == 0 || length > rest.length - 2) length = rest.length - 2;
+        if (length == 0 || length > rest.length - 2)
+            length = rest.length - 2;
         uint8_t *frame = malloc(length);
         struct packet_summary told;
-        if (frame == NULL) break;
+        if (frame == NULL)
+            break;
         memcpy(frame, rest.at + 2, length);
         const uint8_t from = frame[0] & 1;
         if (traffic_packet(&traffic, now_us, from, !from, frame, length, &told)) {

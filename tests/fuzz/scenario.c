@@ -24,7 +24,8 @@
 enum { PRINTED_BYTES = 1 << 20, ERRORS_MAX = 16 };
 
 static void must(int holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
@@ -33,7 +34,8 @@ static void must(int holds, const char *what) {
 static void try_commands(const struct statement *statement, uint8_t nodes) {
     static struct command command[STATEMENT_COMMANDS_MAX], reread;
     struct elect_config ring = { .nodes = nodes };
-    for (uint8_t i = 0; i < nodes; i++) ring.next[i] = (uint8_t)((i + 1) % nodes);
+    for (uint8_t i = 0; i < nodes; i++)
+        ring.next[i] = (uint8_t)((i + 1) % nodes);
     for (uint8_t leader = 0; leader < nodes; leader++) {
         const struct who_context whom = { &ring, leader, (uint8_t)((leader + 1) % nodes) };
         const int count = statement_commands(statement, &whom, command);
@@ -92,7 +94,8 @@ static void try_scenario(const char *text, size_t size) {
         must(errors[i].line >= 1 && errors[i].column >= 1, "an error nowhere");
         must(i == 0 || errors[i - 1].line <= errors[i].line, "errors out of order");
     }
-    if (count > 0) return;
+    if (count > 0)
+        return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         (void)scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = nodes }, errors,
                              ERRORS_MAX);

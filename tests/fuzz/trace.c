@@ -16,16 +16,20 @@
 static struct monitor monitor;
 
 static void must(int holds, const char *what) {
-    if (holds) return;
+    if (holds)
+        return;
     fprintf(stderr, "%s\n", what);
     abort();
 }
 
 static void print(const struct trace_line *record, const struct trace_header *header, char *line) {
     struct text text = text_in(line, TRACE_LINE_BYTES);
-    if (record->kind == LINE_HEADER) write_header_line(&record->header, &text);
-    if (record->kind == LINE_EVENT) write_event_line(&record->event, header, &text);
-    if (record->kind == LINE_VERDICT) write_verdict_line(&record->verdict, header, &text);
+    if (record->kind == LINE_HEADER)
+        write_header_line(&record->header, &text);
+    if (record->kind == LINE_EVENT)
+        write_event_line(&record->event, header, &text);
+    if (record->kind == LINE_VERDICT)
+        write_verdict_line(&record->verdict, header, &text);
     must(!text.cut, "a record that does not fit its line");
 }
 
@@ -48,20 +52,24 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     for (size_t at = 0, end; at < size; at = end + 1) {
         struct err_info info = { "" };
         int column;
-        for (end = at; end < size && data[end] != '\n';) end++;
+        for (end = at; end < size && data[end] != '\n';)
+            end++;
         const bool begun = header.elect.nodes != 0;
         const enum err err =
             read_trace_line((const char *)data + at, end - at, &header, &record, &column, &info);
         must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");
         must(column >= 1 && (size_t)column <= end - at + 1, "the column is outside the line");
-        if (err != ERR_NONE || begun == (record.kind == LINE_HEADER)) return 0;
+        if (err != ERR_NONE || begun == (record.kind == LINE_HEADER))
+            return 0;
         if (!begun) {
             header = record.header;
             monitor_init(&monitor, &header, NULL);
         }
         read_again(&record, &header);
-        if (record.kind != LINE_EVENT) continue;
-        if (record.event.t_us < t_us) return 0; /* run/trace_source.c refuses it */
+        if (record.kind != LINE_EVENT)
+            continue;
+        if (record.event.t_us < t_us)
+            return 0; /* run/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
     }

@@ -45,7 +45,8 @@ static struct fault {
 static long find_place(void) {
     void *calls[CALLS_MAX];
     uintptr_t hash = 0;
-    for (int i = backtrace(calls, CALLS_MAX); i-- > 0;) hash = hash * 1000003 + (uintptr_t)calls[i];
+    for (int i = backtrace(calls, CALLS_MAX); i-- > 0;)
+        hash = hash * 1000003 + (uintptr_t)calls[i];
     hash = hash << 1 | 1;
     for (unsigned i = 0; i < PLACES_MAX; i++) {
         const long place = (long)((hash / 2 + i) % PLACES_MAX);
@@ -57,9 +58,11 @@ static long find_place(void) {
 }
 
 static bool fails(void) {
-    if (counts == NULL || counts->failed != 0) return false;
+    if (counts == NULL || counts->failed != 0)
+        return false;
     const long place = find_place(), number = ++counts->all, visit = ++counts->visits[place];
-    if (number != fault.number && (place != fault.place || visit != fault.visit)) return false;
+    if (number != fault.number && (place != fault.place || visit != fault.visit))
+        return false;
     counts->failed = number;
     errno = ENOMEM;
     return true;
@@ -95,8 +98,10 @@ struct result {
 static bool play(struct fault wanted, struct result *out) {
     static int file[2] = { -1, -1 };
     for (int i = 0; i < 2; i++) {
-        if (file[i] < 0) file[i] = memfd_create("said", 0);
-        if (file[i] < 0 || ftruncate(file[i], 0) != 0) abort();
+        if (file[i] < 0)
+            file[i] = memfd_create("said", 0);
+        if (file[i] < 0 || ftruncate(file[i], 0) != 0)
+            abort();
         lseek(file[i], 0, SEEK_SET);
     }
     lseek(STDIN_FILENO, 0, SEEK_SET);
@@ -110,9 +115,11 @@ static bool play(struct fault wanted, struct result *out) {
         return false;
     }
     memset(out, 0, sizeof *out);
-    if (child < 0 || waitpid(child, &out->status, 0) != child) abort();
+    if (child < 0 || waitpid(child, &out->status, 0) != child)
+        abort();
     for (int i = 0; i < 2; i++) {
-        if (pread(file[i], out->said[i], BYTES_MAX - 1, 0) < 0) abort();
+        if (pread(file[i], out->said[i], BYTES_MAX - 1, 0) < 0)
+            abort();
     }
     return true;
 }
@@ -123,7 +130,8 @@ static bool is_same(const char *a, const char *b) {
         const size_t length = strcspn(a, "\n"), other = strcspn(b, "\n");
         const bool measured =
             memmem(a, length, "/s,", 3) != NULL || memmem(a, length, "longest outage", 14) != NULL;
-        if (!measured && (length != other || memcmp(a, b, length) != 0)) return false;
+        if (!measured && (length != other || memcmp(a, b, length) != 0))
+            return false;
         a += length + (a[length] == '\n');
         b += other + (b[other] == '\n');
     }
@@ -132,16 +140,20 @@ static bool is_same(const char *a, const char *b) {
 
 static bool is_good(const struct result *got, const struct result *wanted) {
     const bool words = strstr(got->said[1], "ringleader: ") != NULL;
-    if (WIFEXITED(got->status) && WEXITSTATUS(got->status) == EXIT_WORDS) return words;
-    if (words && WEXITSTATUS(got->status) == EXIT_VIOLATED) return got->status == wanted->status;
+    if (WIFEXITED(got->status) && WEXITSTATUS(got->status) == EXIT_WORDS)
+        return words;
+    if (words && WEXITSTATUS(got->status) == EXIT_VIOLATED)
+        return got->status == wanted->status;
     /* `check` tells what it has found so far */
-    if (strstr(got->said[0], "NOT complete: stopped by a limit (memory)") != NULL) return true;
+    if (strstr(got->said[0], "NOT complete: stopped by a limit (memory)") != NULL)
+        return true;
     return got->status == wanted->status && is_same(got->said[0], wanted->said[0]);
 }
 
 static void *shared(size_t bytes) {
     void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (at == MAP_FAILED) abort();
+    if (at == MAP_FAILED)
+        abort();
     return at;
 }
 
@@ -157,17 +169,22 @@ __attribute__((constructor)) static void play_all(void) {
         setlocale(LC_CTYPE, "C");
     counts = shared(sizeof *counts);
     fault.number = one != NULL ? atol(one) : 0;
-    if (one != NULL || !play(fault, &wanted)) return;
+    if (one != NULL || !play(fault, &wanted))
+        return;
     whole = *counts;
     int failed = 0, bad = 0, words = 0;
     for (long place = 0; place < PLACES_MAX; place++) {
         for (long visit = 1; visit <= whole.visits[place]; visit++) {
-            if (visit > first && visits == NULL) break;
-            if (visit > first) visit = whole.visits[place];
-            if (!play((struct fault){ .place = place, .visit = visit }, &got)) return;
+            if (visit > first && visits == NULL)
+                break;
+            if (visit > first)
+                visit = whole.visits[place];
+            if (!play((struct fault){ .place = place, .visit = visit }, &got))
+                return;
             failed += counts->failed != 0;
             words += WIFEXITED(got.status) && WEXITSTATUS(got.status) == EXIT_WORDS;
-            if (is_good(&got, &wanted) || bad++ >= 10) continue;
+            if (is_good(&got, &wanted) || bad++ >= 10)
+                continue;
             dprintf(STDOUT_FILENO, "# allocation %ld of %ld: status %d: %.200s\n", counts->failed,
                     whole.all, got.status, got.said[1]);
         }

@@ -62,7 +62,8 @@ static const char *after(const char *line, const char *key) {
 static void post(enum kind kind, char to) {
     for (int i = 0; i < nodes * (does(SENDS_TWICE) ? 2 : 1); i++) {
         const char node = (char)('A' + i % nodes);
-        if (node == name || (to != 0 && node != to)) continue;
+        if (node == name || (to != 0 && node != to))
+            continue;
         sprintf(out + strlen(out), "{\"dest\":\"%c\",\"body\":{\"type\":\"%s\",\"n\":%d%s}}\n",
                 node, kinds[kind], me.term, i < nodes ? "" : ",\"again\":1");
     }
@@ -85,12 +86,16 @@ static void take(enum kind kind, char from, int term, bool polls) {
     if (kind != WAKE && (term > me.term || (term < me.term && does(TAKES_OLD_TERM)))) {
         become(FOLLOWER, does(KEEPS_LEADER) && me.leader != name ? me.leader : '-');
         me.term = term;
-        if (!does(KEEPS_VOTE)) me.vote = '-';
+        if (!does(KEEPS_VOTE))
+            me.vote = '-';
     }
-    if (does(FORGETS_VOTE)) me.vote = '-';
-    if (does(FOLLOWS) && kind != WAKE && me.role == FOLLOWER) me.leader = from;
+    if (does(FORGETS_VOTE))
+        me.vote = '-';
+    if (does(FOLLOWS) && kind != WAKE && me.role == FOLLOWER)
+        me.leader = from;
     if (kind != WAKE && term < me.term && !does(TAKES_ANY_TERM)) {
-        if (polls && (kind == ASK || kind == POLL)) post(NO, from);
+        if (polls && (kind == ASK || kind == POLL))
+            post(NO, from);
     } else if (kind == WAKE && me.role == LEADER) {
         post(BEAT, 0);
     } else if (kind == WAKE && polls) {
@@ -131,7 +136,8 @@ static void write_state(void) {
            me.leader == '-' ? "null" : (char[]){ '"', me.leader, '"', 0 }, me.role, me.term,
            me.count, me.leader, me.vote);
     for (int i = 0; i < nodes; i++) {
-        if ((me.ayes >> i & 1) != 0) printf(",\"%c\":1", 'A' + i);
+        if ((me.ayes >> i & 1) != 0)
+            printf(",\"%c\":1", 'A' + i);
     }
     puts("}]}}");
     fflush(stdout);
@@ -148,7 +154,8 @@ int main(int count, char **words) {
     }
     for (char line[2000]; fgets(line, sizeof line, stdin) != NULL; write_state()) {
         enum kind kind = WAKE;
-        while (kind < INIT && strncmp(after(line, "\"type\":\""), kinds[kind], 2) != 0) kind++;
+        while (kind < INIT && strncmp(after(line, "\"type\":\""), kinds[kind], 2) != 0)
+            kind++;
         slips = 0;
         if (kind == INIT) {
             name = *after(line, "\"node_id\":\"");
@@ -163,7 +170,8 @@ int main(int count, char **words) {
             if (m->kind == kind && (m->roles >> me.role & 1) != 0 && (!m->only || m->only == name))
                 slips |= 1u << m->slip;
         }
-        if (does(EXITS) && me.role == LEADER) return 1;
+        if (does(EXITS) && me.role == LEADER)
+            return 1;
         const int term = me.term, vote = me.vote;
         out[0] = '\0';
         if (!does(IGNORES))

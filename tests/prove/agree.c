@@ -124,8 +124,10 @@ static struct decision decision_after(const struct explore_state *state, int tic
     struct decision decision = { 0 };
     const struct elect *all[PLAIN_NODES_MAX];
     const int64_t then_us = state->now_us + ticks * asked.tick_us;
-    for (int k = 0; k < BOUND_COUNT; k++) decision.left[fault_of[k]] = state->left[k];
-    for (uint8_t i = 0; i < asked.elect.nodes; i++) all[i] = &state->node[i].elect;
+    for (int k = 0; k < BOUND_COUNT; k++)
+        decision.left[fault_of[k]] = state->left[k];
+    for (uint8_t i = 0; i < asked.elect.nodes; i++)
+        all[i] = &state->node[i].elect;
     for (uint8_t i = 0; i < asked.elect.nodes; i++) {
         const struct explore_node *node = &state->node[i];
         decision.node[i].status = node->life == LIFE_UP ? ' ' : node->life == LIFE_DOWN ? 'x' : '~';
@@ -169,7 +171,8 @@ static struct answer ask_check(const char *name, const char *options, unsigned r
         .violated = result.violated ? result.path.violation.property : PROPERTY_COUNT,
         .recovery_ticks = is_endless ? PLAIN_NEVER : result.liveness.ticks_max,
     };
-    if (answer.is_stopped || (result.violated && answer.violated != PROPERTY_L1)) return answer;
+    if (answer.is_stopped || (result.violated && answer.violated != PROPERTY_L1))
+        return answer;
 
     asked.liveness = false;
     struct model model = election_model(&asked);
@@ -182,7 +185,8 @@ static struct answer ask_check(const char *name, const char *options, unsigned r
 }
 
 static void to_units(int64_t *time_us) {
-    if (*time_us != TIME_PAST) *time_us /= EXPLORE_UNIT_US;
+    if (*time_us != TIME_PAST)
+        *time_us /= EXPLORE_UNIT_US;
 }
 
 /* What `--start any` stands for is not documented in detail, so the plain search is told. */
@@ -208,7 +212,8 @@ static struct plain_question plain_question(void) {
     TIMERS(X)
 #undef X
     to_units(&question.config.timers.ring_us);
-    for (int k = 0; k < BOUND_COUNT; k++) question.faults[fault_of[k]] = asked.bound[k];
+    for (int k = 0; k < BOUND_COUNT; k++)
+        question.faults[fault_of[k]] = asked.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
         if (asked.properties >> safety[k] & 1 &&
             property_applies(safety[k], SUBJECT_BUILTIN, asked.elect.policy))
@@ -229,7 +234,8 @@ static struct answer ask_plain(const char *options) {
                              plain.recovery_ticks,
                              plain.decisions };
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
-        if (plain.violated == atoi(property_name(safety[k]) + 1)) answer.violated = safety[k];
+        if (plain.violated == atoi(property_name(safety[k]) + 1))
+            answer.violated = safety[k];
     }
     return answer;
 }
@@ -264,10 +270,12 @@ static void print_answer(const struct answer *self) {
 
 /* Does `other` find all that `self` finds? */
 static bool is_within(const struct answer *self, const struct answer *other) {
-    if (is_unsafe(self) || is_unsafe(other)) return is_unsafe(other);
+    if (is_unsafe(self) || is_unsafe(other))
+        return is_unsafe(other);
     int missing = 0;
     for (size_t k = 0; k < self->decisions.count; k++) {
-        if (decisions_have(&other->decisions, self->decisions.v[k]) || ++missing > 4) continue;
+        if (decisions_have(&other->decisions, self->decisions.v[k]) || ++missing > 4)
+            continue;
         printf("# in %s, but not in %s: ", self->name, other->name);
         decision_print(self->decisions.v[k], stdout);
     }
@@ -280,7 +288,8 @@ static void forget_plans(struct answer *self) {
     struct decisions all = self->decisions;
     self->decisions = (struct decisions){ 0 };
     for (size_t k = 0; k < all.count; k++) {
-        for (int i = 0; i < PLAIN_NODES_MAX; i++) all.v[k].node[i].plan = (struct plan){ 0 };
+        for (int i = 0; i < PLAIN_NODES_MAX; i++)
+            all.v[k].node[i].plan = (struct plan){ 0 };
         decisions_add(&self->decisions, all.v[k]);
     }
     free(all.v);
@@ -315,10 +324,12 @@ static struct outcome compare(const char *options, bool allows_more_plans) {
                  (reduced.violated == PROPERTY_COUNT) == (full.violated == PROPERTY_COUNT);
     agree &= is_within(&full, &reduced);
     agree &= reduced.is_partial || is_within(&plain, &reduced);
-    if (allows_more_plans) forget_plans(&reduced), forget_plans(&full), forget_plans(&plain);
+    if (allows_more_plans)
+        forget_plans(&reduced), forget_plans(&full), forget_plans(&plain);
     agree &= is_within(&reduced, &full);
     agree &= plain.is_partial || is_within(&reduced, &plain);
-    if (!agree || prints_answers) print_answer(&reduced), print_answer(&full), print_answer(&plain);
+    if (!agree || prints_answers)
+        print_answer(&reduced), print_answer(&full), print_answer(&plain);
     free(reduced.decisions.v), free(full.decisions.v), free(plain.decisions.v);
     return (struct outcome){ agree ? AGREE : DIFFER, plain.is_stopped, reduced.violated };
 }
@@ -334,7 +345,8 @@ static void compare_pairs(bool all, const char *ring) {
     const unsigned slow = 1u << BOUND_STALLS | 1u << BOUND_LATE;
     for (int a = 0; a < BOUND_COUNT; a++) {
         for (int b = a; b < BOUND_COUNT; b++) {
-            if (!all && (slow >> a & slow >> b & 1) != 0) continue;
+            if (!all && (slow >> a & slow >> b & 1) != 0)
+                continue;
             const char *second = a == b ? "2" : text_temp("1 --%s 1", bound_names[b]);
             compare_small(text_temp("%s --%s %s", ring, bound_names[a], second));
         }
@@ -356,12 +368,16 @@ static struct outcome compare_random_election(uint64_t seed) {
         struct text options = text_local(400);
         const uint32_t nodes = 2 + rng_below(&rng, 9) / 4;
         add_random_ring(&rng, nodes, 5 - nodes, &options);
-        if (nodes == 2 && rng_below(&rng, 12) == 0) text_add(&options, " --start any");
-        if (is_between_ticks(seed)) text_add(&options, " --between-ticks");
+        if (nodes == 2 && rng_below(&rng, 12) == 0)
+            text_add(&options, " --start any");
+        if (is_between_ticks(seed))
+            text_add(&options, " --between-ticks");
         add_random_flaws(&rng, &options);
-        if (!configure(&asked, options.data, 0) || explore_starts(&asked) > states_max) continue;
+        if (!configure(&asked, options.data, 0) || explore_starts(&asked) > states_max)
+            continue;
         const struct outcome outcome = compare(options.data, true);
-        if (outcome.kind == TOO_LARGE) continue;
+        if (outcome.kind == TOO_LARGE)
+            continue;
         claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.data);
         return outcome;
     }
@@ -414,7 +430,8 @@ static struct slot *slot_of(const uint8_t *packed, size_t bytes, int mark) {
 /* Has this search not yet seen it?  Then it has now. */
 static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
     struct slot *slot = slot_of(packed, bytes, mark);
-    if (slot->number == seen.number) return false;
+    if (slot->number == seen.number)
+        return false;
     slot->number = seen.number;
     REQUIRE(++seen.states < SLOTS);
     return true;
@@ -471,8 +488,10 @@ static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_
         struct text text = text_in(options, size);
         const uint32_t tenths = rng_below(c, 10);
         add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
-        if (is_between_ticks(seed)) text_add(&text, " --between-ticks");
-        if (rng_below(c, 3) == 0) add_random_flaws(c, &text);
+        if (is_between_ticks(seed))
+            text_add(&text, " --between-ticks");
+        if (rng_below(c, 3) == 0)
+            add_random_flaws(c, &text);
     } while (!configure(&asked, options, REDUCE_ALL));
     asked.liveness = false;
 }
@@ -490,8 +509,10 @@ static bool is_as_walked(const struct explore_state *state, int tick, int ticks)
     for (int k = 0; k < ticks && tick + k < following.walk.ticks; k++) {
         const struct decision decision = decision_after(state, k);
         const size_t bytes = following.may_save_faults ? sizeof decision.node : sizeof decision;
-        if (memcmp(&decision, &following.walk.decision[tick + k], bytes) != 0) return false;
-        if (tick + k >= following.ticks_max) following.ticks_max = tick + k + 1;
+        if (memcmp(&decision, &following.walk.decision[tick + k], bytes) != 0)
+            return false;
+        if (tick + k >= following.ticks_max)
+            following.ticks_max = tick + k + 1;
     }
     return true;
 }
@@ -503,7 +524,8 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
     /* the fate of an acknowledgement may be chosen when it is sent */
     const int later = tick + (following.may_save_faults ? asked.ticks.hop : 0);
     for (int k = 0; k < BOUND_COUNT && later < walk->ticks; k++) {
-        if (state->left[k] < walk->decision[later].left[fault_of[k]]) return false;
+        if (state->left[k] < walk->decision[later].left[fault_of[k]])
+            return false;
     }
     for (int i = 0; i < asked.elect.nodes; i++) {
         const enum life life = state->node[i].life;
@@ -521,17 +543,22 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
 static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     static struct explore_state state;
     const struct plain_walk *walk = &following.walk;
-    if (bytes == 0 || seen.states > states_max) return true;
-    if (tick >= walk->ticks && !walk->violated) return true;
-    if (tick > walk->ticks) return false;
+    if (bytes == 0 || seen.states > states_max)
+        return true;
+    if (tick >= walk->ticks && !walk->violated)
+        return true;
+    if (tick > walk->ticks)
+        return false;
     unpack_state(packed, bytes, &asked, &state);
-    if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick)) return false;
+    if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick))
+        return false;
 
     struct fault_search *ways = ways_from(&asked, packed, bytes);
     int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
     for (int k = 0; k < ways->count; k++) {
         ticks[k] = is_tick(ways->move[k]) ? ways->move[k].a : 0;
-        if (!is_as_walked(&state, tick, ticks[k])) ticks[k] = -1;
+        if (!is_as_walked(&state, tick, ticks[k]))
+            ticks[k] = -1;
     }
     bool follows = ways->count == 0;
     for (int k = 0; k < ways->count && !follows; k++)
@@ -546,7 +573,8 @@ static bool can_follow_walk(bool may_save_faults) {
     forget_all();
     for (uint32_t start = 0; start < explore_starts(&asked); start++) {
         uint8_t packed[PACK_BYTES_MAX];
-        if (can_follow(packed, pack_start(start, packed), 0)) return true;
+        if (can_follow(packed, pack_start(start, packed), 0))
+            return true;
     }
     return false;
 }
@@ -559,8 +587,10 @@ static enum result follow_a_walk(uint64_t seed) {
     plain_walk(&question, seed, &following.walk);
 
     /* the first try is much faster, and mostly enough */
-    if (can_follow_walk(false) && seen.states <= states_max) return AGREE;
-    if (can_follow_walk(true)) return seen.states <= states_max ? AGREE : TOO_LARGE;
+    if (can_follow_walk(false) && seen.states <= states_max)
+        return AGREE;
+    if (can_follow_walk(true))
+        return seen.states <= states_max ? AGREE : TOO_LARGE;
     printf("# walk %" PRIu64 ", %s: check cannot follow to its last line\n", seed, options);
     for (int tick = 0; tick <= following.ticks_max && tick < following.walk.ticks; tick++) {
         printf("# %4d ", tick);
@@ -590,7 +620,8 @@ enum { SOME_ORDERS, EVERY_ORDER };
 
 /* Do some orders reach the state, or the same one with more faults left? */
 static bool is_covered(const uint8_t *packed, size_t bytes) {
-    if (slot_of(packed, bytes, SOME_ORDERS)->number == seen.number) return true;
+    if (slot_of(packed, bytes, SOME_ORDERS)->number == seen.number)
+        return true;
     for (int k = 0; k < BOUND_COUNT; k++) {
         struct explore_state state;
         uint8_t better[PACK_BYTES_MAX];
@@ -604,12 +635,15 @@ static bool is_covered(const uint8_t *packed, size_t bytes) {
 /* Marks all states that can follow within the tick.  True: a move violates something. */
 static bool finish_tick(struct explore_config *config, const uint8_t *packed, size_t bytes,
                         int mark, int *missed) {
-    if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark)) return false;
+    if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark))
+        return false;
     struct fault_search *ways = ways_from(config, packed, bytes);
     bool violates = ways->count == 0;
     for (int k = 0; k < ways->count && !violates; k++) {
-        if (is_tick(ways->move[k])) *missed += !is_covered(packed, bytes);
-        else violates = finish_tick(config, ways->to[k], ways->bytes[k], mark, missed);
+        if (is_tick(ways->move[k]))
+            *missed += !is_covered(packed, bytes);
+        else
+            violates = finish_tick(config, ways->to[k], ways->bytes[k], mark, missed);
     }
     free(ways);
     return violates;
@@ -619,8 +653,10 @@ static bool finish_tick(struct explore_config *config, const uint8_t *packed, si
 static const char *lost_from(struct explore_config *every, const uint8_t *packed, size_t bytes) {
     int missed = 0;
     forget_all();
-    if (finish_tick(&asked, packed, bytes, SOME_ORDERS, &missed)) return NULL;
-    if (finish_tick(every, packed, bytes, EVERY_ORDER, &missed)) return "a violation";
+    if (finish_tick(&asked, packed, bytes, SOME_ORDERS, &missed))
+        return NULL;
+    if (finish_tick(every, packed, bytes, EVERY_ORDER, &missed))
+        return "a violation";
     return missed > 0 ? "a state in which time may pass" : NULL;
 }
 
@@ -669,12 +705,15 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
         int k = 0, choices = 0;
         for (int other = 0; other < all->count; other++) {
             const bool is_fault = all->move[other].kind >= MOVE_FIRST_FAULT;
-            if ((wants_fault || !is_fault) && rng_below(&rng, ++choices) == 0) k = other;
+            if ((wants_fault || !is_fault) && rng_below(&rng, ++choices) == 0)
+                k = other;
         }
         bytes = all->count > 0 ? all->bytes[k] : 0;
-        if (bytes > 0) memcpy(packed, all->to[k], bytes);
+        if (bytes > 0)
+            memcpy(packed, all->to[k], bytes);
         free(all), free(some);
-        if (lost != NULL) return false;
+        if (lost != NULL)
+            return false;
     }
     return true;
 }
@@ -699,7 +738,8 @@ static void compare_all(bool all) {
     compare_pairs(all, "-n 2 --quorum majority --between-ticks");
     for (size_t k = 0; k < COUNT_OF(small_rings); k++) {
         const bool is_long = small_rings[k][0] == '+';
-        if (all || !is_long) compare_small(small_rings[k] + is_long);
+        if (all || !is_long)
+            compare_small(small_rings[k] + is_long);
     }
     compare_random_elections(1, all ? 250 : 125);
     follow_walks(NULL, 1, all ? 1875 : 375);
@@ -712,8 +752,10 @@ static void compare_all(bool all) {
 
 static bool is_range(const char *variable, uint64_t *first, uint64_t *last) {
     const char *range = getenv(variable);
-    if (range == NULL) return false;
-    if (sscanf(range, "%" SCNu64 "..%" SCNu64, first, last) == 2) return true;
+    if (range == NULL)
+        return false;
+    if (sscanf(range, "%" SCNu64 "..%" SCNu64, first, last) == 2)
+        return true;
     printf("Bail out! %s=%s: expected FIRST..LAST\n", variable, range);
     exit(2);
 }
@@ -729,7 +771,8 @@ int main(int count, char **arguments) {
     } else if (count > 1) {
         prints_answers = true;
         limit_states(2000000);
-        for (int k = 1; k < count; k++) compare_small(arguments[k]);
+        for (int k = 1; k < count; k++)
+            compare_small(arguments[k]);
     } else if (is_range("AGREE_SEEDS", &first, &last)) {
         compare_random_elections(first, last);
     } else {

@@ -20,9 +20,11 @@ bool decisions_have(const struct decisions *self, struct decision decision) {
 }
 
 void decisions_add(struct decisions *self, struct decision decision) {
-    if (decisions_have(self, decision)) return;
+    if (decisions_have(self, decision))
+        return;
     self->v = realloc(self->v, (self->count + 1) * sizeof decision);
-    if (self->v == NULL) abort();
+    if (self->v == NULL)
+        abort();
     size_t at = self->count++;
     for (; at > 0 && compare_decisions(&self->v[at - 1], &decision) > 0; at--)
         self->v[at] = self->v[at - 1];
@@ -34,7 +36,8 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
     const struct elect *e = all[i];
     const uint8_t voted = e->hard_state.voted;
     self->node[i].stands = e->role == ROLE_CANDIDATE ? '?' : '-';
-    if (self->node[i].status == 'x') return;
+    if (self->node[i].status == 'x')
+        return;
     if (elect_leads(e, now)) {
         self->node[i].stands = '*';
         self->node[i].lasts = (uint8_t)((e->lease_us - now) / unit);
@@ -42,7 +45,8 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         self->node[i].stands = (char)('A' + voted);
         self->node[i].lasts = (uint8_t)((e->promise_us - now) / unit);
     }
-    if (self->node[i].status == '~') return;
+    if (self->node[i].status == '~')
+        return;
 
     struct plan *plan = &self->node[i].plan;
     plan->acts_in = (uint8_t)((elect_role_deadline(e, config) - now) / unit);
@@ -50,14 +54,16 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         e->role == ROLE_FOLLOWER ? e->pre_vote_us != TIME_PAST : !set_is_empty(e->answers);
     for (int k = 0; k < e->waiting_count && config->timers.hop_us == 0; k++) {
         const uint8_t in = (uint8_t)((e->waiting[k].deadline_us - now) / unit);
-        if (plan->skips_in == 0 || in < plan->skips_in) plan->skips_in = in;
+        if (plan->skips_in == 0 || in < plan->skips_in)
+            plan->skips_in = in;
     }
     for (int other = 0; other < config->nodes; other++)
         plan->behind |= (all[other]->hard_state.term < e->hard_state.term) << other;
 }
 
 static void print_nodes(const char *words, unsigned bits, FILE *out) {
-    if (bits != 0) fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).data);
+    if (bits != 0)
+        fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).data);
 }
 
 void decision_print(struct decision decision, FILE *out) {
@@ -67,12 +73,14 @@ void decision_print(struct decision decision, FILE *out) {
                 decision.node[i].lasts);
         if (plan.acts_in > 0)
             fprintf(out, " %s in %d", plan.is_direct ? "direct" : "ring", plan.acts_in);
-        if (plan.skips_in > 0) fprintf(out, " skips in %d", plan.skips_in);
+        if (plan.skips_in > 0)
+            fprintf(out, " skips in %d", plan.skips_in);
         print_nodes("above", plan.behind, out);
         print_nodes("cut to", decision.node[i].blocked, out);
         fprintf(out, "%s;", decision.node[i].is_member ? "" : " no member");
     }
     fprintf(out, " faults left ");
-    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) fprintf(out, "%x", decision.left[k]);
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++)
+        fprintf(out, "%x", decision.left[k]);
     fprintf(out, "\n");
 }

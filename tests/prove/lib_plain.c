@@ -66,7 +66,8 @@ static uint32_t renewable_term; /* of the lease that the node held before this s
 
 static void *resized(void *memory, size_t bytes) {
     memory = realloc(memory, bytes);
-    if (memory == NULL) abort();
+    if (memory == NULL)
+        abort();
     return memory;
 }
 
@@ -97,7 +98,8 @@ static bool judges(int property) {
 }
 
 static void demand(int property, bool holds) {
-    if (!holds && judges(property) && answer.violated == 0) answer.violated = property;
+    if (!holds && judges(property) && answer.violated == 0)
+        answer.violated = property;
 }
 
 /* The textbook ring does not promise that terms tell leaders apart. */
@@ -112,30 +114,36 @@ static bool is_majority(unsigned some, unsigned all) {
 static void judge_vote(struct world *w, uint8_t voter, struct hard_state vote) {
     struct history *h = &w->history;
     demand(3, vote.term >= h->term[voter]);
-    if (judges(3)) h->term[voter] = (uint8_t)vote.term;
-    if (vote.voted == NODE_NONE || !(judges(3) || judges(4))) return;
+    if (judges(3))
+        h->term[voter] = (uint8_t)vote.term;
+    if (vote.voted == NODE_NONE || !(judges(3) || judges(4)))
+        return;
     h->votes[voter][vote.term] |= 1u << vote.voted;
     demand(3, h->votes[voter][vote.term] == 1u << vote.voted);
 }
 
 static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned votes) {
     struct history *h = &w->history;
-    if (judges(1)) h->leaders[term] |= 1u << leader;
+    if (judges(1))
+        h->leaders[term] |= 1u << leader;
     demand(1, h->leaders[term] == 1u << leader);
 
     const bool is_renewal = term == renewable_term;
     demand(3, term > h->granted || leader == h->grantee || is_renewal || !has_quorum());
-    if (judges(3) && term > h->granted) h->granted = (uint8_t)term, h->grantee = leader;
+    if (judges(3) && term > h->granted)
+        h->granted = (uint8_t)term, h->grantee = leader;
 
     unsigned voters = 0;
     EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
     /* a vote for an earlier heartbeat does not carry this lease */
     demand(4, is_majority(voters & votes, w->active.members.bits));
-    if (judges(5)) h->voters[leader] = (uint8_t)w->active.members.bits;
+    if (judges(5))
+        h->voters[leader] = (uint8_t)w->active.members.bits;
 }
 
 static void judge_promise(struct world *w, uint8_t i, uint8_t to, int64_t until) {
-    if (!judges(5)) return;
+    if (!judges(5))
+        return;
     w->history.promised_to[i] = to == NODE_NONE ? 0 : (uint8_t)(1u << to);
     w->node[i].promised = until;
 }
@@ -154,8 +162,10 @@ static void judge_effect(struct world *w, uint8_t i, const struct effect *effect
         judge_vote(w, i, effect->hard_state);
     if (effect->kind == EFFECT_VOTE)
         judge_promise(w, i, effect->hard_state.voted, effect->until_us);
-    if (effect->kind == EFFECT_RELEASE) w->node[i].promised = 0;
-    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term, effect->votes.bits);
+    if (effect->kind == EFFECT_RELEASE)
+        w->node[i].promised = 0;
+    if (effect->kind == EFFECT_LEASE)
+        judge_lease(w, i, effect->term, effect->votes.bits);
     if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_HEARTBEAT && message->origin == i &&
         judges(6))
         h->announced[i] |= 1u << message->term;
@@ -184,7 +194,8 @@ static void judge_instant(struct world *w) {
 
 static void write_to_fence(struct world *w, uint8_t writer, uint32_t term) {
     struct history *h = &w->history;
-    if (!judges(8) || !fence_accepts(&w->fence, term)) return;
+    if (!judges(8) || !fence_accepts(&w->fence, term))
+        return;
     demand(8, term > h->written || (term == h->written && (writer == h->writer || !has_quorum())));
     h->written = (uint8_t)term;
     h->writer = writer;
@@ -206,10 +217,12 @@ static bool lacks_leader(const struct world *w) {
         is_led |= leads(w, i);
     }
     for (unsigned group = 1; group < 1u << nodes; group++) {
-        if (!is_majority(group, voters)) continue;
+        if (!is_majority(group, voters))
+            continue;
         bool is_connected = true, is_apart = true, is_agreed = false;
         EACH_NODE(a) {
-            if ((group >> a & 1) == 0) continue;
+            if ((group >> a & 1) == 0)
+                continue;
             bool is_acknowledged = leads(w, a);
             EACH_NODE(b) {
                 if ((group >> b & 1) == 0) {
@@ -221,7 +234,8 @@ static bool lacks_leader(const struct world *w) {
             }
             is_agreed |= is_acknowledged;
         }
-        if (is_connected && !(is_apart ? is_agreed : is_led)) return true;
+        if (is_connected && !(is_apart ? is_agreed : is_led))
+            return true;
     }
     return false;
 }
@@ -233,7 +247,8 @@ static bool is_cut(const struct world *w, const struct letter *letter) {
 }
 
 static void post(struct world *w, struct letter letter) {
-    if (w->letter_count == LETTERS_MAX) abort();
+    if (w->letter_count == LETTERS_MAX)
+        abort();
     w->letter[w->letter_count++] = letter;
 }
 
@@ -262,9 +277,11 @@ static uint32_t perform(struct world *w, uint8_t i, const struct effects *effect
         judge_effect(w, i, effect);
         if (effect->kind == EFFECT_SEND && has_room(w, effect->to))
             post(w, (struct letter){ .message = effect->message, .to = effect->to });
-        if (effect->kind == EFFECT_LEASE) granted = effect->term;
+        if (effect->kind == EFFECT_LEASE)
+            granted = effect->term;
     }
-    if (question->config.policy == QUORUM_ACTIVE) active_granted(&w->active, granted);
+    if (question->config.policy == QUORUM_ACTIVE)
+        active_granted(&w->active, granted);
     return granted;
 }
 
@@ -288,14 +305,17 @@ static int64_t too_old(void) {
 /* To be called before the nodes age.  `trier` has made the attempt that `tried_us` tells of. */
 static void age_message(const struct world *w, struct message *m, uint8_t trier) {
     const int64_t slowest = time_max(timers->hop_timeout_us, timers->heartbeat_us) + 1;
-    if (!m->direct) m->tried_us = aged(m->tried_us, w->node[trier].rate, -slowest);
-    if (m->kind != MESSAGE_HEARTBEAT) return;
+    if (!m->direct)
+        m->tried_us = aged(m->tried_us, w->node[trier].rate, -slowest);
+    if (m->kind != MESSAGE_HEARTBEAT)
+        return;
     /* Its origin knows its last heartbeat by this equation, however old it is. */
     const struct node *origin = &w->node[m->origin];
     if (origin->status != DOWN && m->sent_us + timers->heartbeat_us == origin->elect.heartbeat_us)
         m->sent_us =
             aged(origin->elect.heartbeat_us, origin->rate, too_old()) - timers->heartbeat_us;
-    else if ((m->sent_us -= origin->rate) <= too_old()) m->sent_us = LONG_AGO;
+    else if ((m->sent_us -= origin->rate) <= too_old())
+        m->sent_us = LONG_AGO;
 }
 
 /* A time in the past stops ageing once every deadline that elect.c counts from it is over. */
@@ -304,17 +324,20 @@ static void let_a_tick_pass(struct world *w) {
         struct letter *letter = &w->letter[k];
         struct message *message = &letter->message;
         age_message(w, message, message->kind == MESSAGE_HOPACK ? letter->to : message->from);
-        if (!letter->is_late && letter->age_ticks < question->hop_ticks) letter->age_ticks++;
+        if (!letter->is_late && letter->age_ticks < question->hop_ticks)
+            letter->age_ticks++;
     }
     EACH_NODE(i) {
         struct elect *e = &w->node[i].elect;
-        for (int k = 0; k < e->waiting_count; k++) age_message(w, &e->waiting[k].message, i);
+        for (int k = 0; k < e->waiting_count; k++)
+            age_message(w, &e->waiting[k].message, i);
     }
     EACH_NODE(i) {
         struct elect *e = &w->node[i].elect;
         const int64_t by = w->node[i].rate, slot = i * timers->hop_timeout_us;
         w->node[i].promised = aged(w->node[i].promised, by, 0);
-        if (w->node[i].status == DOWN) continue;
+        if (w->node[i].status == DOWN)
+            continue;
         e->promise_us = aged(e->promise_us, by, -slot);
         e->pre_vote_us = aged(e->pre_vote_us, by, -slot - timers->pre_vote_interval_us);
         e->lease_us = aged(e->lease_us, by, 0);
@@ -333,12 +356,14 @@ static void let_a_tick_pass(struct world *w) {
 static void renumber_hops(struct world *w) {
     for (int k = 0; k < w->letter_count; k++) {
         struct message *message = &w->letter[k].message;
-        if (message->direct) continue;
+        if (message->direct)
+            continue;
         const uint8_t trier = message->kind == MESSAGE_HOPACK ? w->letter[k].to : message->from;
         const struct elect *e = &w->node[trier].elect;
         uint32_t hop = NO_HOP;
         for (uint32_t at = 0; at < e->waiting_count; at++) {
-            if (e->waiting[at].message.hop == message->hop) hop = at + 1;
+            if (e->waiting[at].message.hop == message->hop)
+                hop = at + 1;
         }
         message->hop = hop;
     }
@@ -381,8 +406,10 @@ static struct {
 
 static void tape_time(int64_t *time) {
     int16_t few = *time == TIME_PAST ? INT16_MIN : (int16_t)*time;
-    if (tape.reads) memcpy(&few, tape.at, sizeof few);
-    else memcpy(tape.at, &few, sizeof few);
+    if (tape.reads)
+        memcpy(&few, tape.at, sizeof few);
+    else
+        memcpy(tape.at, &few, sizeof few);
     *time = few == INT16_MIN ? TIME_PAST : few;
     tape.at += sizeof few;
 }
@@ -420,8 +447,10 @@ static void tape_world(struct world *w) {
         tape_time(&active->pending[k].ready_us);
     }
     SMALL(w->fence.highest), SMALL(w->letter_count);
-    for (size_t k = 0; k < sizeof w->history; k++) SMALL(((uint8_t *)&w->history)[k]);
-    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) SMALL(w->left[k]);
+    for (size_t k = 0; k < sizeof w->history; k++)
+        SMALL(((uint8_t *)&w->history)[k]);
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++)
+        SMALL(w->left[k]);
     for (int k = 0; k < w->letter_count; k++) {
         tape_message(&w->letter[k].message);
         SMALL(w->letter[k].to), SMALL(w->letter[k].is_late), SMALL(w->letter[k].age_ticks);
@@ -460,7 +489,8 @@ static uint32_t find_or_add(struct world *w) {
             return at - 1;
     }
     answer.is_stopped = answer.states == question->states_max;
-    if (answer.is_stopped) return 0;
+    if (answer.is_stopped)
+        return 0;
     seen.v[answer.states] = (struct state_seen){ memcpy(resized(NULL, length), bytes, length),
                                                  length, *first, lacks_leader(w) ? 0 : -1 };
     *first = (uint32_t)++answer.states;
@@ -487,14 +517,16 @@ static void reach(struct world *w, enum cause cause) {
     renumber_hops(w);
     judge_instant(w);
     if (walk.is_on) {
-        if (rng_below(&walk.rng, ++walk.choices) != 0) return;
+        if (rng_below(&walk.rng, ++walk.choices) != 0)
+            return;
         tape.at = walk.chosen, tape.reads = false;
         tape_world(w);
         walk.has_ticked = cause == BY_TIME || cause == BY_TIME_AND_FAULT;
         return;
     }
     const uint32_t to = find_or_add(w);
-    if (cause >= BY_FAULT || !question->liveness) return;
+    if (cause >= BY_FAULT || !question->liveness)
+        return;
     if (seen.edge_count == seen.edge_capacity) {
         seen.edge_capacity = 2 * seen.edge_capacity + 1024;
         seen.edge = resized(seen.edge, seen.edge_capacity * sizeof *seen.edge);
@@ -538,7 +570,8 @@ static void step(struct world *w, uint8_t i, struct input input, enum cause caus
         stalled.node[i].unwritten = (uint8_t)granted;
         reach(&stalled, BY_FAULT);
     }
-    if (granted != 0) write_to_fence(w, i, granted);
+    if (granted != 0)
+        write_to_fence(w, i, granted);
     reach(w, cause);
 }
 
@@ -553,7 +586,8 @@ static bool move_letter(int k) {
     const struct letter *letter = &now.letter[k];
     take(anew(), k);
     step(&next, letter->to, (struct input){ INPUT_MESSAGE, .message = letter->message }, BY_ITSELF);
-    if (letter->is_late) return false;
+    if (letter->is_late)
+        return false;
     if (may(PLAIN_LOSS)) {
         take(spend(PLAIN_LOSS), k);
         reach(&next, BY_FAULT);
@@ -573,13 +607,15 @@ static bool move_letter(int k) {
 
 /* election.h: the first change is made at once, later ones queue. */
 static void change_list(struct world *w) {
-    while (active_advance(&w->active, 0)) continue;
+    while (active_advance(&w->active, 0))
+        continue;
 }
 
 /* True: time must wait for this node's timer. */
 static bool move_timer(uint8_t i) {
     const struct node *node = &now.node[i];
-    if (node->status != UP || elect_deadline(&node->elect, &question->config) > 0) return false;
+    if (node->status != UP || elect_deadline(&node->elect, &question->config) > 0)
+        return false;
     step(anew(), i, (struct input){ .kind = INPUT_TIME }, BY_ITSELF);
     return true;
 }
@@ -589,7 +625,8 @@ static void fail_or_recover(uint8_t i) {
     const bool is_listed = question->config.policy == QUORUM_ACTIVE;
     if (node->status == DOWN) {
         start(anew(), i);
-        if (is_listed) active_revived(&next.active, i, 0), change_list(&next);
+        if (is_listed)
+            active_revived(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
         return;
     }
@@ -598,13 +635,15 @@ static void fail_or_recover(uint8_t i) {
                                                     .status = DOWN,
                                                     .rate = node->rate,
                                                     .promised = node->promised };
-        if (is_listed) active_killed(&next.active, i, 0), change_list(&next);
+        if (is_listed)
+            active_killed(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
     }
     if (node->status == STALLED) {
         anew()->node[i].status = UP;
         next.node[i].unwritten = 0;
-        if (node->unwritten != 0) write_to_fence(&next, i, node->unwritten);
+        if (node->unwritten != 0)
+            write_to_fence(&next, i, node->unwritten);
         reach(&next, BY_FAULT);
         return;
     }
@@ -618,9 +657,11 @@ static void fail_or_recover(uint8_t i) {
 
 static void move_links(void) {
     memset(anew()->blocked, 0, sizeof next.blocked);
-    if (memcmp(now.blocked, next.blocked, sizeof next.blocked) != 0) reach(&next, BY_FAULT);
+    if (memcmp(now.blocked, next.blocked, sizeof next.blocked) != 0)
+        reach(&next, BY_FAULT);
     EACH_NODE(from) EACH_NODE(to) {
-        if (!may(PLAIN_CUT) || from == to) continue;
+        if (!may(PLAIN_CUT) || from == to)
+            continue;
         spend(PLAIN_CUT)->blocked[from] = set_with(now.blocked[from], to);
         reach(&next, BY_FAULT);
     }
@@ -637,17 +678,22 @@ static void move_links(void) {
 
 static void make_all_moves(void) {
     bool must_wait = active_advance(&anew()->active, 0);
-    if (must_wait) reach(&next, BY_ITSELF);
-    for (int k = 0; k < now.letter_count; k++) must_wait |= may_arrive(k) && move_letter(k);
+    if (must_wait)
+        reach(&next, BY_ITSELF);
+    for (int k = 0; k < now.letter_count; k++)
+        must_wait |= may_arrive(k) && move_letter(k);
     EACH_NODE(i) must_wait |= move_timer(i);
     if (may_fail() && !(question->between_ticks && must_wait)) {
         EACH_NODE(i) fail_or_recover(i);
         move_links();
     }
-    if (must_wait) return;
-    if (!walk.is_on) decisions_add(&answer.decisions, decision_of(&now));
+    if (must_wait)
+        return;
+    if (!walk.is_on)
+        decisions_add(&answer.decisions, decision_of(&now));
     bool is_fault = false; /* to hold a message back any longer */
-    for (int k = 0; k < now.letter_count; k++) is_fault |= now.letter[k].is_late && may_arrive(k);
+    for (int k = 0; k < now.letter_count; k++)
+        is_fault |= now.letter[k].is_late && may_arrive(k);
     let_a_tick_pass(anew());
     reach(&next, is_fault ? BY_TIME_AND_FAULT : BY_TIME);
 }
@@ -657,7 +703,8 @@ static void make_all_moves(void) {
 static void begin(unsigned fast_clocks, uint64_t number) {
     memset(&now, 0, sizeof now);
     active_init(&now.active, nodes, timers, question->config.broken);
-    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) now.left[k] = (uint8_t)question->faults[k];
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++)
+        now.left[k] = (uint8_t)question->faults[k];
     EACH_NODE(i) {
         const int fifths = !question->drift ? 5 : fast_clocks >> i & 1 ? 6 : 4;
         now.node[i].rate = (uint8_t)(question->tick * fifths / 5);
@@ -672,7 +719,8 @@ static void begin(unsigned fast_clocks, uint64_t number) {
     }
     EACH_NODE(i) { /* the first tick is empty */
         struct elect *e = &now.node[i].elect;
-        if (question->between_ticks && e->hard_state.voted == NODE_NONE) e->promise_us = 1;
+        if (question->between_ticks && e->hard_state.voted == NODE_NONE)
+            e->promise_us = 1;
     }
     reach(anew(), BY_FAULT);
 }
@@ -686,10 +734,13 @@ static int longest_recovery(void) {
         for (size_t k = seen.edge_count; k-- > 0;) {
             const struct edge edge = seen.edge[k];
             const int ticks = seen.v[edge.to].recovery_ticks + edge.is_tick;
-            if (seen.v[edge.to].recovery_ticks < 0 || ticks > PLAIN_NEVER) continue;
-            if (ticks <= seen.v[edge.from].recovery_ticks) continue;
+            if (seen.v[edge.to].recovery_ticks < 0 || ticks > PLAIN_NEVER)
+                continue;
+            if (ticks <= seen.v[edge.from].recovery_ticks)
+                continue;
             seen.v[edge.from].recovery_ticks = (int16_t)ticks;
-            if (ticks > longest) longest = ticks;
+            if (ticks > longest)
+                longest = ticks;
             has_changed = true;
         }
     }
@@ -702,7 +753,8 @@ static void take_up(const struct plain_question *asked, bool is_walk) {
     question = asked;
     timers = &asked->config.timers;
     nodes = asked->config.nodes;
-    if (nodes > N || timers->stagger_us != 0) abort();
+    if (nodes > N || timers->stagger_us != 0)
+        abort();
     answer = (struct plain_answer){ 0 };
     walk.is_on = is_walk;
     clocks = asked->drift ? 1u << nodes : 1;
@@ -719,16 +771,20 @@ struct plain_answer plain_search(const struct plain_question *asked) {
     memset(&seen, 0, sizeof seen);
     seen.v = resized(NULL, asked->states_max * sizeof *seen.v);
     seen.bucket = calloc(asked->states_max, sizeof *seen.bucket);
-    if (seen.bucket == NULL) abort();
+    if (seen.bucket == NULL)
+        abort();
 
-    for (uint32_t k = 0; k < clocks * starts; k++) begin(k % clocks, k / clocks);
+    for (uint32_t k = 0; k < clocks * starts; k++)
+        begin(k % clocks, k / clocks);
     for (; seen.current < answer.states && !answer.violated && !answer.is_stopped; seen.current++) {
         go_to(seen.v[seen.current].bytes);
         make_all_moves();
     }
-    if (!answer.violated && !answer.is_stopped) answer.recovery_ticks = longest_recovery();
+    if (!answer.violated && !answer.is_stopped)
+        answer.recovery_ticks = longest_recovery();
 
-    for (size_t k = 0; k < answer.states; k++) free(seen.v[k].bytes);
+    for (size_t k = 0; k < answer.states; k++)
+        free(seen.v[k].bytes);
     free(seen.v), free(seen.bucket), free(seen.edge);
     return answer;
 }
@@ -757,9 +813,12 @@ void plain_walk(const struct plain_question *asked, uint64_t seed, struct plain_
         walk.choices = 0;
         walk.wants_fault = out->ticks >= calm_ticks && rng_below(&walk.rng, steps_per_fault) == 0;
         make_all_moves();
-        if (answer.violated) break;
-        if (walk.choices > 0 && walk.has_ticked) out->decision[out->ticks++] = decision_of(&now);
-        if (out->ticks == PLAIN_WALK_TICKS_MAX) break;
+        if (answer.violated)
+            break;
+        if (walk.choices > 0 && walk.has_ticked)
+            out->decision[out->ticks++] = decision_of(&now);
+        if (out->ticks == PLAIN_WALK_TICKS_MAX)
+            break;
     }
     out->violated = answer.violated;
 }

@@ -25,20 +25,27 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         { "--stand", &config->ticks.stand }, { "--promise", &config->ticks.promise },
     };
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
-        if (text_equal(name, numbers[i].name)) return *numbers[i].value = atoi(value), true;
+        if (text_equal(name, numbers[i].name))
+            return *numbers[i].value = atoi(value), true;
     }
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (text_equal(name + 2, bound_names[i])) return config->bound[i] = atoi(value), true;
+        if (text_equal(name + 2, bound_names[i]))
+            return config->bound[i] = atoi(value), true;
     }
     for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
-        if (text_equal(value, quorum_table[i].name)) return config->elect.policy = i, true;
+        if (text_equal(value, quorum_table[i].name))
+            return config->elect.policy = i, true;
     }
     for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "--property"); i++) {
-        if (text_equal(value, property_name(i))) return config->properties = 1u << i, true;
+        if (text_equal(value, property_name(i)))
+            return config->properties = 1u << i, true;
     }
-    if (text_equal(name, "--clocks")) return config->drift = text_equal(value, "drift");
-    if (text_equal(name, "--start")) return config->any = text_equal(value, "any");
-    if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT) return false;
+    if (text_equal(name, "--clocks"))
+        return config->drift = text_equal(value, "drift");
+    if (text_equal(name, "--start"))
+        return config->any = text_equal(value, "any");
+    if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT)
+        return false;
     config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
     return true;
 }
@@ -68,7 +75,8 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
 static const char *random_property(struct rng *c, const char *caught, bool has_quorum) {
     static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
     const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
-    if (strchr(caught, 'S') == NULL) caught = "L1";
+    if (strchr(caught, 'S') == NULL)
+        caught = "L1";
     const char *name = names[rng_below(c, count)];
     for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
         name = names[rng_below(c, count)];
@@ -84,10 +92,13 @@ void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct 
     for (uint32_t left = 1 + rng_below(c, faults_max); left > 0; left--)
         bound[rng_below(c, 4) == 0 ? BOUND_KILLS : rng_below(c, BOUND_COUNT)]++;
     for (int k = 0; k < BOUND_COUNT; k++) {
-        if (bound[k] > 0) text_addf(out, " --%s %d", bound_names[k], bound[k]);
+        if (bound[k] > 0)
+            text_addf(out, " --%s %d", bound_names[k], bound[k]);
     }
-    if (rng_below(c, 8) == 0) text_add(out, " --hop 1");
-    if (rng_below(c, 12) == 0) text_add(out, " --clocks drift");
+    if (rng_below(c, 8) == 0)
+        text_add(out, " --hop 1");
+    if (rng_below(c, 12) == 0)
+        text_add(out, " --clocks drift");
 }
 
 void add_random_flaws(struct rng *c, struct text *out) {
@@ -97,10 +108,15 @@ void add_random_flaws(struct rng *c, struct text *out) {
         text_addf(out, " --break %s", rule->name);
         caught = rule->caught;
     }
-    if (rng_below(c, 3) == 0) text_addf(out, " --lease %u", 2 + rng_below(c, 5));
-    if (rng_below(c, 3) == 0) text_addf(out, " --promise %u", 1 + rng_below(c, 5));
-    if (rng_below(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + rng_below(c, 4));
-    if (rng_below(c, 5) == 0) text_addf(out, " --stand %u", 1 + rng_below(c, 4));
-    if (rng_below(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + rng_below(c, 3));
+    if (rng_below(c, 3) == 0)
+        text_addf(out, " --lease %u", 2 + rng_below(c, 5));
+    if (rng_below(c, 3) == 0)
+        text_addf(out, " --promise %u", 1 + rng_below(c, 5));
+    if (rng_below(c, 5) == 0)
+        text_addf(out, " --heartbeat %u", 1 + rng_below(c, 4));
+    if (rng_below(c, 5) == 0)
+        text_addf(out, " --stand %u", 1 + rng_below(c, 4));
+    if (rng_below(c, 8) == 0)
+        text_addf(out, " --hop-timeout %u", 1 + rng_below(c, 3));
     text_addf(out, " --property %s", random_property(c, caught, strstr(out->data, "none") == NULL));
 }

@@ -20,8 +20,10 @@ static long widest_line(void) {
     long widest = 0;
     for (const char *end = pty.output; (end = strstr(end + 1, "\033[K")) != NULL;) {
         const char *begin = end;
-        while (begin > pty.output && begin[-1] != '\r') begin--;
-        if (end - begin > widest) widest = end - begin;
+        while (begin > pty.output && begin[-1] != '\r')
+            begin--;
+        if (end - begin > widest)
+            widest = end - begin;
     }
     return widest;
 }

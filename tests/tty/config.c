@@ -38,7 +38,8 @@ int main(void) {
     static const char *const plain[] = { "tui", "--engine", "sim", NULL };
     static const char *const given[] = { "tui", "--engine", "sim", "--speed", "0.2", NULL };
     static const char *const played[] = { "tui", "--engine", "sim", "--keys", "/dev/null", NULL };
-    if (mkdtemp(home) == NULL) return 1;
+    if (mkdtemp(home) == NULL)
+        return 1;
     snprintf(extra, sizeof extra, "XDG_CONFIG_HOME=%s", home);
     snprintf(config, sizeof config, "%s/ringleader", home);
     mkdir(config, 0700);

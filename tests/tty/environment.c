@@ -23,7 +23,8 @@ static void refused(const struct pty_setting *setting, const char *what, const c
 
 static int count_bytes(size_t from, bool (*is_counted)(unsigned char byte)) {
     int count = 0;
-    for (size_t i = from; i < pty.length; i++) count += is_counted((unsigned char)pty.output[i]);
+    for (size_t i = from; i < pty.length; i++)
+        count += is_counted((unsigned char)pty.output[i]);
     return count;
 }
 
@@ -36,11 +37,14 @@ static int count_colours(void) {
     int count = 0;
     for (const char *at = pty.output; (at = strstr(at, "\033[")) != NULL; at += 2) {
         const size_t length = strspn(at + 2, "0123456789;");
-        if (at[2 + length] != 'm') continue;
+        if (at[2 + length] != 'm')
+            continue;
         for (const char *number = at + 2; number < at + 2 + length; number++) {
             int value = 0;
-            for (; *number >= '0' && *number <= '9'; number++) value = value * 10 + (*number - '0');
-            if ((value >= 30 && value <= 48 && value != 39) || value >= 90) count++;
+            for (; *number >= '0' && *number <= '9'; number++)
+                value = value * 10 + (*number - '0');
+            if ((value >= 30 && value <= 48 && value != 39) || value >= 90)
+                count++;
         }
     }
     return count;

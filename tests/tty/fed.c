@@ -15,7 +15,8 @@ static struct pty pty;
 int main(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[4096] = "";
     FILE *in = fopen("tests/transcripts/traces/clean_terms.jsonl", "r");
-    if (in == NULL || fread(trace, 1, sizeof trace - 1, in) == 0) return 1;
+    if (in == NULL || fread(trace, 1, sizeof trace - 1, in) == 0)
+        return 1;
     fclose(in);
     const char *rest = strchr(strstr(trace, "\"stall\""), '\n') + 1;
     const size_t first = (size_t)(rest - trace), second = strlen(rest);

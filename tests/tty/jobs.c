@@ -45,7 +45,8 @@ static int elections(const char *path) {
     while (in != NULL && fgets(line, sizeof line, in) != NULL) {
         count += strstr(line, "\"role\":\"elected\"") != NULL;
     }
-    if (in != NULL) fclose(in);
+    if (in != NULL)
+        fclose(in);
     return count;
 }
 

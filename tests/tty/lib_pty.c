@@ -55,24 +55,31 @@ static void give_up(const char *what) {
 /* ---- starting ----------------------------------------------------------------------- */
 
 static void put_environment(const struct pty_setting *setting) {
-    if (setting->term != NULL && strcmp(setting->term, "-") == 0) unsetenv("TERM");
-    else setenv("TERM", setting->term != NULL ? setting->term : "xterm-256color", 1);
+    if (setting->term != NULL && strcmp(setting->term, "-") == 0)
+        unsetenv("TERM");
+    else
+        setenv("TERM", setting->term != NULL ? setting->term : "xterm-256color", 1);
     setenv("LC_ALL", setting->locale != NULL ? setting->locale : "C.UTF-8", 1);
     unsetenv("NO_COLOR");
     unsetenv("LINES");
     unsetenv("COLUMNS");
     unsetenv("ESCDELAY");
-    if (setting->extra != NULL) putenv(strdup(setting->extra));
+    if (setting->extra != NULL)
+        putenv(strdup(setting->extra));
 }
 
 static void become_program(const struct pty_setting *setting, const char *const *args) {
     const char *path = getenv("RINGLEADER");
     char *argv[ARGS_MAX + 2] = { strdup(path != NULL ? path : "build/gcc/ringleader") };
-    for (int i = 0; args[i] != NULL && i < ARGS_MAX; i++) argv[i + 1] = strdup(args[i]);
-    if (setting->ignore_hup) signal(SIGHUP, SIG_IGN);
+    for (int i = 0; args[i] != NULL && i < ARGS_MAX; i++)
+        argv[i + 1] = strdup(args[i]);
+    if (setting->ignore_hup)
+        signal(SIGHUP, SIG_IGN);
     const int nothing = open("/dev/null", O_RDWR);
-    if (setting->stdin_null) dup2(nothing, STDIN_FILENO);
-    if (setting->stdout_null) dup2(nothing, STDOUT_FILENO);
+    if (setting->stdin_null)
+        dup2(nothing, STDIN_FILENO);
+    if (setting->stdout_null)
+        dup2(nothing, STDOUT_FILENO);
     close(nothing);
     put_environment(setting);
     execv(argv[0], argv);
@@ -98,13 +105,16 @@ static void become_shell(const struct pty_setting *setting, const char *const *a
     for (;;) {
         int status;
         char order;
-        if (waitpid(job, &status, WUNTRACED) < 0) _exit(126);
+        if (waitpid(job, &status, WUNTRACED) < 0)
+            _exit(126);
         if (!WIFSTOPPED(status)) {
-            if (write(out, "e", 1) == 1 && write(out, &status, sizeof status) > 0) _exit(0);
+            if (write(out, "e", 1) == 1 && write(out, &status, sizeof status) > 0)
+                _exit(0);
             _exit(126);
         }
         tcsetpgrp(STDIN_FILENO, getpid());
-        if (write(out, "s", 1) != 1 || read(in, &order, 1) != 1) _exit(126);
+        if (write(out, "s", 1) != 1 || read(in, &order, 1) != 1)
+            _exit(126);
         tcsetpgrp(STDIN_FILENO, job);
         kill(-job, SIGCONT);
     }
@@ -116,19 +126,25 @@ void pty_start(struct pty *self, const struct pty_setting *setting, const char *
     int reports[2] = { -1, -1 }, orders[2] = { -1, -1 };
     self->length = 0;
     self->output[0] = '\0';
-    if (openpty(&self->master, &self->slave, NULL, NULL, &size) != 0) give_up("openpty");
+    if (openpty(&self->master, &self->slave, NULL, NULL, &size) != 0)
+        give_up("openpty");
     fcntl(self->master, F_SETFD, FD_CLOEXEC);
     fcntl(self->master, F_SETFL, O_NONBLOCK);
-    if (tcgetattr(self->slave, &self->before) != 0) give_up("tcgetattr");
-    if (setting->job && (pipe(reports) != 0 || pipe(orders) != 0)) give_up("pipe");
+    if (tcgetattr(self->slave, &self->before) != 0)
+        give_up("tcgetattr");
+    if (setting->job && (pipe(reports) != 0 || pipe(orders) != 0))
+        give_up("pipe");
     fflush(stdout);
     self->child = fork();
-    if (self->child < 0) give_up("fork");
+    if (self->child < 0)
+        give_up("fork");
     if (self->child == 0) {
         setsid();
         ioctl(self->slave, TIOCSCTTY, 0);
-        for (int fd = 0; fd <= 2; fd++) dup2(self->slave, fd);
-        if (self->slave > 2) close(self->slave);
+        for (int fd = 0; fd <= 2; fd++)
+            dup2(self->slave, fd);
+        if (self->slave > 2)
+            close(self->slave);
         if (setting->job) {
             close(reports[0]);
             close(orders[1]);
@@ -154,9 +170,11 @@ static int64_t now_ms(void) {
 
 /* Reads once, waiting up to ms.  False: nothing more will come. */
 static bool take_some(struct pty *self, int ms) {
-    if (self->master < 0) return false;
+    if (self->master < 0)
+        return false;
     struct pollfd wait = { .fd = self->master, .events = POLLIN };
-    if (poll(&wait, 1, ms) <= 0) return true;
+    if (poll(&wait, 1, ms) <= 0)
+        return true;
     if (self->length > PTY_OUTPUT_BYTES / 4 * 3) {
         const size_t kept = PTY_OUTPUT_BYTES / 2;
         memmove(self->output, self->output + self->length - kept, kept);
@@ -164,9 +182,11 @@ static bool take_some(struct pty *self, int ms) {
     }
     char bytes[8192];
     const ssize_t count = read(self->master, bytes, sizeof bytes);
-    if (count <= 0) return count < 0 && (errno == EAGAIN || errno == EINTR);
+    if (count <= 0)
+        return count < 0 && (errno == EAGAIN || errno == EINTR);
     for (ssize_t i = 0; i < count; i++) {
-        if (bytes[i] != '\0') self->output[self->length++] = bytes[i];
+        if (bytes[i] != '\0')
+            self->output[self->length++] = bytes[i];
     }
     self->output[self->length] = '\0';
     return true;
@@ -175,7 +195,8 @@ static bool take_some(struct pty *self, int ms) {
 void pty_take(struct pty *self, int ms) {
     const int64_t end = now_ms() + ms;
     for (int64_t left = ms; left > 0; left = end - now_ms()) {
-        if (!take_some(self, (int)left)) return;
+        if (!take_some(self, (int)left))
+            return;
     }
 }
 
@@ -186,7 +207,8 @@ bool pty_has(const struct pty *self, size_t from, const char *text) {
 bool pty_wait_for(struct pty *self, size_t from, const char *text) {
     const int64_t end = now_ms() + PTY_PATIENCE_MS;
     while (!pty_has(self, from, text)) {
-        if (now_ms() > end || !take_some(self, 50)) return pty_has(self, from, text);
+        if (now_ms() > end || !take_some(self, 50))
+            return pty_has(self, from, text);
         if (!pty_is_alive(self)) {
             pty_take(self, 50);
             return pty_has(self, from, text);
@@ -196,10 +218,12 @@ bool pty_wait_for(struct pty *self, size_t from, const char *text) {
 }
 
 bool pty_wait_ready(struct pty *self) {
-    if (!pty_wait_for(self, 0, "\033[?2004h")) return false;
+    if (!pty_wait_for(self, 0, "\033[?2004h"))
+        return false;
     const size_t length = self->length;
     const int64_t end = now_ms() + PTY_PATIENCE_MS;
-    while (self->length < length + 1 && now_ms() < end && take_some(self, 50)) continue;
+    while (self->length < length + 1 && now_ms() < end && take_some(self, 50))
+        continue;
     pty_take(self, 100);
     return pty_is_alive(self);
 }
@@ -234,14 +258,16 @@ bool pty_shows(struct pty *self, const char *text) {
         const size_t from = self->length;
         pty_type(self, "\f");
         pty_take(self, 100);
-        if (pty_has(self, from, text)) return true;
+        if (pty_has(self, from, text))
+            return true;
     }
     return false;
 }
 
 bool pty_is_alive(struct pty *self) {
     siginfo_t info = { 0 };
-    if (self->child <= 0) return false;
+    if (self->child <= 0)
+        return false;
     return waitid(P_PID, (id_t)self->child, &info, WEXITED | WNOHANG | WNOWAIT) == 0 &&
            info.si_pid == 0;
 }
@@ -251,10 +277,14 @@ static int end_of_job(struct pty *self) {
     int status = -1;
     struct pollfd wait = { .fd = self->from_shell, .events = POLLIN };
     const int64_t end = now_ms() + PTY_PATIENCE_MS;
-    while (poll(&wait, 1, 0) == 0 && now_ms() < end) (void)take_some(self, 20);
-    if (poll(&wait, 1, 0) <= 0) return -1;
-    if (read(self->from_shell, &report, 1) != 1 || report != 'e') return -1;
-    if (read(self->from_shell, &status, sizeof status) != sizeof status) return -1;
+    while (poll(&wait, 1, 0) == 0 && now_ms() < end)
+        (void)take_some(self, 20);
+    if (poll(&wait, 1, 0) <= 0)
+        return -1;
+    if (read(self->from_shell, &report, 1) != 1 || report != 'e')
+        return -1;
+    if (read(self->from_shell, &status, sizeof status) != sizeof status)
+        return -1;
     return status;
 }
 
@@ -262,16 +292,21 @@ int pty_end(struct pty *self) {
     int status = self->from_shell >= 0 ? end_of_job(self) : -1, shell_status;
     const int64_t end = now_ms() + PTY_PATIENCE_MS;
     while (pty_is_alive(self) && now_ms() < end) {
-        if (!take_some(self, 10)) usleep(10000);
+        if (!take_some(self, 10))
+            usleep(10000);
     }
     const bool alive = pty_is_alive(self);
-    if (alive) kill(self->child, SIGKILL);
+    if (alive)
+        kill(self->child, SIGKILL);
     waitpid(self->child, &shell_status, 0);
     self->child = -1;
     pty_take(self, 30);
-    if (alive) return -1;
-    if (self->from_shell < 0) status = shell_status;
-    if (WIFEXITED(status) && WEXITSTATUS(status) == CANNOT_START) give_up(self->output);
+    if (alive)
+        return -1;
+    if (self->from_shell < 0)
+        status = shell_status;
+    if (WIFEXITED(status) && WEXITSTATUS(status) == CANNOT_START)
+        give_up(self->output);
     return status;
 }
 
@@ -297,11 +332,16 @@ void pty_close_master(struct pty *self) {
 }
 
 void pty_close(struct pty *self) {
-    if (self->child > 0) (void)pty_end(self);
-    if (self->slave >= 0) close(self->slave);
-    if (self->master >= 0) close(self->master);
-    if (self->from_shell >= 0) close(self->from_shell);
-    if (self->to_shell >= 0) close(self->to_shell);
+    if (self->child > 0)
+        (void)pty_end(self);
+    if (self->slave >= 0)
+        close(self->slave);
+    if (self->master >= 0)
+        close(self->master);
+    if (self->from_shell >= 0)
+        close(self->from_shell);
+    if (self->to_shell >= 0)
+        close(self->to_shell);
     self->slave = self->master = self->from_shell = self->to_shell = -1;
 }
 
@@ -311,10 +351,12 @@ bool pty_wait_stopped(struct pty *self) {
     struct pollfd wait = { .fd = self->from_shell, .events = POLLIN };
     const int64_t end = now_ms() + PTY_PATIENCE_MS;
     char report = '?';
-    while (poll(&wait, 1, 0) == 0 && now_ms() < end) (void)take_some(self, 20);
+    while (poll(&wait, 1, 0) == 0 && now_ms() < end)
+        (void)take_some(self, 20);
     return poll(&wait, 1, 0) > 0 && read(self->from_shell, &report, 1) == 1 && report == 's';
 }
 
 void pty_continue(struct pty *self) {
-    if (write(self->to_shell, "c", 1) != 1) give_up("the shell went away");
+    if (write(self->to_shell, "c", 1) != 1)
+        give_up("the shell went away");
 }

@@ -39,8 +39,10 @@ static void collect_codes(void) {
             int each[KEY_CODES_MAX];
             for (int n = key_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;
-                for (int i = 0; i < code_count; i++) known = known || codes[i] == each[n];
-                if (!known && code_count < CODES_MAX) codes[code_count++] = each[n];
+                for (int i = 0; i < code_count; i++)
+                    known = known || codes[i] == each[n];
+                if (!known && code_count < CODES_MAX)
+                    codes[code_count++] = each[n];
             }
         }
     }
@@ -103,18 +105,30 @@ enum { LINE_COUNT = sizeof lines / sizeof lines[0] };
 static const char *bytes_of(int code) {
     static char one[2];
     switch (code) {
-    case CODE_UP: return "\033[A";
-    case CODE_DOWN: return "\033OB";
-    case CODE_RIGHT: return "\033[C";
-    case CODE_LEFT: return "\033OD";
-    case CODE_BACKTAB: return "\033[Z";
-    case CODE_HOME: return "\033[H";
-    case CODE_END: return "\033OF";
-    case CODE_PAGE_UP: return "\033[5~";
-    case CODE_PAGE_DOWN: return "\033[6~";
-    case CODE_DELETE: return "\033[3~";
-    case CODE_F1: return "\033OP";
-    default: break;
+    case CODE_UP:
+        return "\033[A";
+    case CODE_DOWN:
+        return "\033OB";
+    case CODE_RIGHT:
+        return "\033[C";
+    case CODE_LEFT:
+        return "\033OD";
+    case CODE_BACKTAB:
+        return "\033[Z";
+    case CODE_HOME:
+        return "\033[H";
+    case CODE_END:
+        return "\033OF";
+    case CODE_PAGE_UP:
+        return "\033[5~";
+    case CODE_PAGE_DOWN:
+        return "\033[6~";
+    case CODE_DELETE:
+        return "\033[3~";
+    case CODE_F1:
+        return "\033OP";
+    default:
+        break;
     }
     one[0] = code < 128 ? (char)code : '~';
     return one;
@@ -123,15 +137,18 @@ static const char *bytes_of(int code) {
 static void slowly(const char *string) {
     for (; *string != '\0'; string++) {
         pty_send(&pty, string, 1);
-        if (pick(4) == 0) pty_take(&pty, 1);
+        if (pick(4) == 0)
+            pty_take(&pty, 1);
     }
 }
 
 static void click(void) {
     char bytes[40];
     const unsigned row = pick(60) + 1, col = pick(200) + 1;
-    if (pick(2) == 0) snprintf(bytes, sizeof bytes, "\033[<0;%u;%uM", col, row);
-    else snprintf(bytes, sizeof bytes, "\033[M %c%c", (char)(32 + col % 90), (char)(32 + row % 90));
+    if (pick(2) == 0)
+        snprintf(bytes, sizeof bytes, "\033[<0;%u;%uM", col, row);
+    else
+        snprintf(bytes, sizeof bytes, "\033[M %c%c", (char)(32 + col % 90), (char)(32 + row % 90));
     pty_type(&pty, bytes);
 }
 
@@ -139,7 +156,8 @@ static void paste(void) {
     pty_type(&pty, "\033[200~");
     pty_type(&pty, lines[pick(LINE_COUNT)]);
     pty_type(&pty, pick(3) == 0 ? "\n\n" : "");
-    if (pick(5) != 0) pty_type(&pty, "\033[201~"); /* or its end never comes */
+    if (pick(5) != 0)
+        pty_type(&pty, "\033[201~"); /* or its end never comes */
 }
 
 static void one_key(void) {
@@ -163,7 +181,8 @@ static void one_key(void) {
     } else {
         pty_type(&pty, "\033[1;5A\033[99~\300\200\377"); /* nothing that means anything */
     }
-    if (pick(3) == 0) pty_take(&pty, 1 + (int)pick(3));
+    if (pick(3) == 0)
+        pty_take(&pty, 1 + (int)pick(3));
 }
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */
@@ -194,7 +213,8 @@ static bool start(const char *engine, const char *nodes) {
 static bool ended_well(void) {
     const int status = pty_end(&pty);
     const bool well = status == 0 && pty_modes_restored(&pty);
-    if (!well) note("ended with %#x", (unsigned)status);
+    if (!well)
+        note("ended with %#x", (unsigned)status);
     pty_close(&pty);
     return well;
 }
@@ -203,14 +223,18 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     bool good = start(engine, nodes);
     int pressed = 0;
     while (good && pressed < keys) {
-        for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++) one_key();
+        for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++)
+            one_key();
         /* While it is behind, as when ten programs start, a paste without end takes each Esc. */
         bool itself = is_itself(engine);
-        if (!itself && pty_is_alive(&pty)) itself = is_itself(engine);
-        if (!itself) good = ended_well() && start(engine, nodes);
+        if (!itself && pty_is_alive(&pty))
+            itself = is_itself(engine);
+        if (!itself)
+            good = ended_well() && start(engine, nodes);
     }
     ok(good, "%s, %s nodes: survives %d keys and is itself again", engine, nodes, pressed);
-    if (!good) note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
+    if (!good)
+        note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
     /* On a busy machine it has just read a paste without end, which takes the first of them, too.
      */
     for (int i = 0; i < 4 && pty_is_alive(&pty); i++) {
@@ -220,7 +244,8 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     const int status = pty_end(&pty);
     ok(status == 0, "%s, %s nodes: q ends it with 0, nothing leaked (%#x)", engine, nodes,
        (unsigned)status);
-    if (status != 0) note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
+    if (status != 0)
+        note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
     ok(pty_modes_restored(&pty), "%s, %s nodes: the modes are restored", engine, nodes);
     pty_close(&pty);
 }
@@ -236,22 +261,27 @@ static uint64_t number_from(const char *name, uint64_t otherwise) {
 static void enter(char *work, char *root, size_t bytes) {
     char program[2200];
     const char *given = getenv("RINGLEADER");
-    if (getcwd(root, bytes) == NULL || mkdtemp(work) == NULL) exit(1);
+    if (getcwd(root, bytes) == NULL || mkdtemp(work) == NULL)
+        exit(1);
     if (given != NULL && given[0] != '/') {
         snprintf(program, sizeof program, "%s/%s", root, given);
         setenv("RINGLEADER", program, 1);
     }
-    if (chdir(work) != 0) exit(1);
+    if (chdir(work) != 0)
+        exit(1);
 }
 
 static void leave(const char *work, const char *root) {
     struct dirent *entry;
     DIR *folder = opendir(".");
     while (folder != NULL && (entry = readdir(folder)) != NULL) {
-        if (entry->d_name[0] != '.') (void)unlink(entry->d_name);
+        if (entry->d_name[0] != '.')
+            (void)unlink(entry->d_name);
     }
-    if (folder != NULL) closedir(folder);
-    if (chdir(root) == 0) (void)rmdir(work);
+    if (folder != NULL)
+        closedir(folder);
+    if (chdir(root) == 0)
+        (void)rmdir(work);
 }
 
 int main(void) {

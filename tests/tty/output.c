@@ -20,11 +20,14 @@ static size_t end_of_sequence(size_t at) {
     size_t i = at + 1;
     if (out[i] == '[') {
         i++;
-        while (is_within(out[i], '0', '?')) i++;
-        while (is_within(out[i], ' ', '/')) i++;
+        while (is_within(out[i], '0', '?'))
+            i++;
+        while (is_within(out[i], ' ', '/'))
+            i++;
         return is_within(out[i], '@', '~') ? i + 1 : 0;
     }
-    while (is_within(out[i], ' ', '/')) i++; /* as in ESC ( B */
+    while (is_within(out[i], ' ', '/'))
+        i++; /* as in ESC ( B */
     return is_within(out[i], '0', '~') ? i + 1 : 0;
 }
 
@@ -36,7 +39,8 @@ static size_t first_broken(size_t whole) {
             continue;
         }
         const size_t end = end_of_sequence(i);
-        if (end == 0) return i;
+        if (end == 0)
+            return i;
         i = end;
     }
     return whole;

@@ -16,7 +16,8 @@ static void start(void) {
     const char *const args[] = { "tui", "-n", "3", "--trace", trace, NULL };
     snprintf(trace, sizeof trace, "/tmp/ringleader-tty-XXXXXX");
     const int fd = mkstemp(trace);
-    if (fd >= 0) close(fd);
+    if (fd >= 0)
+        close(fd);
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started");
 }
@@ -35,7 +36,8 @@ static int end_and_count(const char *command) {
     while (in != NULL && fgets(line, sizeof line, in) != NULL) {
         count += strstr(line, wanted) != NULL;
     }
-    if (in != NULL) fclose(in);
+    if (in != NULL)
+        fclose(in);
     unlink(trace);
     return status == 0 ? count : -1;
 }
@@ -43,7 +45,8 @@ static int end_and_count(const char *command) {
 static void bracketed_whole(void) {
     start();
     pty_type(&pty, "\033[200~");
-    for (int i = 0; i < 2000; i++) pty_type(&pty, "kill all nodes\rKq\r:kill A\r");
+    for (int i = 0; i < 2000; i++)
+        pty_type(&pty, "kill all nodes\rKq\r:kill A\r");
     pty_type(&pty, "\033[201~");
     pty_take(&pty, 300);
     ok(pty_is_alive(&pty), "50 kB in brackets: lives");

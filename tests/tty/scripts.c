@@ -12,11 +12,13 @@ static void plays(const char *name, const char *engine, int rows, int cols) {
     const char *const args[] = { "tui", "--engine", engine, "--seed", "7", "--keys", path, NULL };
     pty_start(&pty, &(struct pty_setting){ .rows = rows, .cols = cols }, args);
     /* longer than its longest wait, so that it can say itself what it waited for */
-    for (int i = 0; i < 600 && pty_is_alive(&pty); i++) pty_take(&pty, 100);
+    for (int i = 0; i < 600 && pty_is_alive(&pty); i++)
+        pty_take(&pty, 100);
     const int status = pty_end(&pty);
     ok(status == 0, "%s at %dx%d with %s ends with 0 (%#x)", name, cols, rows, engine,
        (unsigned)status);
-    if (status != 0) note("%s", pty.output + (pty.length > 9000 ? pty.length - 9000 : 0));
+    if (status != 0)
+        note("%s", pty.output + (pty.length > 9000 ? pty.length - 9000 : 0));
     ok(pty_modes_restored(&pty), "and the modes are restored");
     pty_close(&pty);
 }

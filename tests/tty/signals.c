@@ -112,11 +112,13 @@ static void the_trace_is_whole_after_a_signal(void) {
     kill(pty.child, SIGTERM);
     (void)pty_end(&pty);
     FILE *in = fopen(path, "r");
-    while (in != NULL && fgets(line, sizeof line, in) != NULL) memcpy(last, line, sizeof last);
+    while (in != NULL && fgets(line, sizeof line, in) != NULL)
+        memcpy(last, line, sizeof last);
     ok(strstr(last, "{\"type\":\"verdict\"") == last && strchr(last, '\n') != NULL,
        "trace: TERM leaves it with its verdict");
     ok(strstr(last, "\"exit\":143,") != NULL, "trace: which says how it ended");
-    if (in != NULL) fclose(in);
+    if (in != NULL)
+        fclose(in);
     close(fd);
     unlink(path);
     pty_close(&pty);
@@ -134,14 +136,17 @@ static void a_slow_pipe_holds_nothing_up(void) {
         ok(write(pipe, trace, length) == sizeof trace, "pipe: half a trace is written");
         pty_start(&pty, &(struct pty_setting){ 0 }, args);
         ok(pty_wait_ready(&pty) && pty_wait_for(&pty, 0, "reading"), "pipe: it is shown");
-        if (i == 0) pty_type(&pty, "q");
-        else kill(pty.child, SIGTERM);
+        if (i == 0)
+            pty_type(&pty, "q");
+        else
+            kill(pty.child, SIGTERM);
         const int status = pty_end(&pty), code = i == 0 ? 0 : 128 + SIGTERM;
         ok(WIFEXITED(status) && WEXITSTATUS(status) == code, "pipe: exit %d (status %#x)", code,
            (unsigned)status);
         pty_close(&pty);
     }
-    if (in != NULL) fclose(in);
+    if (in != NULL)
+        fclose(in);
     close(pipe);
     unlink(path);
     rmdir(folder);

@@ -44,7 +44,8 @@ static void random_resizes(void) {
     ok(pty_wait_ready(&pty), "random: started");
     for (int i = 0; i < 300 && pty_is_alive(&pty); i++) {
         pty_resize(&pty, rand() % 120, rand() % 350);
-        if (i % 3 == 0) pty_type(&pty, keys[rand() % 10]);
+        if (i % 3 == 0)
+            pty_type(&pty, keys[rand() % 10]);
         pty_take(&pty, rand() % 8);
     }
     ok(pty_is_alive(&pty), "random: survives 300 of them up to 119x349, 0x0 among them");

@@ -21,18 +21,22 @@ static int count_lines(const char *text) {
     static char line[LINE_BYTES];
     int count = 0;
     FILE *in = fopen(path, "r");
-    while (in != NULL && fgets(line, sizeof line, in) != NULL) count += strstr(line, text) != NULL;
-    if (in != NULL) fclose(in);
+    while (in != NULL && fgets(line, sizeof line, in) != NULL)
+        count += strstr(line, text) != NULL;
+    if (in != NULL)
+        fclose(in);
     return count;
 }
 
 static bool wait_for_lines(const char *text, int count) {
-    for (int i = 0; i < MOMENTS_MAX && count_lines(text) < count; i++) usleep(MOMENT_US);
+    for (int i = 0; i < MOMENTS_MAX && count_lines(text) < count; i++)
+        usleep(MOMENT_US);
     return count_lines(text) >= count;
 }
 
 static void press(const char *key) {
-    if (write(pty.master, key, 1) != 1) note("%#x could not be pressed", (unsigned)*key);
+    if (write(pty.master, key, 1) != 1)
+        note("%#x could not be pressed", (unsigned)*key);
 }
 
 static void start_and_stall(const char *how) {
@@ -50,7 +54,8 @@ static void start_and_stall(const char *how) {
 }
 
 static void ends(const char *how, int wanted) {
-    for (int i = 0; i < MOMENTS_MAX && pty_is_alive(&pty); i++) usleep(MOMENT_US);
+    for (int i = 0; i < MOMENTS_MAX && pty_is_alive(&pty); i++)
+        usleep(MOMENT_US);
     ok(!pty_is_alive(&pty), "%s ends it, and nobody has read", how);
     const size_t from = pty.length;
     const int status = pty_end(&pty);

@@ -19,8 +19,10 @@ TEST(random_numbers_are_the_published_ones_of_splitmix64_and_xoshiro256) {
     struct text split = text_local(300), xoshiro = text_local(300);
     struct rng seeded, rng = { .state = { 1, 2, 3, 4 } };
     rng_init(&seeded, 1234567);
-    for (int i = 0; i < 4; i++) text_addf(&split, "%llu ", (unsigned long long)seeded.state[i]);
-    for (int i = 0; i < 10; i++) text_addf(&xoshiro, "%llu ", (unsigned long long)rng_next(&rng));
+    for (int i = 0; i < 4; i++)
+        text_addf(&split, "%llu ", (unsigned long long)seeded.state[i]);
+    for (int i = 0; i < 10; i++)
+        text_addf(&xoshiro, "%llu ", (unsigned long long)rng_next(&rng));
     EXPECT_TEXT(split.data,
                 "6457827717110365317 3203168211198807973 9817491932198370423 4593380528125082431 ");
     EXPECT_TEXT(xoshiro.data, "11520 0 1509978240 1215971899390074240 1216172134540287360 "
@@ -41,7 +43,8 @@ TEST(a_choice_takes_one_draw_and_can_be_any_value_below_its_bound) {
         assert_int_equal(seen, (UINT32_C(1) << bound) - 1);
         assert_memory_equal(&rng, &counter, sizeof rng);
     }
-    for (int i = 0; i < 1000; i++) assert_true(rng_below(&rng, UINT32_MAX) < UINT32_MAX);
+    for (int i = 0; i < 1000; i++)
+        assert_true(rng_below(&rng, UINT32_MAX) < UINT32_MAX);
 }
 
 TEST(what_is_certain_or_impossible_takes_no_draw) {
@@ -121,7 +124,8 @@ static void let_fail(const char *which, struct text *out) {
         require_on_failure = write_report;
         REQUIRE(*which != 'R');
         ENSURE(*which != 'E');
-        if (*which == 'U') UNREACHABLE();
+        if (*which == 'U')
+            UNREACHABLE();
         _exit(0);
     }
     close(report[1]);

@@ -65,7 +65,8 @@ TEST(times_for_people_are_rounded_down) {
     static const int64_t us[] = { 0,       999,      1000,     9999, 10000,     999999,    1000000,
                                   1059999, 75000000, -1500000, -300, TIME_PAST, TIME_NEVER };
     struct text out = text_local(200);
-    for (size_t i = 0; i < COUNT_OF(us); i++) text_addf(&out, "%s|", short_time(us[i]).data);
+    for (size_t i = 0; i < COUNT_OF(us); i++)
+        text_addf(&out, "%s|", short_time(us[i]).data);
     EXPECT_TEXT(out.data, "0.0 ms|0.9 ms|1.0 ms|9.9 ms|10 ms|999 ms|1.00 s|"
                           "1.05 s|75.00 s|-1.50 s|-0.3 ms|-|-|");
 }
@@ -90,32 +91,41 @@ enum { UNTOUCHED = 77 };
 
 static void read_unsigned(const char *string, struct text *out) {
     uint64_t value = UNTOUCHED;
-    if (text_parse_uint(string, strlen(string), &value)) text_addf(out, "%" PRIu64, value);
-    else assert_int_equal(value, UNTOUCHED);
+    if (text_parse_uint(string, strlen(string), &value))
+        text_addf(out, "%" PRIu64, value);
+    else
+        assert_int_equal(value, UNTOUCHED);
 }
 
 static void read_signed(const char *string, struct text *out) {
     int64_t value = UNTOUCHED;
-    if (text_parse_int(string, strlen(string), &value)) text_add_int(out, value);
-    else assert_int_equal(value, UNTOUCHED);
+    if (text_parse_int(string, strlen(string), &value))
+        text_add_int(out, value);
+    else
+        assert_int_equal(value, UNTOUCHED);
 }
 
 static void read_duration(const char *string, struct text *out) {
     int64_t us = UNTOUCHED;
-    if (text_parse_duration(string, strlen(string), &us)) text_add(out, short_duration(us).data);
-    else assert_int_equal(us, UNTOUCHED);
+    if (text_parse_duration(string, strlen(string), &us))
+        text_add(out, short_duration(us).data);
+    else
+        assert_int_equal(us, UNTOUCHED);
 }
 
 static void read_percent(const char *string, struct text *out) {
     uint32_t ppm = UNTOUCHED;
-    if (text_parse_percent(string, strlen(string), &ppm)) text_addf(out, "%u ppm", ppm);
-    else assert_int_equal(ppm, UNTOUCHED);
+    if (text_parse_percent(string, strlen(string), &ppm))
+        text_addf(out, "%u ppm", ppm);
+    else
+        assert_int_equal(ppm, UNTOUCHED);
 }
 
 static void refuses(void (*read)(const char *, struct text *), const char *string) {
     struct text out = text_local(40);
     read(string, &out);
-    if (out.length > 0) fail_msg("`%s` is read as %s", string, out.data);
+    if (out.length > 0)
+        fail_msg("`%s` is read as %s", string, out.data);
 }
 
 TEST(unsigned_numbers_are_decimal_or_hexadecimal) {
@@ -192,7 +202,8 @@ static void suggest(const char *typed, struct text *out) {
 }
 
 TEST(only_a_similar_word_is_suggested) {
-    FOR_EACH (typed, "kil", "killl", "klil", "kill") STORY(suggest, text_temp("%s => kill", typed));
+    FOR_EACH (typed, "kil", "killl", "klil", "kill")
+        STORY(suggest, text_temp("%s => kill", typed));
     STORY(suggest, "parition  => partition\n"
                    "partitoin => partition\n"
                    "reviev    => revive\n"
@@ -227,7 +238,8 @@ TEST(json_is_what_rfc_8259_allows) {
     FOR_EACH (good, "{}", "[]", "null", "true", "false", "0", "-0", "-17", "1.5", "1e9", "1E-9",
               "0.25e+3", "\"\"", " \t\r\n[ 1 , { \"a\" : [ ] } ] ", "{\"a\":1,\"a\":2}",
               "\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e4\\uD83D\\uDE00\"", "\"ä 😀 \x7f\"") {
-        if (json_value_wrong_at(good) >= 0) fail_msg("%s is refused", good);
+        if (json_value_wrong_at(good) >= 0)
+            fail_msg("%s is refused", good);
     }
 }
 
@@ -239,7 +251,8 @@ TEST(bad_json_is_refused_at_the_first_wrong_byte) {
         char bad[40];
         const int at = (int)strcspn(marked, "^");
         snprintf(bad, sizeof bad, "%.*s%s", at, marked, marked + at + 1);
-        if (json_value_wrong_at(bad) != at) fail_msg("%s: %ld", marked, json_value_wrong_at(bad));
+        if (json_value_wrong_at(bad) != at)
+            fail_msg("%s: %ld", marked, json_value_wrong_at(bad));
     }
     assert_int_equal(json_wrong_at("{\0}", 3), 1);
     assert_int_equal(json_wrong_at(" 17", 3), 1); /* not an object */
@@ -248,7 +261,8 @@ TEST(bad_json_is_refused_at_the_first_wrong_byte) {
 
 TEST(json_that_ends_too_early_is_wrong_at_its_end) {
     const char *text = "{\"a\":[1.5,-2e3,true,null,\"\\u00e4ä\"],\"b\":{}}";
-    for (size_t end = 0; end < strlen(text); end++) assert_int_equal(json_wrong_at(text, end), end);
+    for (size_t end = 0; end < strlen(text); end++)
+        assert_int_equal(json_wrong_at(text, end), end);
     assert_int_equal(json_wrong_at(text, strlen(text)), -1);
 }
 
@@ -268,13 +282,17 @@ static void list_members(const char *json, struct text *out) {
         const enum json_type type = json_type_of(member.value);
         int64_t integer;
         text_add(out, "(");
-        if (member.name != NULL) json_string(member.name, out);
+        if (member.name != NULL)
+            json_string(member.name, out);
         text_add(out, type == JSON_LIST ? " list " : type == JSON_OBJECT ? " object " : " ");
-        if (type == JSON_FRACTION) text_add(out, "fraction");
-        else if (type != JSON_INTEGER) json_quote(member.value, out);
+        if (type == JSON_FRACTION)
+            text_add(out, "fraction");
+        else if (type != JSON_INTEGER)
+            json_quote(member.value, out);
         else if (json_integer(member.value, INT64_MIN, INT64_MAX, &integer))
             text_add_int(out, integer);
-        else text_add(out, "too big");
+        else
+            text_add(out, "too big");
         text_add(out, ")");
     }
     assert_false(json_next(&json, &member));

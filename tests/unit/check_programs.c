@@ -73,14 +73,17 @@ static bool is_confirmed(void) {
     monitor.judged = UINT32_C(1) << check.broken;
     assert_true(program_check_replay(&check, &monitor.sink));
     const int64_t open_us = monitor_open_us(&monitor, monitor.state.now_us);
-    if (open_us != TIME_PAST) monitor_time(&monitor, open_us + 1);
+    if (open_us != TIME_PAST)
+        monitor_time(&monitor, open_us + 1);
     return monitor.verdict.violations > 0;
 }
 
 static const char *verdict(void) {
-    if (check.broken != PROPERTY_COUNT) return property_name(check.broken);
+    if (check.broken != PROPERTY_COUNT)
+        return property_name(check.broken);
     assert_int_equal(check.stats.limit, LIMIT_NONE);
-    if (!check.led) return "nobody leads";
+    if (!check.led)
+        return "nobody leads";
     return check.unjudged.why[PROPERTY_L1] == UNJUDGED_NOT ? "holds" : "safe";
 }
 
@@ -99,7 +102,8 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
         const bool walked = check.walked; /* then its length is left to chance */
         walks += walked;
         guided += fails && !walked && check.explorer->tried_sets && check.stats.states < 200;
-        if (fails && (check.sets || !is_confirmed())) fail_msg("seed %d: no counterexample", seed);
+        if (fails && (check.sets || !is_confirmed()))
+            fail_msg("seed %d: no counterexample", seed);
 
         check_seed(seed, config, false);
         assert_false(check.sets || check.symmetric);
@@ -107,7 +111,8 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
             config.properties = UINT32_C(1) << broken;
             check_seed(seed, config, false);
         }
-        if (walked && check.broken == PROPERTY_N1) continue; /* nearer, and always judged */
+        if (walked && check.broken == PROPERTY_N1)
+            continue; /* nearer, and always judged */
         if (!text_equal(reduced, verdict()) || (!walked && steps > check.steps + 2)) {
             fail_msg("seed %d: %s in %u steps, but without reductions %s in %u", seed, reduced,
                      steps, verdict(), check.steps);
@@ -136,7 +141,8 @@ static uint64_t key_of(const struct explorer *explorer, const uint16_t *state) {
     copy[explorer->budget] &= BOUND_MAX;
     for (int node = 0; node < explorer->nodes; node++) {
         const struct reported *is = &explorer->cache.local[state[node]].reported;
-        if (is->leader != NODE_NONE) decisions[check.sets][node][is->term] |= 1u << is->leader;
+        if (is->leader != NODE_NONE)
+            decisions[check.sets][node][is->term] |= 1u << is->leader;
     }
     return search_fingerprint(copy, (size_t)explorer->links * sizeof *copy);
 }
@@ -154,7 +160,8 @@ static bool keep(void *context, const uint8_t *bytes, uint32_t number, uint32_t 
         assert_true(kept_count < KEPT_MAX && explorer->length <= (int)COUNT_OF(kept->state));
         struct kept *one = &kept[kept_count++];
         memcpy(one->state, bytes, (size_t)explorer->length * sizeof *one->state);
-        if (p > 0) model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
+        if (p > 0)
+            model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
     }
     return true;
@@ -166,7 +173,8 @@ static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
         uint16_t set = sets[at - (at - explorer->links) % explorer->channel];
         while (set != 0 && explorer->cache.set[set].highest != state[at])
             set = explorer->cache.set[set].rest;
-        if (state[at] != 0 && set == 0) return false;
+        if (state[at] != 0 && set == 0)
+            return false;
     }
     return true;
 }
@@ -176,9 +184,11 @@ static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uin
     const uint16_t *state = (const uint16_t *)bytes;
     const struct kept wanted = { .key = key_of(explorer, state) };
     const struct kept *at = bsearch(&wanted, kept, kept_count, sizeof *kept, compare_kept);
-    while (at != NULL && at > kept && at[-1].key == wanted.key) at--;
+    while (at != NULL && at > kept && at[-1].key == wanted.key)
+        at--;
     for (; at != NULL && at < kept + kept_count && at->key == wanted.key; at++) {
-        if (has_messages(explorer, at->state, state)) return true;
+        if (has_messages(explorer, at->state, state))
+            return true;
     }
     uncovered++;
     return true;
@@ -188,10 +198,12 @@ static void visit_all(bool sets, bool symmetric) {
     struct explorer *explorer = check.explorer;
     check.sets = false;
     assert_true(model_start(explorer, explorer->path));
-    if (symmetric) model_symmetry_open(explorer);
+    if (symmetric)
+        model_symmetry_open(explorer);
     symmetric =
         symmetric && model_symmetry_holds(explorer); /* L1 has asked about higher terms since */
-    if (sets) model_start_sets(explorer);
+    if (sets)
+        model_start_sets(explorer);
     struct scope scope = { explorer, explorer->path->state, symmetric, .sets = sets,
                            .terms = check.config.highest_term };
     struct model model = model_for_search(&scope);
@@ -207,13 +219,15 @@ static void visit_all(bool sets, bool symmetric) {
 TEST(message_sets_cover_every_state_of_a_small_ring_and_have_the_same_decisions) {
     for (int seed = 0; seed < unless_all(10, 40); seed++) {
         check_seed(seed, ring_for(seed), true);
-        if (!check.sets) continue;
+        if (!check.sets)
+            continue;
         kept_count = uncovered = 0;
         memset(decisions, 0, sizeof decisions);
         visit_all(true, check.symmetric);
         qsort(kept, kept_count, sizeof *kept, compare_kept);
         visit_all(false, false);
-        if (uncovered > 0) fail_msg("seed %d: %zu states are not covered", seed, uncovered);
+        if (uncovered > 0)
+            fail_msg("seed %d: %zu states are not covered", seed, uncovered);
         assert_memory_equal(decisions[0], decisions[1], sizeof decisions[0]);
     }
 }

@@ -27,7 +27,8 @@ static void parse(const char *line, struct text *out) {
     struct err_info info;
     int argc = 0;
     snprintf(words, sizeof words, "ringleader %s", line);
-    for (argv[0] = strtok(words, " "); argv[argc] != NULL;) argv[++argc] = strtok(NULL, " ");
+    for (argv[0] = strtok(words, " "); argv[argc] != NULL;)
+        argv[++argc] = strtok(NULL, " ");
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) {
         assert_int_equal(err, ERR_USAGE);
@@ -35,7 +36,8 @@ static void parse(const char *line, struct text *out) {
         return;
     }
     text_addf(out, options.command_given ? "%s" : "(%s)", options.command);
-    for (int i = 0; i < options.operand_count; i++) text_addf(out, " `%s`", options.operands[i]);
+    for (int i = 0; i < options.operand_count; i++)
+        text_addf(out, " `%s`", options.operands[i]);
     if (settings_have(&options.settings, SETTING_NODES))
         text_addf(out, ", %d nodes", options.settings.nodes);
     if (settings_run_program(&options.settings))
@@ -59,7 +61,8 @@ TEST(without_a_command_it_is_the_dashboard) {
 static void accept(const char *line) {
     struct text out = text_local(500);
     parse(line, &out);
-    if (text_starts(out.data, "error")) fail_msg("%s: %s", line, out.data);
+    if (text_starts(out.data, "error"))
+        fail_msg("%s: %s", line, out.data);
 }
 
 /* "NAME: LINE": the number or the two numbers of that option. */
@@ -190,8 +193,10 @@ static void run_with(const char *line, struct text *out) {
               quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
               short_duration(elect->timers.hop_us).data,
               short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
-    if (rule_broken(elect->broken, RULE_ABSTAIN)) text_add(out, " -abstain");
-    if (rule_broken(elect->broken, RULE_PROMISE)) text_add(out, " -promise");
+    if (rule_broken(elect->broken, RULE_ABSTAIN))
+        text_add(out, " -abstain");
+    if (rule_broken(elect->broken, RULE_PROMISE))
+        text_add(out, " -promise");
 }
 
 TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {

@@ -39,19 +39,23 @@ static void change(const char *text, struct text *out) {
     for (const char *who = next_word(&line); *who != '\0'; who++) {
         (kills ? active_killed : active_revived)(list, (uint8_t)(*who - 'A'), now_us);
     }
-    while (active_advance(list, now_us)) continue;
+    while (active_advance(list, now_us))
+        continue;
 
     text_addf(out, "list %u: %s", list->version, letters(list->members).data);
     const struct node_set leaving = active_leaving(list), joining = active_joining(list);
-    if (!set_is_empty(leaving)) text_addf(out, ", %s to leave", letters(leaving).data);
-    if (!set_is_empty(joining)) text_addf(out, ", %s to join", letters(joining).data);
+    if (!set_is_empty(leaving))
+        text_addf(out, ", %s to leave", letters(leaving).data);
+    if (!set_is_empty(joining))
+        text_addf(out, ", %s to join", letters(joining).data);
     if (active_next_us(list) != TIME_NEVER)
         text_addf(out, " at %s", ms_of(active_next_us(list)).data);
     for (int i = list->pending_count; i < NODES_MAX; i++) { /* equal lists are equal bytes */
         static const struct active_change nothing;
         assert_memory_equal(&list->pending[i], &nothing, sizeof nothing);
     }
-    for (size_t i = 0; i < sizeof room.behind; i++) assert_int_equal(room.behind[i], 0xa5);
+    for (size_t i = 0; i < sizeof room.behind; i++)
+        assert_int_equal(room.behind[i], 0xa5);
 }
 
 TEST(the_first_change_is_made_at_once_and_the_others_one_by_one_in_order) {
@@ -151,7 +155,8 @@ TEST(active_takes_more_than_half_of_the_list_and_counts_only_its_members) {
         for (unsigned bits = 0; bits < 1u << 5; bits++) {
             const struct node_set set = { (uint16_t)bits };
             int in_list = 0;
-            for (uint8_t i = 0; i < 5; i++) in_list += set_has(members, i) && set_has(set, i);
+            for (uint8_t i = 0; i < 5; i++)
+                in_list += set_has(members, i) && set_has(set, i);
             assert_int_equal(quorum_holds(QUORUM_ACTIVE, 5, members, set),
                              in_list * 2 > set_count(members));
         }
@@ -164,7 +169,8 @@ TEST(the_size_of_a_quorum_is_the_smallest_number_that_is_one) {
         const struct node_set members = set_all(count);
         const uint8_t size = quorum_size(QUORUM_ACTIVE, NODES_MAX, members);
         assert_int_equal(size, count / 2 + 1);
-        if (count == 0) continue;
+        if (count == 0)
+            continue;
         assert_true(quorum_holds(QUORUM_ACTIVE, NODES_MAX, members, set_all(size)));
         assert_false(quorum_holds(QUORUM_ACTIVE, NODES_MAX, members, set_all((uint8_t)(size - 1))));
     }
@@ -181,7 +187,8 @@ TEST(two_quorums_of_lists_that_are_one_change_apart_share_a_node) {
     for (uint16_t list = 1; list < 1u << 5; list++) {
         for (uint16_t bits = 0; bits < 1u << 5; bits++) {
             const struct node_set votes = { bits }, rest = set_minus(set_all(5), votes);
-            if (!quorum_holds(QUORUM_ACTIVE, 5, (struct node_set){ list }, votes)) continue;
+            if (!quorum_holds(QUORUM_ACTIVE, 5, (struct node_set){ list }, votes))
+                continue;
             for (int changed = 0; changed < 5; changed++) {
                 const struct node_set after = { (uint16_t)(list ^ 1u << changed) };
                 assert_false(quorum_holds(QUORUM_ACTIVE, 5, after, rest));
@@ -192,7 +199,8 @@ TEST(two_quorums_of_lists_that_are_one_change_apart_share_a_node) {
 
 static bool reach_each_other(struct node_set set, const struct node_set blocked[]) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(set, i) && !set_is_empty(set_and(set, blocked[i]))) return false;
+        if (set_has(set, i) && !set_is_empty(set_and(set, blocked[i])))
+            return false;
     }
     return true;
 }
@@ -213,12 +221,14 @@ TEST(a_quorum_is_connected_when_all_in_it_reach_each_other) {
         for (uint32_t cuts = rng_below(&chance, 3u * nodes); cuts > 0; cuts--) {
             const uint8_t from = (uint8_t)rng_below(&chance, nodes);
             const uint8_t to = (uint8_t)rng_below(&chance, nodes);
-            if (from != to) blocked[from] = set_with(blocked[from], to);
+            if (from != to)
+                blocked[from] = set_with(blocked[from], to);
         }
         bool expected = false;
         for (unsigned bits = 1; bits < 1u << nodes; bits++) {
             const struct node_set set = { (uint16_t)bits };
-            if (!set_is_empty(set_minus(set, awake)) || !reach_each_other(set, blocked)) continue;
+            if (!set_is_empty(set_minus(set, awake)) || !reach_each_other(set, blocked))
+                continue;
             expected = expected || quorum_holds(policy, nodes, members, set);
         }
         assert_int_equal(quorum_is_connected(policy, nodes, members, awake, blocked), expected);
@@ -236,14 +246,21 @@ static void derive(const char *text, struct text *out) {
     const uint8_t nodes = (uint8_t)next_number(&line);
     const char *word = next_word(&line);
     enum quorum_policy policy = 0;
-    while (!text_equal(word, quorum_table[policy].name)) policy++;
+    while (!text_equal(word, quorum_table[policy].name))
+        policy++;
     while (*(word = next_word(&line)) != '\0') {
-        if (text_equal(word, "d")) t.hop_us = next_time(&line);
-        if (text_equal(word, "TH")) t.hop_timeout_us = next_time(&line);
-        if (text_equal(word, "H")) t.heartbeat_us = next_time(&line);
-        if (text_equal(word, "L")) t.lease_us = next_time(&line);
-        if (text_equal(word, "P")) t.promise_us = next_time(&line);
-        if (text_equal(word, "E")) t.pre_vote_interval_us = next_time(&line);
+        if (text_equal(word, "d"))
+            t.hop_us = next_time(&line);
+        if (text_equal(word, "TH"))
+            t.hop_timeout_us = next_time(&line);
+        if (text_equal(word, "H"))
+            t.heartbeat_us = next_time(&line);
+        if (text_equal(word, "L"))
+            t.lease_us = next_time(&line);
+        if (text_equal(word, "P"))
+            t.promise_us = next_time(&line);
+        if (text_equal(word, "E"))
+            t.pre_vote_interval_us = next_time(&line);
     }
     t = timers_derive(nodes, policy, &t);
     text_addf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).data,
@@ -434,8 +451,10 @@ static void come_back(const char *words) {
 static void check(const char *line, struct text *out) {
     given(line);
     require_on_failure = come_back;
-    if (setjmp(failed) == 0) elect_check(&node, &config);
-    else text_add(out, "impossible");
+    if (setjmp(failed) == 0)
+        elect_check(&node, &config);
+    else
+        text_add(out, "impossible");
     require_on_failure = NULL;
 }
 
@@ -459,8 +478,10 @@ TEST(a_lease_may_outlast_its_promise_only_with_a_broken_rule_or_unsafe_timers) {
         ring_of(3, QUORUM_MAJORITY);
         config.timers.promise_us = config.timers.lease_us;
         STORY(check, "A leader, promise 199 => impossible\n");
-        if (unsafe) config.timers.promise_us--;
-        else config.broken = rule_break(INTACT, RULE_VOTE_ONCE);
+        if (unsafe)
+            config.timers.promise_us--;
+        else
+            config.broken = rule_break(INTACT, RULE_VOTE_ONCE);
         STORY(check, "A leader, promise 199\n"
                      "A leader, promise 199, token 2 => impossible\n");
     }
@@ -492,7 +513,8 @@ static bool defines(const char *function) {
     char line[256], call[64];
     bool found = false;
     FILE *file = fopen("src/election/elect.c", "re");
-    if (file == NULL) fail_msg("cannot read src/election/elect.c");
+    if (file == NULL)
+        fail_msg("cannot read src/election/elect.c");
     snprintf(call, sizeof call, " %s(", function);
     while (!found && fgets(line, sizeof line, file) != NULL) {
         found = line[0] != ' ' && strstr(line, call) != NULL;
@@ -506,6 +528,7 @@ TEST(every_rule_names_its_function_in_elect_c) {
     for (unsigned rule = 0; rule < PROTOCOL_COUNT; rule++) {
         const char *function = protocol_table[rule].function;
         assert_non_null(function);
-        if (!defines(function)) fail_msg("elect.c has no %s()", function);
+        if (!defines(function))
+            fail_msg("elect.c has no %s()", function);
     }
 }

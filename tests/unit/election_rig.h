@@ -64,7 +64,8 @@ static inline void given(const char *text) {
     memset(&node, 0, sizeof node);
     node.me = node_of(next_word(&line));
     const char *word = next_word(&line);
-    while (!text_equal(word, role_names[node.role])) REQUIRE(++node.role < ROLE_COUNT);
+    while (!text_equal(word, role_names[node.role]))
+        REQUIRE(++node.role < ROLE_COUNT);
     node.hard_state.voted = NODE_NONE;
     node.pre_vote_us = node.lease_us = node.candidate_since_us = node.heartbeat_us = TIME_PAST;
     if (node.role != ROLE_FOLLOWER) {
@@ -73,23 +74,38 @@ static inline void given(const char *text) {
         node.pre_vote_us = node.candidate_since_us = 0;
         node.heartbeat_us = MS(100);
     }
-    if (node.role == ROLE_LEADER) node.lease_us = MS(200);
+    if (node.role == ROLE_LEADER)
+        node.lease_us = MS(200);
     while (*(word = next_word(&line)) != '\0') {
-        if (text_equal(word, "term")) node.hard_state.term = next_number(&line);
-        else if (text_equal(word, "voted")) node.hard_state.voted = node_of(next_word(&line));
-        else if (text_equal(word, "follows")) node.follows = true;
-        else if (text_equal(word, "promise")) node.promise_us = next_time(&line);
-        else if (text_equal(word, "tried")) node.pre_vote_us = next_time(&line);
-        else if (text_equal(word, "since")) node.candidate_since_us = next_time(&line);
-        else if (text_equal(word, "beat")) node.heartbeat_us = next_time(&line);
-        else if (text_equal(word, "lease")) node.lease_us = next_time(&line);
-        else if (text_equal(word, "token")) node.lease_term = next_number(&line);
-        else if (text_equal(word, "answers")) node.answers = nodes_of(next_word(&line));
-        else if (text_equal(word, "resigned")) node.resigned = true;
-        else if (text_equal(word, "backoff")) node.backoff = (uint8_t)next_number(&line);
-        else fail_msg("`%s` in `%s`", word, text);
+        if (text_equal(word, "term"))
+            node.hard_state.term = next_number(&line);
+        else if (text_equal(word, "voted"))
+            node.hard_state.voted = node_of(next_word(&line));
+        else if (text_equal(word, "follows"))
+            node.follows = true;
+        else if (text_equal(word, "promise"))
+            node.promise_us = next_time(&line);
+        else if (text_equal(word, "tried"))
+            node.pre_vote_us = next_time(&line);
+        else if (text_equal(word, "since"))
+            node.candidate_since_us = next_time(&line);
+        else if (text_equal(word, "beat"))
+            node.heartbeat_us = next_time(&line);
+        else if (text_equal(word, "lease"))
+            node.lease_us = next_time(&line);
+        else if (text_equal(word, "token"))
+            node.lease_term = next_number(&line);
+        else if (text_equal(word, "answers"))
+            node.answers = nodes_of(next_word(&line));
+        else if (text_equal(word, "resigned"))
+            node.resigned = true;
+        else if (text_equal(word, "backoff"))
+            node.backoff = (uint8_t)next_number(&line);
+        else
+            fail_msg("`%s` in `%s`", word, text);
     }
-    if (node.role == ROLE_LEADER && node.lease_term == 0) node.lease_term = node.hard_state.term;
+    if (node.role == ROLE_LEADER && node.lease_term == 0)
+        node.lease_term = node.hard_state.term;
 }
 
 static inline struct message new_message(enum message_kind kind, uint8_t origin, uint32_t term,
@@ -113,28 +129,43 @@ static inline struct input input_of(const char *text) {
             *message = new_message(message_by_word(next_word(&line)), node_of(word), 1, 0);
             message->hop = 7;
             message->tried_us = MS(1234); /* on the sender's clock */
-            while (config.next[message->from] != node.me) message->from++;
+            while (config.next[message->from] != node.me)
+                message->from++;
         } else if (text_equal(word, "ack")) {
             input.kind = INPUT_MESSAGE;
             *message = (struct message){ .kind = MESSAGE_HOPACK,
                                          .from = config.next[node.me],
                                          .hop = next_number(&line),
                                          .tried_us = input.now_us };
-        } else if (text_equal(word, "resign")) input.kind = INPUT_RESIGN;
-        else if (text_equal(word, "from")) message->from = node_of(next_word(&line));
-        else if (text_equal(word, "direct")) message->direct = true;
-        else if (text_equal(word, "term")) message->term = next_number(&line);
-        else if (text_equal(word, "sent")) message->sent_us = next_time(&line);
-        else if (text_equal(word, "votes")) message->votes = nodes_of(next_word(&line));
-        else if (text_equal(word, "need")) message->need = next_number(&line);
-        else if (text_equal(word, "hop")) message->hop = next_number(&line);
-        else if (text_equal(word, "took")) message->tried_us -= next_time(&line);
-        else if (text_equal(word, "absent")) input.membership.absent = nodes_of(next_word(&line));
-        else if (text_equal(word, "members")) input.membership.members = nodes_of(next_word(&line));
-        else if (text_equal(word, "granted")) input.membership.granted = next_number(&line);
-        else fail_msg("`%s` in `%s`", word, text);
+        } else if (text_equal(word, "resign"))
+            input.kind = INPUT_RESIGN;
+        else if (text_equal(word, "from"))
+            message->from = node_of(next_word(&line));
+        else if (text_equal(word, "direct"))
+            message->direct = true;
+        else if (text_equal(word, "term"))
+            message->term = next_number(&line);
+        else if (text_equal(word, "sent"))
+            message->sent_us = next_time(&line);
+        else if (text_equal(word, "votes"))
+            message->votes = nodes_of(next_word(&line));
+        else if (text_equal(word, "need"))
+            message->need = next_number(&line);
+        else if (text_equal(word, "hop"))
+            message->hop = next_number(&line);
+        else if (text_equal(word, "took"))
+            message->tried_us -= next_time(&line);
+        else if (text_equal(word, "absent"))
+            input.membership.absent = nodes_of(next_word(&line));
+        else if (text_equal(word, "members"))
+            input.membership.members = nodes_of(next_word(&line));
+        else if (text_equal(word, "granted"))
+            input.membership.granted = next_number(&line);
+        else
+            fail_msg("`%s` in `%s`", word, text);
     }
-    if (message->direct) message->hop = 0;
+    if (message->direct)
+        message->hop = 0;
     input.membership.members = set_minus(input.membership.members, input.membership.absent);
     return input;
 }
@@ -153,10 +184,14 @@ static inline void show_differences(struct text *out, const struct message *sent
                                     const struct message *usual) {
     assert_int_equal(sent->kind, usual->kind);
     assert_int_equal(sent->origin, usual->origin);
-    if (sent->term != usual->term) text_addf(out, ", term %s", term_of(sent->term).data);
-    if (sent->sent_us != usual->sent_us) text_addf(out, ", sent %s", ms_of(sent->sent_us).data);
-    if (sent->need != usual->need) text_addf(out, ", need %s", term_of(sent->need).data);
-    if (set_equal(sent->votes, usual->votes)) return;
+    if (sent->term != usual->term)
+        text_addf(out, ", term %s", term_of(sent->term).data);
+    if (sent->sent_us != usual->sent_us)
+        text_addf(out, ", sent %s", ms_of(sent->sent_us).data);
+    if (sent->need != usual->need)
+        text_addf(out, ", need %s", term_of(sent->need).data);
+    if (set_equal(sent->votes, usual->votes))
+        return;
     text_addf(out, ", votes %s", letters(sent->votes).data);
 }
 
@@ -189,8 +224,10 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         return;
     case EFFECT_DROP:
         text_addf(out, "drop%s", effect->reason == DROP_SUPERSEDED ? " " : "");
-        if (effect->reason == DROP_SUPERSEDED) text_add(out, name_of(message).data);
-        else assert_string_equal(name_of(message).data, name_of(came).data);
+        if (effect->reason == DROP_SUPERSEDED)
+            text_add(out, name_of(message).data);
+        else
+            assert_string_equal(name_of(message).data, name_of(came).data);
         text_addf(out, ": %s", drop_table[effect->reason].name);
         return;
     case EFFECT_PRE_VOTE:
@@ -219,7 +256,9 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         known->follows = true;
         text_addf(out, "follow %s", node_name(effect->hard_state.voted));
         break;
-    case EFFECT_RELEASE: text_addf(out, "free of %s", node_name(effect->hard_state.voted)); break;
+    case EFFECT_RELEASE:
+        text_addf(out, "free of %s", node_name(effect->hard_state.voted));
+        break;
     }
     assert_int_equal(effect->term, known->hard_state.term);
 }
@@ -234,7 +273,8 @@ static inline void show_changes(struct text *out, const struct elect *known) {
     if (node.promise_us != known->promise_us) {
         text_addf(&all, ", promise %s", ms_of(node.promise_us).data);
     }
-    if (node.follows != known->follows) text_add(&all, node.follows ? ", follows" : ", no leader");
+    if (node.follows != known->follows)
+        text_add(&all, node.follows ? ", follows" : ", no leader");
     if (node.pre_vote_us != known->pre_vote_us)
         text_addf(&all, ", tried %s", ms_of(node.pre_vote_us).data);
     if (node.candidate_since_us != known->candidate_since_us) {
@@ -248,8 +288,10 @@ static inline void show_changes(struct text *out, const struct elect *known) {
     if (node.resigned != known->resigned) {
         text_add(&all, node.resigned ? ", resigned" : ", not resigned");
     }
-    if (node.backoff != known->backoff) text_addf(&all, ", backoff %d", node.backoff);
-    if (all.length > 0) text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
+    if (node.backoff != known->backoff)
+        text_addf(&all, ", backoff %d", node.backoff);
+    if (all.length > 0)
+        text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
 }
 
 /* ---- what holds at every step ---- */
@@ -257,7 +299,8 @@ static inline void show_changes(struct text *out, const struct elect *known) {
 static inline bool is_awaited(const struct effect *send, int64_t now_us) {
     for (int i = 0; i < node.waiting_count; i++) {
         const struct waiting *hop = &node.waiting[i];
-        if (hop->message.hop != send->message.hop || hop->to != send->to) continue;
+        if (hop->message.hop != send->message.hop || hop->to != send->to)
+            continue;
         return hop->deadline_us == now_us + elect_hop_wait_us(&node, &config.timers);
     }
     return false;
@@ -278,7 +321,8 @@ static inline void check_hops(const struct elect *before, const struct input *in
         const struct message *sent = &effect->message;
         waiting -= effect->kind == EFFECT_SKIP;
         waiting -= effect->kind == EFFECT_DROP && effect->reason == DROP_SUPERSEDED;
-        if (effect->kind != EFFECT_SEND) continue;
+        if (effect->kind != EFFECT_SEND)
+            continue;
         assert_true(sent->from == node.me && effect->to != node.me);
         assert_int_equal(sent->kind == MESSAGE_HOPACK, owes_ack);
         if (owes_ack) {
@@ -321,14 +365,16 @@ static inline void apply(const char *line, struct text *out) {
     check_hops(&known, &input);
     for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
         const bool sends = effect->kind == EFFECT_SEND;
-        if (sends && effect->message.kind == MESSAGE_HOPACK) continue;
+        if (sends && effect->message.kind == MESSAGE_HOPACK)
+            continue;
         if (sends && effect > effects.v && effect[-1].kind == EFFECT_SEND &&
             effect[-1].message.direct && effect->message.direct) {
             text_add(out, node_name(effect->to)); /* the same to several nodes */
             show_differences(out, &effect->message, &effect[-1].message);
             continue;
         }
-        if (out->length > 0) text_add(out, "; ");
+        if (out->length > 0)
+            text_add(out, "; ");
         show_effect(out, effect, &known, &input.message, input.now_us);
     }
     show_changes(out, &known);

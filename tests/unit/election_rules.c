@@ -382,7 +382,8 @@ TEST(rule_7_all_messages_of_ten_nodes_can_wait_at_once) {
     for (int i = 0; i < 27; i++) {
         struct text ignored = text_local(200);
         const char *kind = i < 9 ? "candidacy" : "heartbeat";
-        if (i == 18) step("900", &ignored); /* it campaigns, and then all heartbeats come again */
+        if (i == 18)
+            step("900", &ignored); /* it campaigns, and then all heartbeats come again */
         step(text_temp("%d %s's %s", i < 18 ? 1 : 900, node_name(i % 9), kind), &ignored);
     }
     assert_int_equal(node.waiting_count, 19); /* with its own candidacy */
@@ -633,7 +634,8 @@ static enum reason why_sent(const char *before, const char *input) {
     given(before);
     step(input, &ignored);
     for (int i = 1; i < effects.count; i++) { /* after the acknowledgement, or the new role */
-        if (effects.v[i].kind == EFFECT_SEND) return (enum reason)effects.v[i].message.why;
+        if (effects.v[i].kind == EFFECT_SEND)
+            return (enum reason)effects.v[i].message.why;
     }
     return WHY_COUNT;
 }
@@ -777,6 +779,7 @@ TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
 TEST(every_rule_is_broken_by_some_test) {
     tried_without = rule_break(tried_without, RULE_HOLD_OFF); /* in election_parts.c */
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (!rule_broken(tried_without, rule)) fail_msg("none breaks %s", rule_table[rule].name);
+        if (!rule_broken(tried_without, rule))
+            fail_msg("none breaks %s", rule_table[rule].name);
     }
 }

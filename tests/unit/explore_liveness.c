@@ -33,11 +33,14 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
                              struct successors *out) {
     uint32_t from;
     memcpy(&from, state, bytes);
-    if (from >= STATES) add(out, from + 1 == STATES + CHAIN ? STATES : from + 1, 1);
+    if (from >= STATES)
+        add(out, from + 1 == STATES + CHAIN ? STATES : from + 1, 1);
     for (uint32_t to = 0; from < STATES && to < STATES; to++) {
-        if (graph.ticks[from][to] >= 0) add(out, to, graph.ticks[from][to]);
+        if (graph.ticks[from][to] >= 0)
+            add(out, to, graph.ticks[from][to]);
     }
-    if (from < STATES && graph.leaves[from]) successors_add(out, (struct successor){ 0 });
+    if (from < STATES && graph.leaves[from])
+        successors_add(out, (struct successor){ 0 });
     return EXPANDED;
 }
 
@@ -85,7 +88,8 @@ static struct explore_liveness by_definition(struct livelock *out) {
         unstable[i / STATES] |= far[i / STATES][i % STATES] >= 0 && graph.leaderless[i % STATES];
     for (int a = 0; a < STATES; a++) {
         bool leaves = graph.leaves[a];
-        for (int b = 0; b < STATES; b++) leaves |= far[a][b] >= 0 && graph.leaves[b];
+        for (int b = 0; b < STATES; b++)
+            leaves |= far[a][b] >= 0 && graph.leaves[b];
         stats.unsure += unstable[a] && leaves;
         for (int i = 0; i < STATES * STATES && !leaves; i++) {
             const int last = i / STATES, before = last == a ? 0 : far[a][last];
@@ -117,14 +121,16 @@ TEST(random_graphs_are_judged_as_the_definitions_describe) {
         search_close(search);
         assert_int_equal(livelock.kind, expected.kind);
         assert_int_equal(found.unsure, due.unsure);
-        if (livelock.loop < 0) assert_int_equal(found.ticks_max, due.ticks_max);
+        if (livelock.loop < 0)
+            assert_int_equal(found.ticks_max, due.ticks_max);
 
         const struct search_path *path = &livelock.path;
         int ticks = 0;
         for (uint32_t i = 0; i < path->length; i++)
             ticks += graph.ticks[state_at(path, i)][state_at(path, i + 1)];
         assert_true(ticks >= 0); /* each step is a move */
-        if (livelock.kind == LIVELOCK_SLOW) assert_int_equal(ticks, due.ticks_max);
+        if (livelock.kind == LIVELOCK_SLOW)
+            assert_int_equal(ticks, due.ticks_max);
         if (livelock.loop >= 0) {
             assert_true((uint32_t)livelock.loop < path->length);
             assert_int_equal(state_at(path, (uint32_t)livelock.loop), state_at(path, path->length));
@@ -132,7 +138,8 @@ TEST(random_graphs_are_judged_as_the_definitions_describe) {
         free(path->fingerprint);
         kinds[livelock.kind]++;
     }
-    for (int i = 0; i <= LIVELOCK_UNSTABLE; i++) assert_true(kinds[i] > 0 || i == LIVELOCK_RACE);
+    for (int i = 0; i <= LIVELOCK_UNSTABLE; i++)
+        assert_true(kinds[i] > 0 || i == LIVELOCK_RACE);
 }
 
 static uint64_t judged;

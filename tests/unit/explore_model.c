@@ -44,19 +44,31 @@ static void command_node(enum command_kind kind, uint8_t node) {
         .kind = kind, .who = set_of(node), .from = NODE_NONE, .to = NODE_NONE
     };
     ring_command(&ring, &command);
-    if (kind == COMMAND_KILL) ring_kill(&ring, node);
-    if (kind == COMMAND_REVIVE) ring_start(&ring, node);
+    if (kind == COMMAND_KILL)
+        ring_kill(&ring, node);
+    if (kind == COMMAND_REVIVE)
+        ring_start(&ring, node);
 }
 
 static void mirror_fault(struct move move, uint8_t nodes) {
     struct command command = { .kind = COMMAND_HEAL, .from = NODE_NONE, .to = NODE_NONE };
     switch (move.kind) {
-    case MOVE_KILL: command_node(COMMAND_KILL, move.a); return;
-    case MOVE_REVIVE: command_node(COMMAND_REVIVE, move.a); return;
+    case MOVE_KILL:
+        command_node(COMMAND_KILL, move.a);
+        return;
+    case MOVE_REVIVE:
+        command_node(COMMAND_REVIVE, move.a);
+        return;
     case MOVE_STALL:
-    case MOVE_STALL_MID_WRITE: command_node(COMMAND_STALL, move.a); return;
-    case MOVE_WAKE: command_node(COMMAND_WAKE, move.a); return;
-    case MOVE_RESIGN: command_node(COMMAND_RESIGN, move.a); return;
+    case MOVE_STALL_MID_WRITE:
+        command_node(COMMAND_STALL, move.a);
+        return;
+    case MOVE_WAKE:
+        command_node(COMMAND_WAKE, move.a);
+        return;
+    case MOVE_RESIGN:
+        command_node(COMMAND_RESIGN, move.a);
+        return;
     case MOVE_PARTITION:
         command.kind = COMMAND_PARTITION;
         command.group_count = 2;
@@ -69,7 +81,8 @@ static void mirror_fault(struct move move, uint8_t nodes) {
         command.to = move.b;
         command.one_way = true;
         break;
-    default: break;
+    default:
+        break;
     }
     ring_command(&ring, &command);
 }
@@ -83,15 +96,28 @@ static void duplicate(uint64_t id) {
 /* Before the state makes the move: then its message ids are still to be had. */
 static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     switch (move.kind) {
-    case MOVE_DELIVER: ring_receive(&ring, &frames[explored.flight[move.a].id]); return;
-    case MOVE_DOUBLE: duplicate(explored.flight[move.a].id); return;
+    case MOVE_DELIVER:
+        ring_receive(&ring, &frames[explored.flight[move.a].id]);
+        return;
+    case MOVE_DOUBLE:
+        duplicate(explored.flight[move.a].id);
+        return;
     case MOVE_LOSE:
-    case MOVE_HOLD: return; /* it is delivered later, or never */
-    case MOVE_TIMER: ring_time(&ring, move.a); return;
-    case MOVE_LIST: ring_update_membership(&ring); return;
+    case MOVE_HOLD:
+        return; /* it is delivered later, or never */
+    case MOVE_TIMER:
+        ring_time(&ring, move.a);
+        return;
+    case MOVE_LIST:
+        ring_update_membership(&ring);
+        return;
     case MOVE_TICK:
-    case MOVE_TICK_LATE: ring.now_us += move.a * tick_us; return;
-    default: mirror_fault(move, nodes); return;
+    case MOVE_TICK_LATE:
+        ring.now_us += move.a * tick_us;
+        return;
+    default:
+        mirror_fault(move, nodes);
+        return;
     }
 }
 
@@ -116,7 +142,8 @@ static void assert_same_node(uint8_t node) {
     assert_int_equal(up, ring.node[node].alive);
     assert_int_equal(a->hard_state.term, ring.node[node].hard_state.term);
     assert_int_equal(a->hard_state.voted, ring.node[node].hard_state.voted);
-    if (!up) return;
+    if (!up)
+        return;
     assert_int_equal(explored.node[node].life == LIFE_STALLED, ring.node[node].stalled);
     assert_int_equal(a->role, b->role);
     assert_int_equal(a->follows, b->follows);
@@ -132,8 +159,10 @@ static void assert_same_node(uint8_t node) {
 
 static void assert_same_ring(const struct explore_config *config) {
     assert_int_equal(explored.now_us, ring.now_us);
-    for (uint8_t i = 0; i < config->elect.nodes; i++) assert_same_node(i);
-    if (config->elect.policy != QUORUM_ACTIVE) return;
+    for (uint8_t i = 0; i < config->elect.nodes; i++)
+        assert_same_node(i);
+    if (config->elect.policy != QUORUM_ACTIVE)
+        return;
     assert_int_equal(explored.active.members.bits, ring.active.members.bits);
     assert_int_equal(explored.active.version, ring.active.version);
     assert_int_equal(explored.active.pending_count, ring.active.pending_count);
@@ -152,7 +181,8 @@ static void walk_both(struct setup setup, uint64_t seed) {
     /* the clocks of a ring differ on purpose; a state's start together */
     for (uint8_t i = 0; i < setup.nodes; i++)
         ring.node[i].clock = (struct node_clock){ .local_us = 0 };
-    for (uint8_t i = 0; i < setup.nodes; i++) ring_start(&ring, i);
+    for (uint8_t i = 0; i < setup.nodes; i++)
+        ring_start(&ring, i);
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
         const struct move move = pick_move(&rng, moves, explore_moves(&explored, moves));
@@ -184,7 +214,8 @@ TEST(the_model_and_the_ring_stay_equal) {
     for (size_t k = 0; k < COUNT_OF(setups); k++) {
         struct setup setup = setups[k];
         setup.full = true;
-        for (uint64_t seed = 1; seed <= WALKS; seed++) walk_both(setup, seed);
+        for (uint64_t seed = 1; seed <= WALKS; seed++)
+            walk_both(setup, seed);
     }
 }
 
@@ -283,9 +314,11 @@ static bool walk(struct setup setup, uint64_t seed) {
         assert_int_equal(state_judge_agreement(&copy), state_judge_agreement(&kept));
         assert_int_equal(state_judge_bound_ticks(&copy), state_judge_bound_ticks(&kept));
         for (uint8_t i = 0; i < setup.nodes; i++) {
-            if (kept.node[i].life != LIFE_DOWN) elect_check(&kept.node[i].elect, &config.elect);
+            if (kept.node[i].life != LIFE_DOWN)
+                elect_check(&kept.node[i].elect, &config.elect);
         }
-        if (violated || assert_same_bytes() == 0) return false;
+        if (violated || assert_same_bytes() == 0)
+            return false;
     }
     return true;
 }
@@ -330,9 +363,11 @@ TEST(broken_rules_are_judged_the_same_packed_or_not) {
         struct setup setup =
             RING(3, MAJORITY, "5 kills, 1 stall, 3 losses, 2 duplicates, 3 late, 2 partitions",
                  .broken = { rules[r] });
-        if (strcmp(rules[r], "hold-off") == 0) setup.policy = QUORUM_ACTIVE;
+        if (strcmp(rules[r], "hold-off") == 0)
+            setup.policy = QUORUM_ACTIVE;
         bool holds = true;
-        for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++) holds &= walk(setup, seed);
+        for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++)
+            holds &= walk(setup, seed);
         caught += !holds;
     }
     assert_true(caught >= 5);

@@ -49,7 +49,8 @@ static inline struct explore_config config_for(struct setup setup) {
         const uint8_t count = (uint8_t)next_number(&line);
         const char *word = next_word(&line);
         int kind = 0;
-        while (!text_starts(word, fault_words[kind])) REQUIRE(++kind < BOUND_COUNT);
+        while (!text_starts(word, fault_words[kind]))
+            REQUIRE(++kind < BOUND_COUNT);
         config.bound[kind] = count;
     }
     for (int i = 0; i < 2 && setup.broken[i] != NULL; i++) {
@@ -63,7 +64,8 @@ static inline struct explore_config config_for(struct setup setup) {
 static inline struct move pick_move(struct rng *rng, const struct move *moves, int count) {
     for (int tries = 0; tries < 20; tries++) {
         const struct move move = moves[rng_below(rng, (uint32_t)count)];
-        if (move.kind < MOVE_FIRST_FAULT || rng_below(rng, 12) == 0) return move;
+        if (move.kind < MOVE_FIRST_FAULT || rng_below(rng, 12) == 0)
+            return move;
     }
     return moves[0];
 }

@@ -12,7 +12,8 @@ struct point {
 };
 
 static void add(struct successors *out, int x, int y) {
-    if (x == WIDTH || y == HEIGHT) return;
+    if (x == WIDTH || y == HEIGHT)
+        return;
     memcpy(out->states + out->used, &(struct point){ x, y }, sizeof(struct point));
     successors_add(out, (struct successor){ .bytes = sizeof(struct point) });
 }
@@ -28,9 +29,11 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     struct point at;
     memcpy(&at, state, bytes);
     add(out, at.x + 1, at.y);
-    if (at.y % 100 == 0 && !alone) return EXPAND_ALONE;
+    if (at.y % 100 == 0 && !alone)
+        return EXPAND_ALONE;
     add(out, at.x, at.y + 1);
-    if (context != NULL && at.x == *(int *)context) out->violation = at.y == 7 ? 1 : 2;
+    if (context != NULL && at.x == *(int *)context)
+        out->violation = at.y == 7 ? 1 : 2;
     return EXPANDED;
 }
 

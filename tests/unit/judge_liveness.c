@@ -240,7 +240,8 @@ TEST(l1_in_a_half_connected_ring_leaders_may_change_only_until_the_bound) {
                      "100 A is follower in term 1\n"
                      "120 B leads term 2 by ABC until 1250\n"
                      "1200 B leads term 2 by ABC until 1400\n");
-        if (text_equal(change, "1401")) JUDGE("1400");
+        if (text_equal(change, "1401"))
+            JUDGE("1400");
         JUDGE("%s => L1\n9000", change);
     }
     EXPECT_TEXT(details, "[...]B's lease lapsed[...]");

@@ -40,13 +40,15 @@ static void watch(const char *line, struct text *out) {
     for (const struct event *event = passed; event < passed + passed_count; event++) {
         assert_int_equal(event->t_us, trace.now_us);
         text_addf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
-        if (event->kind != EVENT_VIOLATION) text_add(out, event_name(event->kind));
+        if (event->kind != EVENT_VIOLATION)
+            text_add(out, event_name(event->kind));
         else {
             text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
                       property_name(event->property), event->cause_seq);
         }
     }
-    if (monitor.verdict.exit != 0) text_addf(out, "; exit %d", monitor.verdict.exit);
+    if (monitor.verdict.exit != 0)
+        text_addf(out, "; exit %d", monitor.verdict.exit);
 }
 
 TEST(violations_follow_their_cause_and_are_counted) {
@@ -90,7 +92,8 @@ TEST(replayed_events_are_counted_but_neither_judged_nor_passed_on) {
     STORY(watch, "1 A leases term 1 by - => 1 lease, 2 S4 after 1, 3 S5 after 1; exit 1");
     const struct trace_verdict verdict = monitor.verdict;
     monitor_of(ENGINE_SIM);
-    for (int i = 0; i < 3; i++) monitor_replay(&monitor, &passed[i]);
+    for (int i = 0; i < 3; i++)
+        monitor_replay(&monitor, &passed[i]);
     assert_int_equal(passed_count, 3);
     assert_memory_equal(&monitor.verdict, &verdict, sizeof verdict);
     STORY(watch, "2 A writes in term 1 => 4 duty; exit 1");
@@ -209,7 +212,8 @@ TEST(s6_a_leader_that_a_third_node_has_chosen_has_time_until_it_hears_of_it) {
 TEST(s6_waits_for_that_message_however_many_others_are_on_their_way) {
     programs(0);
     JUDGE("1 A sends #1 to B, term 7\n2 C follows B in term 7");
-    for (int i = 0; i < 2 * STATE_FLIGHTS_MAX; i++) JUDGE("3 A sends to C, term 7");
+    for (int i = 0; i < 2 * STATE_FLIGHTS_MAX; i++)
+        JUDGE("3 A sends to C, term 7");
     STORY(judge, "9000 B gets #1 from A, term 7\n"
                  "10000\n"
                  "10000.001 => S6\n");
@@ -310,7 +314,8 @@ TEST(what_cannot_be_judged_is_named_with_the_reason) {
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
     struct text line = text_local(TRACE_LINE_BYTES);
     programs(0);
-    for (int i = 0; i < 30; i++) JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
+    for (int i = 0; i < 30; i++)
+        JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
     write_verdict_line(&monitor.verdict, &trace.header, &line);
     EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
 }

@@ -22,9 +22,11 @@ static char details[VIOLATIONS_MAX * EVENT_TEXT_BYTES];
 
 static inline void note_violation(struct event_sink *sink, const struct event *event) {
     static struct text words;
-    if (event->kind != EVENT_VIOLATION) return;
+    if (event->kind != EVENT_VIOLATION)
+        return;
     assert_int_equal(event->t_us, trace.now_us);
-    if (found->length == 0) words = text_in(details, sizeof details);
+    if (found->length == 0)
+        words = text_in(details, sizeof details);
     text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
     text_addf(found, "%s%s", found->length > 0 ? " " : "", property_name(event->property));
 }
@@ -43,9 +45,12 @@ static inline void judge_from_start(uint32_t properties) {
 static inline void judge(const char *line, struct text *out) {
     found = out;
     line = take_time(line);
-    if (*line == '\0') monitor_time(&monitor, trace.now_us);
-    else if (text_equal(line, "details")) text_add(out, details);
-    else put_line(line);
+    if (*line == '\0')
+        monitor_time(&monitor, trace.now_us);
+    else if (text_equal(line, "details"))
+        text_add(out, details);
+    else
+        put_line(line);
 }
 
 /* One line, made as by printf(). */

@@ -424,12 +424,15 @@ TEST(s7_a_node_may_drop_a_message_that_has_arrived_but_the_channel_may_not) {
 
 TEST(s7_says_when_its_table_is_full_and_loses_nothing) {
     started_ring();
-    for (int i = 1; i <= FLYING_MAX; i++) JUDGE("0 A sends #%d to B", 3 * i);
+    for (int i = 1; i <= FLYING_MAX; i++)
+        JUDGE("0 A sends #%d to B", 3 * i);
     STORY(judge, "0 A sends to B => S7\n"
                  "details => S7 channel: message 24577 from A to B is one more in flight than "
                  "can be judged\n");
-    for (int i = 2; i <= FLYING_MAX; i += 2) JUDGE("1 B drops #%d from A, reason loss", 3 * i);
-    for (int i = 1; i <= FLYING_MAX; i += 2) JUDGE("2 B gets #%d from A", 3 * i);
+    for (int i = 2; i <= FLYING_MAX; i += 2)
+        JUDGE("1 B drops #%d from A, reason loss", 3 * i);
+    for (int i = 1; i <= FLYING_MAX; i += 2)
+        JUDGE("2 B gets #%d from A", 3 * i);
     assert_int_equal(monitor.channel.flying_count, 0);
     JUDGE("3 A sends to B");
 }
@@ -466,7 +469,8 @@ TEST(s8_two_leaders_share_a_token_only_with_quorum_none) {
               "313 A passes in term 1 => %s\n"
               "314 B passes in term 1",
               policy == QUORUM_NONE ? "" : "S8");
-        if (policy != QUORUM_NONE) EXPECT_TEXT(details, "[...]accepted after one with 1 of B");
+        if (policy != QUORUM_NONE)
+            EXPECT_TEXT(details, "[...]accepted after one with 1 of B");
     }
 }
 

@@ -40,12 +40,14 @@ static const char *times(const struct facts *facts) {
     struct text out = text_in(bytes, sizeof bytes);
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
         assert_int_equal(log->resumes, log > facts->logs);
-        if (log->resumes) text_add(&out, " /");
+        if (log->resumes)
+            text_add(&out, " /");
         for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
             add_seconds(&out, " ", fact->at.from_us);
             if (ms_of(fact->at.to_us) > ms_of(fact->at.from_us))
                 add_seconds(&out, "..", fact->at.to_us);
-            if (fact->times == 1) continue;
+            if (fact->times == 1)
+                continue;
             add_seconds(&out, "-", fact->last_us);
             text_addf(&out, "x%u", fact->times);
         }
@@ -59,7 +61,8 @@ static void facts_of(const char *plan, struct text *out) {
     while (*plan != '\0') {
         const char *message = text_temp("%.*s", (int)strcspn(plan, ":"), plan);
         plan += strlen(message) + strlen(": ");
-        while (*plan >= '0' && *plan <= '9') log_at(take_number(&plan) * 1000, message);
+        while (*plan >= '0' && *plan <= '9')
+            log_at(take_number(&plan) * 1000, message);
         plan += strspn(plan, "; ");
     }
     text_add(out, times(end_log()));
@@ -98,12 +101,15 @@ static const char *overlap(int nth, const char *again, int last) {
     static char bytes[100];
     struct text out = text_in(bytes, sizeof bytes);
     begin_log();
-    for (int s = 0; s <= 60; s++) log_at(s * 1000, s % nth == 0 ? "begins" : "I lead");
-    for (int s = 30; s <= last; s++) log_at(s * 1000, s % nth == 0 ? "begins" : again);
+    for (int s = 0; s <= 60; s++)
+        log_at(s * 1000, s % nth == 0 ? "begins" : "I lead");
+    for (int s = 30; s <= last; s++)
+        log_at(s * 1000, s % nth == 0 ? "begins" : again);
     const struct facts *facts = end_log();
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
         unsigned lines = 0;
-        for (size_t i = 0; i < log->fact_count; i++) lines += log->facts[i].times;
+        for (size_t i = 0; i < log->fact_count; i++)
+            lines += log->facts[i].times;
         add_seconds(&out, log->resumes ? " / " : " ", log->spans[0].from_us);
         add_seconds(&out, "-", log->spans[log->span_count - 1].to_us);
         text_addf(&out, "x%u", lines);
@@ -145,7 +151,8 @@ TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
     assert_true(facts->logs->newest_first && facts->logs->facts[1].rule->means == MEANS(MISSED));
     assert_int_equal(ms_of(facts->logs->spans[0].from_us), 1000);
     begin_log();
-    for (int s = 3000; s > 0; s--) log_at(s * 1000, s == 1000 ? "begins" : "I lead");
+    for (int s = 3000; s > 0; s--)
+        log_at(s * 1000, s == 1000 ? "begins" : "I lead");
     EXPECT_TEXT(times(end_log()), "1-998x998 999 1000 1001-2999x1999 3000");
 }
 
@@ -167,7 +174,8 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
         feed(text_equal(path, "a.log.1") ? AT "00 x\n" AT "01 x\n" : AT "01 x\n");
     }
     const struct facts *facts = end_log();
-    for (size_t i = 0; i < facts->log_count; i++) text_addf(&order, "%s ", facts->logs[i].path);
+    for (size_t i = 0; i < facts->log_count; i++)
+        text_addf(&order, "%s ", facts->logs[i].path);
     EXPECT_TEXT(order.data,
                 "a.log.1 a.log.10.gz a.log.2 a.log b.log-20240304.bz2 b.log-20240305 b.log ");
 }
@@ -178,10 +186,12 @@ TEST(looking_at_a_log_while_it_grows_changes_nothing) {
         begin_log();
         for (int i = 0; i < 2500; i++) {
             log_at((i == 7 ? 5 : i) * 1000, i % 700 == 7 ? "begins" : "I lead");
-            if (looking && i % 97 == 0) assert_int_equal(log_reader_facts(reader)->lines, i + 1);
+            if (looking && i % 97 == 0)
+                assert_int_equal(log_reader_facts(reader)->lines, i + 1);
         }
         feed(AT "59.000 beg");
-        if (!looking) text_copy(undisturbed, sizeof undisturbed, times(log_reader_facts(reader)));
+        if (!looking)
+            text_copy(undisturbed, sizeof undisturbed, times(log_reader_facts(reader)));
     }
     EXPECT_TEXT(times(log_reader_facts(reader)), undisturbed);
     feed("ins\n");
@@ -216,9 +226,11 @@ TEST(a_long_log_keeps_only_the_pauses_near_an_event_and_the_unusual_ones) {
     begin_log();
     for (int64_t i = 0; i < LINES; i++) {
         const bool leads = i > EVENT && i < 2 * EVENT;
-        if (i > STALL && i < STALL + 30) continue;
+        if (i > STALL && i < STALL + 30)
+            continue;
         log_at(i * EVERY_MS, leads ? "I lead" : i == EVENT ? "begins" : "x");
-        if (leads) log_at(i * EVERY_MS + 7, "owner a; I am a");
+        if (leads)
+            log_at(i * EVERY_MS + 7, "owner a; I am a");
     }
     const struct log *log = end_log()->logs;
     assert_int_equal(log->fact_count, 5);
@@ -238,7 +250,8 @@ static void members_of(const char *line, struct text *out) {
     const char *paths[8];
     struct slice stems[8];
     size_t count = 0;
-    while (rest != NULL) paths[count++] = strsep(&rest, " ");
+    while (rest != NULL)
+        paths[count++] = strsep(&rest, " ");
     stems_find(paths, count, stems);
     for (size_t i = 0; i < count; i++) {
         text_add(out, i > 0 ? " " : "");
@@ -277,7 +290,8 @@ static void remove_folder(void) {
 /* With A.log, which is too long to be read in one piece, and the same packed as `zstd`. */
 static void enter_folder(void) {
     static char text[6000 * 40], packed[sizeof text];
-    if (*text != '\0') return;
+    if (*text != '\0')
+        return;
     assert_true(mkdtemp(folder) != NULL && chdir(folder) == 0 && atexit(remove_folder) == 0);
     struct text log = text_in(text, sizeof text);
     for (unsigned i = 0; i < 6000; i++)
@@ -297,7 +311,8 @@ static void open_path(const char *line, struct text *out) {
     }
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     enum err err = log_files_read(reader, line, &info);
-    if (err == ERR_NONE) err = log_reader_check(reader, &info);
+    if (err == ERR_NONE)
+        err = log_reader_check(reader, &info);
     if (err != ERR_NONE) {
         text_addf(out, "%s: %s", err_text(err), info.text);
         return;
@@ -305,7 +320,8 @@ static void open_path(const char *line, struct text *out) {
     const struct facts *facts = log_reader_facts(reader);
     for (size_t i = 0; i < facts->log_count; i++)
         text_addf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
-    for (size_t i = 0; i < facts->skipped_count; i++) text_addf(out, "-%s ", facts->skipped[i]);
+    for (size_t i = 0; i < facts->skipped_count; i++)
+        text_addf(out, "-%s ", facts->skipped[i]);
     text_add(out, totals(facts));
 }
 

@@ -25,8 +25,10 @@ static void stamp_of(const char *line, struct text *out) {
     EXPECT_TEXT(date_of(log->spans->from_us), "2024-03-05 07:08:[...]");
     text_addf(out, "%s+%d ", date_of(log->spans->from_us) + strlen("2024-03-05 07:08:"),
               (int)((log->spans->to_us - log->spans->from_us) / US_PER_MS));
-    if (log->zoned) calendar_add_zone(out, log->zone_s);
-    else text_add(out, "-");
+    if (log->zoned)
+        calendar_add_zone(out, log->zone_s);
+    else
+        text_add(out, "-");
     text_addf(out, "%s%s", *log->source != '\0' ? " " : "", log->source);
 }
 
@@ -112,7 +114,8 @@ static const char *dates(const struct facts *facts) {
 /* "STAMP; STAMP": a log with a line for each. */
 static void dates_of(const char *stamps, struct text *out) {
     begin_log();
-    if (take(&stamps, "written in 2026:")) input->written_us += 800 * US_PER_DAY;
+    if (take(&stamps, "written in 2026:"))
+        input->written_us += 800 * US_PER_DAY;
     for (; *stamps != '\0'; stamps += strspn(stamps, "; ")) {
         const int length = (int)strcspn(stamps, ";");
         feed(text_temp("%.*s begins\n", length, stamps));
@@ -160,7 +163,8 @@ TEST(a_line_that_is_cut_off_yields_no_wrong_fact) {
          "{\"ts\":\"2024-03-05T07:08:00Z\",\"msg\":\"begins\"}{\"ts\":\"2024-03-05T07:09:00Z\","
          "\"msg\":\"became leader at term 1{\"ts\":\"2024-03-05T07:10:00Z\",\"msg\":\"begins\"}\n"
          "2024-03-05 07:11:00 begins ");
-    for (int i = 0; i < 20000; i++) feed("and goes on ");
+    for (int i = 0; i < 20000; i++)
+        feed("and goes on ");
     feed("\n2024-03-05 07:12:00 begins");
     const struct facts *facts = end_log();
     EXPECT_TEXT(dates(facts), "2024-03-05 07:05, 2024-03-05 07:07, 2024-03-05 07:08, "
@@ -184,7 +188,8 @@ TEST(the_fragments_that_the_kubelet_writes_are_joined) {
 TEST(the_fragments_that_docker_writes_are_joined_if_they_are_16_kb_long) {
     begin_log();
     feed("{\"log\":\"");
-    for (size_t i = 0; i < 16384 - strlen("became lea"); i++) feed(".");
+    for (size_t i = 0; i < 16384 - strlen("became lea"); i++)
+        feed(".");
     FOR_EACH (text, "became lea", "{\"log\":\"der at term 7\\n", "{\"log\":\"short",
               "{\"log\":\"short")
         feed(text_temp("%s\",\"stream\":\"stderr\",\"time\":\"2024-03-05T07:08:01.1Z\"}\n", text));
@@ -212,7 +217,8 @@ TEST(each_writer_in_a_file_has_its_own_log) {
 TEST(a_long_line_is_quoted_from_where_it_matches) {
     begin_log();
     feed("  2024-03-05 07:00:00 begins\n2024-03-05 07:00:01 ");
-    for (int i = 0; i < 200; i++) feed(i == 100 ? "begins" : "éé");
+    for (int i = 0; i < 200; i++)
+        feed(i == 100 ? "begins" : "éé");
     const struct fact *facts = end_log()->logs->facts;
     EXPECT_TEXT(facts[0].text, "2024-03-05 07:00:00 begins");
     EXPECT_TEXT(facts[1].text, "…beginséé[...]é…");
@@ -224,7 +230,8 @@ TEST(a_long_line_is_quoted_from_where_it_matches) {
 static struct log_explanation found;
 
 static void explain(const char *rules, const char *line) {
-    if (rules != NULL) assert_int_equal(load_rules(rules), ERR_NONE);
+    if (rules != NULL)
+        assert_int_equal(load_rules(rules), ERR_NONE);
     assert_int_equal(log_input_explain(reader, line, &found, &info), ERR_NONE);
 }
 
@@ -263,11 +270,15 @@ static void match(const char *both, struct text *out) {
     if (found.fact_count > 0) {
         const char *const values[] = { fact->me, fact->who, fact->as, fact->group, fact->key };
         for (int i = 0; i < 5; i++) {
-            if (*values[i] != '\0') text_addf(&fields, " %s=%s", names[i], values[i]);
+            if (*values[i] != '\0')
+                text_addf(&fields, " %s=%s", names[i], values[i]);
         }
-        if (fact->term != FACT_NO_TERM) text_addf(&fields, " term=%u", fact->term);
-        if (fact->count != 0) text_addf(&fields, " count=%u", fact->count);
-        if (fact->long_us >= 0) text_addf(&fields, " us=%ld", (long)fact->long_us);
+        if (fact->term != FACT_NO_TERM)
+            text_addf(&fields, " term=%u", fact->term);
+        if (fact->count != 0)
+            text_addf(&fields, " count=%u", fact->count);
+        if (fact->long_us >= 0)
+            text_addf(&fields, " us=%ld", (long)fact->long_us);
     }
     text_add(out, fields.length > 0 ? fields.data + 1 : found.fact_count > 0 ? "yes" : "no");
 }
@@ -328,7 +339,8 @@ TEST(plain_text_of_any_length_is_found_at_any_offset) {
 /* Without a bound this would take longer than any test may. */
 TEST(matching_gives_up_on_a_hostile_line) {
     static char line[LOG_LINE_BYTES];
-    for (size_t i = 0; i + 1 < sizeof line; i++) line[i] = i % 2 == 0 ? 'a' : '-';
+    for (size_t i = 0; i + 1 < sizeof line; i++)
+        line[i] = i % 2 == 0 ? 'a' : '-';
     explain("trouble  {w}-{w}-{w}-{w}-{w}-{me}...a...{me}-{term}\n", line);
     assert_int_equal(found.fact_count, 0);
 }
@@ -343,7 +355,8 @@ TEST(of_each_system_the_first_matching_rule_counts_and_all_that_only_give_names)
     assert_false(log_reader_rules(reader, "x/other.logs", replacement, strlen(replacement), &info));
     explain(NULL, "it is so id=3 <a b> <c d>");
     assert_int_equal(found.fact_count, 5);
-    for (int i = 0; i < 5; i++) assert_int_equal(found.facts[i].rule->means, means[i]);
+    for (int i = 0; i < 5; i++)
+        assert_int_equal(found.facts[i].rule->means, means[i]);
     EXPECT_TEXT(found.facts[3].as, "d");
 }
 

@@ -18,7 +18,8 @@ enum { A, B, C, D, E };
 /* "ABC"; "-" is nobody. */
 static inline struct node_set nodes_of(const char *word) {
     struct node_set set = SET_EMPTY;
-    for (; *word >= 'A' && *word <= 'J'; word++) set = set_with(set, (uint8_t)(*word - 'A'));
+    for (; *word >= 'A' && *word <= 'J'; word++)
+        set = set_with(set, (uint8_t)(*word - 'A'));
     return set;
 }
 
@@ -32,7 +33,8 @@ static inline struct short_text letters(struct node_set set) {
 
 static inline struct short_text ms_of(int64_t us) {
     struct short_text out = { "never" };
-    if (us == TIME_PAST || us == TIME_NEVER) return out;
+    if (us == TIME_PAST || us == TIME_NEVER)
+        return out;
     snprintf(out.data, sizeof out.data, "%.12g", (double)us / 1000);
     return out;
 }
@@ -56,7 +58,8 @@ static inline int64_t next_time(char **line) {
 /* "candidacy", "heartbeat" and so on; MESSAGE_COUNT for other words. */
 static inline enum message_kind message_by_word(const char *word) {
     enum message_kind kind = 0;
-    while (kind < MESSAGE_COUNT && !text_equal(word, message_table[kind].words)) kind++;
+    while (kind < MESSAGE_COUNT && !text_equal(word, message_table[kind].words))
+        kind++;
     return kind;
 }
 

@@ -23,18 +23,24 @@ AFTER_EACH_TEST {
 static void talk(const char *step, struct text *out) {
     const char *line;
     size_t length;
-    if (take(&step, "$")) assert_false(process_start(&process, the_launcher(), step, &info));
-    else if (take(&step, ">")) assert_true(process_write_line(&process, step, strlen(step)));
+    if (take(&step, "$"))
+        assert_false(process_start(&process, the_launcher(), step, &info));
+    else if (take(&step, ">"))
+        assert_true(process_write_line(&process, step, strlen(step)));
 
     enum process_read got;
     for (int ms = 0; ms < TIMEOUT_MS; ms++) {
         got = process_read_line(&process, &line, &length);
-        if (got == PROCESS_LONG && out->length == 0) text_add(out, "too long, then ");
-        if (got == PROCESS_LINE || got == PROCESS_ENDED) break;
+        if (got == PROCESS_LONG && out->length == 0)
+            text_add(out, "too long, then ");
+        if (got == PROCESS_LINE || got == PROCESS_ENDED)
+            break;
         (void)sys_poll(&(struct pollfd){ .fd = process.out, .events = POLLIN }, 1, NS_PER_MS);
     }
-    if (got == PROCESS_LINE) text_addf(out, "`%.*s`", (int)length, line);
-    if (got == PROCESS_ENDED) process_describe_exit(&process, out);
+    if (got == PROCESS_LINE)
+        text_addf(out, "`%.*s`", (int)length, line);
+    if (got == PROCESS_ENDED)
+        process_describe_exit(&process, out);
 }
 
 TEST(lines_arrive_whole_and_one_that_is_too_long_is_skipped) {
@@ -68,7 +74,8 @@ static bool all_are_gone(int fd, int timeout_ms) {
 }
 
 static void need_linux(void) {
-    if (access("/proc/self/fd", F_OK) != 0 || system("command -v setsid > /dev/null") != 0) skip();
+    if (access("/proc/self/fd", F_OK) != 0 || system("command -v setsid > /dev/null") != 0)
+        skip();
 }
 
 TEST(nothing_outlives_a_launcher_that_closes) {
@@ -95,7 +102,8 @@ TEST(neither_a_process_nor_a_folder_outlives_a_launcher_that_is_killed) {
     if (child == 0) {
         start_family(fds[1]);
         (void)!write(report[1], launcher.folder, sizeof folder);
-        for (;;) (void)pause();
+        for (;;)
+            (void)pause();
     }
     close(fds[1]);
     close(report[1]);
@@ -105,7 +113,8 @@ TEST(neither_a_process_nor_a_folder_outlives_a_launcher_that_is_killed) {
     kill(child, SIGKILL);
     assert_int_equal(waitpid(child, NULL, 0), child);
     assert_true(all_are_gone(fds[0], TIMEOUT_MS));
-    for (int ms = 0; ms < TIMEOUT_MS && access(folder, F_OK) == 0; ms++) (void)poll(NULL, 0, 1);
+    for (int ms = 0; ms < TIMEOUT_MS && access(folder, F_OK) == 0; ms++)
+        (void)poll(NULL, 0, 1);
     assert_int_not_equal(access(folder, F_OK), 0);
     close(fds[0]);
     close(report[0]);

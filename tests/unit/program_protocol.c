@@ -15,7 +15,8 @@ static struct trace_header header = { .subject = SUBJECT_PROGRAM, .elect = { .no
 static struct parsed_line parsed;
 
 static void swap_quotes(char *at) {
-    for (; (at = strpbrk(at, "'\"")) != NULL; at++) *at = *at == '"' ? '\'' : '"';
+    for (; (at = strpbrk(at, "'\"")) != NULL; at++)
+        *at = *at == '"' ? '\'' : '"';
 }
 
 static void add_json(struct text *out, const char *name, const char *value) {
@@ -26,13 +27,20 @@ static void add_json(struct text *out, const char *name, const char *value) {
 static void add_state(struct text *out) {
     const unsigned has = parsed.fields;
     text_add(out, "state");
-    if (has & STATE_HAS_ROLE) text_addf(out, " role=%s", parsed.role);
-    if (has & STATE_HAS_TERM) text_addf(out, " term=%u", parsed.term);
-    if (has & STATE_HAS_LEADER) text_addf(out, " leader=%s", node_name(parsed.leader));
-    if (has & STATE_HAS_WAKE) text_addf(out, " wake=%s", short_time(parsed.wake_us).data);
-    if (has & STATE_HAS_LEASE) text_addf(out, " lease=%s", short_time(parsed.lease_us).data);
-    if (has & STATE_HAS_WHY) add_json(out, " why=", parsed.why);
-    if (has & STATE_HAS_MEMORY) add_json(out, " memory=", parsed.memory);
+    if (has & STATE_HAS_ROLE)
+        text_addf(out, " role=%s", parsed.role);
+    if (has & STATE_HAS_TERM)
+        text_addf(out, " term=%u", parsed.term);
+    if (has & STATE_HAS_LEADER)
+        text_addf(out, " leader=%s", node_name(parsed.leader));
+    if (has & STATE_HAS_WAKE)
+        text_addf(out, " wake=%s", short_time(parsed.wake_us).data);
+    if (has & STATE_HAS_LEASE)
+        text_addf(out, " lease=%s", short_time(parsed.lease_us).data);
+    if (has & STATE_HAS_WHY)
+        add_json(out, " why=", parsed.why);
+    if (has & STATE_HAS_MEMORY)
+        add_json(out, " memory=", parsed.memory);
 }
 
 /* What was understood, and after ! what was wrong. */
@@ -47,16 +55,29 @@ static void line(const char *written, struct text *out) {
     switch (parsed.kind) {
     case PARSED_MESSAGE:
         text_addf(out, "%s to %s", parsed.type, node_name(parsed.to));
-        if (parsed.term != TERM_NONE) text_addf(out, " term=%u", parsed.term);
-        if (parsed.msg_id != -1) text_addf(out, " id=%d", (int)parsed.msg_id);
+        if (parsed.term != TERM_NONE)
+            text_addf(out, " term=%u", parsed.term);
+        if (parsed.msg_id != -1)
+            text_addf(out, " id=%d", (int)parsed.msg_id);
         break;
-    case PARSED_UNKNOWN: text_addf(out, "id=%d", (int)parsed.msg_id); break;
-    case PARSED_READY: text_add(out, "ready"); break;
-    case PARSED_STATE: add_state(out); break;
-    case PARSED_STORE: add_json(out, "store ", parsed.stored_value); break;
-    case PARSED_IGNORED: text_add(out, parsed.body != NULL ? "ignored" : "no message"); break;
+    case PARSED_UNKNOWN:
+        text_addf(out, "id=%d", (int)parsed.msg_id);
+        break;
+    case PARSED_READY:
+        text_add(out, "ready");
+        break;
+    case PARSED_STATE:
+        add_state(out);
+        break;
+    case PARSED_STORE:
+        add_json(out, "store ", parsed.stored_value);
+        break;
+    case PARSED_IGNORED:
+        text_add(out, parsed.body != NULL ? "ignored" : "no message");
+        break;
     }
-    if (wrong.length > 0) text_addf(out, " ! %s", wrong.data);
+    if (wrong.length > 0)
+        text_addf(out, " ! %s", wrong.data);
     swap_quotes(out->data);
 }
 
@@ -170,8 +191,10 @@ static void report(const char *fields, struct text *out) {
     state_with(fields, &ignored);
     const unsigned news = reported_update(&node, 0, &parsed);
     text_add(out, news & REPORTS_ROLE ? "role" : news ? "same role" : "nothing new");
-    if (news & REPORTS_LEADS) text_add(out, ", leads");
-    if (news & REPORTS_FOLLOW) text_addf(out, ", follows %s", node_name(node.leader));
+    if (news & REPORTS_LEADS)
+        text_add(out, ", leads");
+    if (news & REPORTS_FOLLOW)
+        text_addf(out, ", follows %s", node_name(node.leader));
 }
 
 TEST(a_field_that_is_left_out_keeps_its_value_but_is_not_claimed_in_a_new_term) {

@@ -23,14 +23,16 @@ static bool launcher_is_open;
 static struct err_info info;
 
 static inline struct launcher *the_launcher(void) {
-    if (!launcher_is_open) assert_int_equal(launcher_open(&launcher, "/tmp", &info), ERR_NONE);
+    if (!launcher_is_open)
+        assert_int_equal(launcher_open(&launcher, "/tmp", &info), ERR_NONE);
     launcher_is_open = true;
     signal(SIGPIPE, SIG_IGN);
     return &launcher;
 }
 
 static inline void close_launcher(void) {
-    if (launcher_is_open) launcher_close(&launcher);
+    if (launcher_is_open)
+        launcher_close(&launcher);
     launcher_is_open = false;
 }
 

@@ -106,7 +106,8 @@ static int copies_of_a_thousand(const char *fault) {
     int sum = 0;
     silent_ring();
     STORY(step, fault);
-    for (int i = 0; i < 1000; i++) sum += send(A, B);
+    for (int i = 0; i < 1000; i++)
+        sum += send(A, B);
     return sum;
 }
 

@@ -62,8 +62,10 @@ static void draw_plan(struct run *self, uint64_t seed, int64_t faults_us) {
 static void take_until(struct run *self, struct engine *engine, int64_t until_us) {
     for (;;) {
         const enum engine_answer answer = engine_next(engine, until_us, true, &event);
-        if (answer == ENGINE_EVENT) add(self, &event);
-        else if (answer != ENGINE_IDLE) return;
+        if (answer == ENGINE_EVENT)
+            add(self, &event);
+        else if (answer != ENGINE_IDLE)
+            return;
     }
 }
 
@@ -106,7 +108,8 @@ static void write_and_read(struct run *self) {
 static uint64_t broken_safety(const struct session *session) {
     uint64_t count = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (!property_is_liveness((enum property)i)) count += session->monitor.state.broken[i];
+        if (!property_is_liveness((enum property)i))
+            count += session->monitor.state.broken[i];
     }
     return count;
 }
@@ -114,9 +117,11 @@ static uint64_t broken_safety(const struct session *session) {
 /* A simulated branch continues like its parent until that got a command.  False: it got one. */
 static bool matches_parent(const struct history *history, size_t number) {
     static struct event was;
-    if (number >= history->count) return false;
+    if (number >= history->count)
+        return false;
     history_get(history, number, &was);
-    if (was.kind == EVENT_COMMAND) return false;
+    if (was.kind == EVENT_COMMAND)
+        return false;
     assert_int_equal(event.kind, was.kind);
     assert_int_equal(event.t_us, was.t_us);
     assert_int_equal(event.id, was.id);
@@ -136,7 +141,8 @@ static void continue_branch(struct session *session, const struct history *paren
                 print_message("# quorum %s, %s: %s\n",
                               quorum_table[session->header.elect.policy].name,
                               property_name((enum property)event.property), event.detail);
-            if (parent != NULL && !matches_parent(parent, number++)) parent = NULL;
+            if (parent != NULL && !matches_parent(parent, number++))
+                parent = NULL;
         }
         clock_pass(50 * US_PER_MS);
     }
@@ -180,10 +186,12 @@ static void record_sim(struct run *run) {
 }
 
 TEST(a_run_on_threads_branches_anywhere) {
-    for (int i = 0; i < THREAD_RUNS; i++) record_threads(&threads[i], (uint64_t)i + 1);
+    for (int i = 0; i < THREAD_RUNS; i++)
+        record_threads(&threads[i], (uint64_t)i + 1);
     clock_still(); /* for this test and the later ones */
     for (int i = 0; i < THREAD_RUNS; i++) {
-        if (i % 2 == 0) write_and_read(&threads[i]);
+        if (i % 2 == 0)
+            write_and_read(&threads[i]);
         fork_anywhere(&threads[i], (uint64_t)i + 1, false);
     }
 }
@@ -193,7 +201,8 @@ TEST(a_simulated_run_branches_anywhere) {
     for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
         draw_plan(&run, seed, FAULTS_US);
         record_sim(&run);
-        if (seed % 4 == 0) write_and_read(&run);
+        if (seed % 4 == 0)
+            write_and_read(&run);
         fork_anywhere(&run, seed, !plan.shuffle);
     }
 }
@@ -207,9 +216,11 @@ static void damage(struct run *run, struct rng *chance) {
     assert_true(history_open(&run->history, &run->header));
     for (size_t i = 0; i < kept.count; i++) {
         const int64_t t_us = history_get(&kept, i, &event)->t_us;
-        if (i == to) history_get(&kept, from, &event);
+        if (i == to)
+            history_get(&kept, from, &event);
         event.t_us = t_us;
-        if (i != gone) history_add(&run->history, &event);
+        if (i != gone)
+            history_add(&run->history, &event);
     }
     history_close(&kept);
 }

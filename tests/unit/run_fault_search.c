@@ -44,14 +44,16 @@ static void draw(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
 static void draw_calm(uint8_t nodes, enum quorum_policy policy) {
     draw(nodes, policy, 1);
     plan.count = 0;
-    for (uint8_t i = 0; i < nodes; i++) plan.ring[i] = i;
+    for (uint8_t i = 0; i < nodes; i++)
+        plan.ring[i] = i;
     elect_ring(&plan.config, plan.ring, nodes);
 }
 
 static void run_until(int64_t t_us) {
     struct event event;
     session.until_us = t_us;
-    while (session_next(&session, false, &event) == ENGINE_EVENT) history_add(&past, &event);
+    while (session_next(&session, false, &event) == ENGINE_EVENT)
+        history_add(&past, &event);
 }
 
 /* Plays the plan up to t_us, and searches from there.  Returns the way, or "". */
@@ -81,7 +83,8 @@ static const char *ask(int64_t t_us, uint64_t work) {
            (ways.stage == FAULT_SEARCH_SEARCHING && ways.work < work))
         fault_search_try(&ways);
     assert_int_not_equal(ways.stage, FAULT_SEARCH_FAILED);
-    if (ways.stage == FAULT_SEARCH_FOUND) fault_search_describe(&ways, &text);
+    if (ways.stage == FAULT_SEARCH_FOUND)
+        fault_search_describe(&ways, &text);
     return way;
 }
 
@@ -94,8 +97,10 @@ static bool breaks_without(int left_out) {
         const struct fault *fault = &ways.best.fault[i];
         const bool last = i == ways.best.count;
         engine_jump(&branch.engine, last ? ways.broken_us : ways.t_us + fault->at_us + i + 1);
-        while (session_next(&branch, false, &event) == ENGINE_EVENT) continue;
-        if (!last && i != left_out) engine_submit(&branch.engine, &fault->command, 1);
+        while (session_next(&branch, false, &event) == ENGINE_EVENT)
+            continue;
+        if (!last && i != left_out)
+            engine_submit(&branch.engine, &fault->command, 1);
     }
     (void)session_close(&branch);
     return branch.monitor.verdict.violations > 0;
@@ -127,7 +132,8 @@ TEST(a_way_breaks_the_run_itself_and_needs_each_of_its_commands) {
         plan.config.broken = rule_break(plan.config.broken, rules[i]);
         assert_string_not_equal(ask(US_PER_S, 2000000), "");
         assert_true(breaks_without(-1));
-        for (int k = 0; k < ways.best.count; k++) assert_false(breaks_without(k));
+        for (int k = 0; k < ways.best.count; k++)
+            assert_false(breaks_without(k));
         drawn += ways.drawn;
     }
     assert_true(drawn > 0); /* some were random, and long at first */
@@ -137,7 +143,8 @@ TEST(a_way_breaks_the_run_itself_and_needs_each_of_its_commands) {
 TEST(one_step_is_covered_when_each_was_tried) {
     draw_calm(3, QUORUM_MAJORITY);
     (void)ask(US_PER_S, 1);
-    while (ways.covered == 0) fault_search_try(&ways);
+    while (ways.covered == 0)
+        fault_search_try(&ways);
     assert_int_equal(ways.tried, 1 + 9 + 6 + 1);
 }
 

@@ -42,8 +42,10 @@ static struct event event;
 static struct err_info why;
 
 AFTER_EACH_TEST {
-    if (engine_is_open) engine_close(&engine);
-    if (second != NULL) second_close(second);
+    if (engine_is_open)
+        engine_close(&engine);
+    if (second != NULL)
+        second_close(second);
     session_close(&session);
     history_close(&first);
     engine_is_open = false;
@@ -52,7 +54,8 @@ AFTER_EACH_TEST {
 
 static void parse(struct scenario *out, const char *text) {
     struct statement_error error;
-    if (scenario_parse(text, strlen(text), "t", out, &error, 1)) fail_msg("%s", error.message);
+    if (scenario_parse(text, strlen(text), "t", out, &error, 1))
+        fail_msg("%s", error.message);
 }
 
 static bool set_up(const char *text) {
@@ -123,7 +126,8 @@ TEST(with_all_nodes_dead_and_no_time_limit_the_engine_is_idle) {
 TEST(no_event_of_a_flood_is_lost) {
     open_engine(CLOCK_ASKED);
     take_until(1000);
-    for (int i = 0; i < 5000; i++) submit("note again");
+    for (int i = 0; i < 5000; i++)
+        submit("note again");
     EXPECT_TEXT(take_until(1000), "5000 events, time");
 }
 
@@ -131,7 +135,8 @@ TEST(a_paced_engine_waits_for_the_next_event) {
     enum engine_answer answer;
     open_engine(CLOCK_PACED);
     take_until(TIME_NEVER);
-    while ((answer = engine_next(&engine, TIME_NEVER, true, &event)) == ENGINE_IDLE) continue;
+    while ((answer = engine_next(&engine, TIME_NEVER, true, &event)) == ENGINE_IDLE)
+        continue;
     assert_int_equal(answer, ENGINE_EVENT);
 }
 
@@ -218,14 +223,16 @@ static void write_fails_with(FILE *trace, enum err err, int exit) {
     enum engine_answer answer;
     open_run(THREE "0s expect leader A within 1s\n");
     session_write(&session, trace);
-    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT) continue;
+    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT)
+        continue;
     assert_int_equal(answer, ENGINE_FAILED);
     assert_int_equal(session.err, err);
     assert_int_equal(session.monitor.verdict.exit, exit);
 }
 
 TEST(a_full_disk_ends_the_run_with_a_system_error) {
-    if (access("/dev/full", W_OK) != 0) skip();
+    if (access("/dev/full", W_OK) != 0)
+        skip();
     write_fails_with(fopen("/dev/full", "w"), ERR_WRITE, EXIT_ENVIRONMENT);
     EXPECT_TEXT(session.info.text, "cannot write the trace: [...]");
 }
@@ -246,8 +253,10 @@ TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     for (int i = 0; i < 20; i++)
         assert_int_equal(session_next(&session, true, &event), ENGINE_EVENT);
     session_end(&session, SIGTERM);
-    for (int twice = 0; twice < 2; twice++) assert_int_equal(session_close(&session), ERR_NONE);
-    for (size_t i = 0; i < length; i++) lines += trace[i] == '\n';
+    for (int twice = 0; twice < 2; twice++)
+        assert_int_equal(session_close(&session), ERR_NONE);
+    for (size_t i = 0; i < length; i++)
+        lines += trace[i] == '\n';
     assert_int_equal(lines, session.monitor.verdict.events + 2);
     EXPECT_TEXT(trace, "[...]\n{\"type\":\"verdict\",\"exit\":143,[...]");
     free(trace);
@@ -261,7 +270,8 @@ static void open_interactive(const char *text) {
 
 static void play(const char *text) {
     parse(&played, text);
-    if (!session_play(&session, &played, &why)) fail_msg("%s", why.text);
+    if (!session_play(&session, &played, &why))
+        fail_msg("%s", why.text);
 }
 
 /* Time passes, frame by frame; or an expectation is typed at the prompt. */
@@ -271,15 +281,18 @@ static void live(const char *line, struct text *out) {
     int64_t us;
     if (!take_duration(&line, &us)) {
         assert_true(statement_parse(line, strlen(line), 3, &statement, &error));
-        if (!session_expect(&session, &statement, &why)) text_add(out, why.text);
+        if (!session_expect(&session, &statement, &why))
+            text_add(out, why.text);
         return;
     }
     for (; us > 0; us -= 10 * US_PER_MS) {
         clock_pass(10 * US_PER_MS);
         while (session_next(&session, false, &event) == ENGINE_EVENT) {
-            if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT) continue;
+            if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT)
+                continue;
             text_add(out, out->length > 0 ? "; " : "");
-            if (event.kind == EVENT_COMMAND) text_addf(out, "%s ", short_duration(event.t_us).data);
+            if (event.kind == EVENT_COMMAND)
+                text_addf(out, "%s ", short_duration(event.t_us).data);
             event_describe(&event, out);
         }
     }
@@ -326,7 +339,8 @@ TEST(expectations_from_the_prompt_are_judged_while_the_scenario_goes_on) {
                 "4s    => expect leader B within 10s: met\n");
     assert_int_equal(session.monitor.verdict.expectations_failed, 2);
     /* one is still open */
-    for (int i = 1; i < SESSION_EXPECTS_MAX; i++) STORY(live, "expect term A >= 9 within 9s");
+    for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
+        STORY(live, "expect term A >= 9 within 9s");
     STORY(live, "expect term A >= 9 within 9s => too many expectations are open[...]");
 }
 
@@ -348,7 +362,8 @@ static void record_first(const char *text) {
     open_session(text, (struct session_options){ .for_us = 6 * US_PER_S });
     history_close(&first);
     assert_true(history_open(&first, &header));
-    while (session_next(&session, true, &event) == ENGINE_EVENT) history_add(&first, &event);
+    while (session_next(&session, true, &event) == ENGINE_EVENT)
+        history_add(&first, &event);
 }
 
 /* A second world with these settings follows the first to its end, frame by frame. */
@@ -356,12 +371,14 @@ static void follow_with(const char *settings, struct text *out) {
     struct settings over;
     struct statement_error error;
     assert_true(settings_parse(&over, settings, &error));
-    if (second != NULL) second_close(second);
+    if (second != NULL)
+        second_close(second);
     second = second_open(&header, &over, &why);
     bool follows = second != NULL;
     for (int64_t t_us = 0; follows && t_us <= 6 * US_PER_S;) {
         follows = second_follow(second, &first, t_us, &why);
-        if (second->caught_up) t_us += 60 * US_PER_MS;
+        if (second->caught_up)
+            t_us += 60 * US_PER_MS;
     }
     text_add(out, follows ? "follows" : why.text);
 }
@@ -405,6 +422,7 @@ TEST(a_second_world_follows_another_history_from_its_beginning) {
 TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
     record_first(FIVE FAULTS);
     first.bytes_max = 1;
-    while (first.first == 0) history_add(&first, &event);
+    while (first.first == 0)
+        history_add(&first, &event);
     STORY(follow_with, "quorum none => the beginning of the run is forgotten");
 }

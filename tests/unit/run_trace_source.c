@@ -49,7 +49,8 @@ static void read_path(const char *path, struct text *out) {
         }
         trace_source_close(&recording);
     }
-    if (err == ERR_NONE) return;
+    if (err == ERR_NONE)
+        return;
     text_add(out, err == ERR_CUT_SHORT ? "cut short" : err_text(err));
     text_add(out, info.text + (text_starts(info.text, path) ? strlen(path) : 0));
 }
@@ -59,8 +60,10 @@ static void read_trace(const char *text, struct text *out) {
     char path[] = "/tmp/run_recording.XXXXXX";
     FILE *file = fdopen(mkstemp(path), "w");
     for (; *text != '\0'; text++) {
-        if (*text == '*') fprintf(file, "%01000000d", 0);
-        else fputc(*text == '\'' ? '"' : *text == ';' ? '\n' : *text, file);
+        if (*text == '*')
+            fprintf(file, "%01000000d", 0);
+        else
+            fputc(*text == '\'' ? '"' : *text == ';' ? '\n' : *text, file);
     }
     assert_int_equal(fclose(file), 0);
     read_path(path, out);
@@ -148,7 +151,8 @@ static void fill(size_t bytes_max) {
     history_close(&history);
     assert_true(history_open(&history, &header));
     history.bytes_max = bytes_max;
-    for (size_t i = 0; i < MANY; i++) history_add(&history, nth(i));
+    for (size_t i = 0; i < MANY; i++)
+        history_add(&history, nth(i));
 }
 
 TEST(the_history_returns_every_event_and_packs_routine_ones_to_a_tenth) {
@@ -230,13 +234,15 @@ static void name_feeds(const char *line, struct text *out) {
     for (feeds.count = 0; *line != '\0'; take(&line, " +")) {
         const int i = feeds.count++;
         feeds.feed[i].kind = take(&line, "$") ? FEED_COMMAND : FEED_FILE;
-        if (take(&line, "|")) feeds.feed[i].kind = FEED_PIPE;
+        if (take(&line, "|"))
+            feeds.feed[i].kind = FEED_PIPE;
         const char *end = strstr(line, " + ") != NULL ? strstr(line, " + ") : strchr(line, '\0');
         text_format(feeds.feed[i].path, sizeof feeds.feed[i].path, "%.*s", (int)(end - line), line);
         line = end;
     }
     feeds_name(&feeds);
-    for (int i = 0; i < feeds.count; i++) text_addf(out, "%s%s", i ? " " : "", feeds.feed[i].name);
+    for (int i = 0; i < feeds.count; i++)
+        text_addf(out, "%s%s", i ? " " : "", feeds.feed[i].name);
 }
 
 TEST(a_log_that_is_followed_is_named_after_its_pod_host_container_or_file) {

@@ -25,8 +25,10 @@ static struct why why;
 
 static void keep(struct event_sink *self, const struct event *event) {
     struct event other = *event;
-    if (history.count == EVENTS_MAX) return;
-    if (other.kind == EVENT_VOTE || other.kind == EVENT_SEND) other.why = WHY_NONE;
+    if (history.count == EVENTS_MAX)
+        return;
+    if (other.kind == EVENT_VOTE || other.kind == EVENT_SEND)
+        other.why = WHY_NONE;
     history_add(&history, event);
     history_add(&no_reasons, &other);
 }
@@ -53,7 +55,8 @@ static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken
 
 static bool has(enum why_kind kind) {
     for (int i = 0; i < why.count; i++) {
-        if (why.line[i].kind == kind && why.line[i].text[0] != '\0') return true;
+        if (why.line[i].kind == kind && why.line[i].text[0] != '\0')
+            return true;
     }
     return false;
 }
@@ -88,7 +91,8 @@ static void compare(const struct history *events, const struct event *event, siz
     for (int i = 0; i < why.count; i++) {
         for (int j = 0; j < facts.count; j++) {
             compared += why.line[i].kind == facts.line[j].kind;
-            if (contradicts(&why.line[i], &facts.line[j])) fail_about(event, facts.line[j].text);
+            if (contradicts(&why.line[i], &facts.line[j]))
+                fail_about(event, facts.line[j].text);
         }
     }
 }
@@ -151,7 +155,8 @@ TEST(no_answer_contradicts_the_state_when_a_rule_is_broken) {
 
 static void assert_same_answer(const struct why *first) {
     assert_int_equal(why.count, first->count);
-    for (int i = 0; i < why.count; i++) EXPECT_TEXT(why.line[i].text, first->line[i].text);
+    for (int i = 0; i < why.count; i++)
+        EXPECT_TEXT(why.line[i].text, first->line[i].text);
 }
 
 TEST(an_answer_does_not_depend_on_earlier_questions_even_about_another_run) {

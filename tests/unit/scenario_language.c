@@ -19,7 +19,8 @@
 
 /* "4 nodes: ..." before a line; the default is 5. */
 static uint8_t take_nodes(const char **line) {
-    if (strlen(*line) < 2 || !text_starts(*line + 2, "nodes: ")) return 5;
+    if (strlen(*line) < 2 || !text_starts(*line + 2, "nodes: "))
+        return 5;
     const uint8_t nodes = (uint8_t)take_number(line);
     assert_true(take(line, "nodes:"));
     return nodes;
@@ -48,7 +49,8 @@ static void reprint(const char *line, struct text *out) {
     struct statement_error error;
     if (statement_parse(line, strlen(line), nodes, &statement, &error))
         statement_print(&statement, out);
-    else text_addf(out, "%u: %s", error.column, error.message);
+    else
+        text_addf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(every_form_of_command_is_printed_as_it_was_read) {
@@ -245,8 +247,10 @@ static void check_size(const char *line, struct text *out) {
     struct statement_error error;
     reader_init(&in, line, strlen(line), NODES_MAX);
     assert_true(statement_read(&in, &statement));
-    if (statement_check(&statement, nodes, &error)) text_add(out, "ok");
-    else text_addf(out, "%u: %s", error.column, error.message);
+    if (statement_check(&statement, nodes, &error))
+        text_add(out, "ok");
+    else
+        text_addf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
@@ -270,7 +274,8 @@ static void applies_to(const char *line, struct text *out) {
     const struct trace_header election = { .subject = SUBJECT_BUILTIN };
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM };
     struct statement_error error;
-    if (statement_suits(&statement, &election, &error)) text_add(out, "built-in");
+    if (statement_suits(&statement, &election, &error))
+        text_add(out, "built-in");
     if (statement_suits(&statement, &programs, &error))
         text_add(out, out->length > 0 ? ", programs" : "programs");
 }
@@ -303,7 +308,8 @@ static void resolve(const char *line, struct text *out) {
         }
     } else if (take(&line, "leader")) {
         context.leader = context.first = take_node(&line);
-        if (take(&line, "first")) context.first = take_node(&line);
+        if (take(&line, "first"))
+            context.first = take_node(&line);
     } else {
         static struct command commands[STATEMENT_COMMANDS_MAX];
         const struct statement statement = parsed(line);
@@ -312,7 +318,8 @@ static void resolve(const char *line, struct text *out) {
             text_add_separator(out, i, count, ", ");
             command_print(&commands[i], out);
         }
-        if (count == 0) text_add(out, "nothing");
+        if (count == 0)
+            text_add(out, "nothing");
     }
 }
 
@@ -372,7 +379,8 @@ static struct candidates offered;
 
 static void complete(const char *line, struct text *out) {
     candidates_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
-    for (int i = 0; i < offered.count; i++) text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
+    for (int i = 0; i < offered.count; i++)
+        text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
 }
 
 TEST(completion_offers_what_can_come_at_the_cursor) {
@@ -508,13 +516,15 @@ static const char *reprinted(const char *bytes, size_t length, const char *name)
     static char printed[SCENARIO_LINES_MAX * 16];
     struct text out = text_in(printed, sizeof printed);
     add_errors(scenario_parse(bytes, length, name, &scenario, errors, ERRORS_MAX), &out);
-    if (out.length == 0) scenario_print(&scenario, &out);
+    if (out.length == 0)
+        scenario_print(&scenario, &out);
     return printed;
 }
 
 static void file(const char *lines, struct text *out) {
     struct text text = text_local(400);
-    for (const char *at = lines; *at != '\0'; at++) text_add_char(&text, *at == ';' ? '\n' : *at);
+    for (const char *at = lines; *at != '\0'; at++)
+        text_add_char(&text, *at == ';' ? '\n' : *at);
     for (const char *at = reprinted(text.data, text.length, ""); *at != '\0'; at++)
         text_add_char(out, *at == '\n' ? ';' : *at);
 }
@@ -609,7 +619,8 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
 
 TEST(too_many_lines_are_refused_with_the_limit) {
     struct text text = text_local(SCENARIO_LINES_MAX * 16);
-    for (int i = 0; i < SCENARIO_LINES_MAX; i++) text_add(&text, "+0s kill A\n");
+    for (int i = 0; i < SCENARIO_LINES_MAX; i++)
+        text_add(&text, "+0s kill A\n");
     EXPECT_TEXT(reprinted(text.data, text.length, ""), text.data);
     text_add(&text, "+0s kill A\n+0s kill A\n");
     EXPECT_TEXT(reprinted(text.data, text.length, ""),
@@ -632,7 +643,8 @@ static void override(const char *line, struct text *out) {
     settings_init(&options);
     for (; *line != '\0'; line += strspn(line, " ")) {
         enum setting which = 0;
-        while (!text_starts(line, text_temp("%s=", setting_word(which)))) which++;
+        while (!text_starts(line, text_temp("%s=", setting_word(which))))
+            which++;
         const char *value = strchr(line, '=') + 1;
         line = value + strcspn(value, " ");
         if (settings_set(&options, which, text_temp("%.*s", (int)(line - value), value), &error))
@@ -641,9 +653,12 @@ static void override(const char *line, struct text *out) {
         return;
     }
     settings_override(&scenario.header, &options);
-    if (settings_check(&scenario.header, &error)) settings_print(&scenario.header, out);
-    else text_addf(out, "%u: %s", error.column, error.message);
-    for (char *end; (end = strchr(out->data, '\n')) != NULL;) *end = ';';
+    if (settings_check(&scenario.header, &error))
+        settings_print(&scenario.header, out);
+    else
+        text_addf(out, "%u: %s", error.column, error.message);
+    for (char *end; (end = strchr(out->data, '\n')) != NULL;)
+        *end = ';';
 }
 
 TEST(a_bad_value_of_an_option_is_refused) {

@@ -44,7 +44,8 @@ static void load(const char *text) {
                     .ring_us = 10000 },
     };
     struct statement_error error;
-    if (scenario_parse(text, strlen(text), "", &scenario, &error, 1)) fail_msg("%s", error.message);
+    if (scenario_parse(text, strlen(text), "", &scenario, &error, 1))
+        fail_msg("%s", error.message);
     now_us = 0;
     state_init(&ring, &(struct trace_header){ .elect = elect });
     player_begin(&player, scenario.line, scenario.count, &ring, 0);
@@ -64,9 +65,11 @@ static void node_event(uint8_t node, const char *line) {
     line += strcspn(line, " ");
     line += strspn(line, " ");
     event.leader = take_node(&line);
-    if (take(&line, "term")) event.term = (uint32_t)take_number(&line);
+    if (take(&line, "term"))
+        event.term = (uint32_t)take_number(&line);
     int64_t *end_us = text_starts(verb, "leads") ? &event.lease_until_us : &event.promise_until_us;
-    if (take(&line, "until")) assert_true(take_duration(&line, end_us));
+    if (take(&line, "until"))
+        assert_true(take_duration(&line, end_us));
     event.accepted = take(&line, "accepted");
 
     if (take(&verb, "leads")) {
@@ -87,7 +90,8 @@ static void node_event(uint8_t node, const char *line) {
         event.role = take(&verb, "elected") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
         emit_as(event, EVENT_ROLE);
     } else {
-        while (!take(&verb, event_name(event.kind))) assert_true(++event.kind < EVENT_COUNT);
+        while (!take(&verb, event_name(event.kind)))
+            assert_true(++event.kind < EVENT_COUNT);
         emit(event);
     }
 }
@@ -98,7 +102,8 @@ static void happen(const char *line, struct text *out) {
     if (node != NODE_NONE) {
         node_event(node, line);
     } else if (take(&line, "key")) {
-        if (!player_key(&player, line)) text_add(out, "ignored, ");
+        if (!player_key(&player, line))
+            text_add(out, "ignored, ");
     } else if (take(&line, "violation")) {
         const uint8_t property = (uint8_t)property_by_name(line);
         emit((struct event){ .kind = EVENT_VIOLATION, .node = NODE_NONE, .property = property });
@@ -122,9 +127,11 @@ static void add_page(struct text *out) {
         [PAGE_NOTHING] = "", [PAGE_KEY] = "press ", [PAGE_COMMAND] = "do ", [PAGE_EVENT] = "watch "
     };
     struct player_page page;
-    if (!player_page(&player, now_us, &page)) return;
+    if (!player_page(&player, now_us, &page))
+        return;
     text_addf(out, "%d/%d '", page.step, page.steps);
-    for (int i = 0; i < page.line_count; i++) text_addf(out, "%s%s", i ? "|" : "", page.line[i]);
+    for (int i = 0; i < page.line_count; i++)
+        text_addf(out, "%s%s", i ? "|" : "", page.line[i]);
     text_addf(out, "'%s%s%s, ", *page.text ? " " : "", wants[page.wants], page.text);
 }
 
@@ -140,17 +147,21 @@ static void run(const char *line, struct text *out) {
             command_print(&submitted, out);
             text_add(out, ", ");
         }
-        if (next.kind == PLAYER_EXPECT && next.met) text_addf(out, "%u holds, ", next.line);
+        if (next.kind == PLAYER_EXPECT && next.met)
+            text_addf(out, "%u holds, ", next.line);
         if (next.kind == PLAYER_EXPECT && !next.met)
             text_addf(out, "%u fails: %s, ", next.line, next.text);
         assert_false(out->cut);
     } while (next.kind != PLAYER_WAIT && next.kind != PLAYER_DONE);
 
-    if (player.reader) add_page(out);
-    if (next.kind == PLAYER_DONE) text_add(out, "done");
+    if (player.reader)
+        add_page(out);
+    if (next.kind == PLAYER_DONE)
+        text_add(out, "done");
     else if (next.until_us != TIME_NEVER && (!player.reader || next.until_us < US_PER_S))
         text_addf(out, "until %s", short_duration(next.until_us).data);
-    else if (out->length > 0) out->data[out->length -= 2] = '\0';
+    else if (out->length > 0)
+        out->data[out->length -= 2] = '\0';
 }
 
 /* ---- time and commands ---- */
@@ -599,7 +610,8 @@ TEST(enter_skips_every_task_but_not_time) {
 
 TEST(a_long_text_continues_on_the_next_page) {
     struct text lesson = text_local(400);
-    for (int i = 0; i <= PAGE_LINES_MAX; i++) text_add(&lesson, "say x\n");
+    for (int i = 0; i <= PAGE_LINES_MAX; i++)
+        text_add(&lesson, "say x\n");
     load_lesson(lesson.data);
     STORY(run, "0           => 1/2 'x|x|x|x|x|x|x|x|x|x|x|x' press Enter\n"
                "0 key Enter => 2/2 'x' press Enter\n");

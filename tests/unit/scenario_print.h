@@ -12,7 +12,8 @@
 static inline void print_line(const struct scenario_line *line, struct text *out) {
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;
     if (!needs_none || !line->relative || line->time.amount != 0) {
-        if (line->relative) text_add_char(out, '+');
+        if (line->relative)
+            text_add_char(out, '+');
         text_add(out, short_counted(line->time).data);
         text_add_char(out, ' ');
     }
@@ -23,14 +24,17 @@ static inline void print_line(const struct scenario_line *line, struct text *out
 
 static inline void scenario_print(const struct scenario *self, struct text *out) {
     settings_print(&self->header, out);
-    if (self->needs_line > 0) text_addf(out, "needs %s\n", self->needs);
-    if (self->suits[0] != '\0') text_addf(out, "suits %s\n", self->suits);
+    if (self->needs_line > 0)
+        text_addf(out, "needs %s\n", self->needs);
+    if (self->suits[0] != '\0')
+        text_addf(out, "suits %s\n", self->suits);
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         /* an empty line is what parts two pages */
         const bool says = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
                           line->statement.kind == STATEMENT_SAY;
-        if (says && scenario_page_lines(&line[-1], 2, 0) == 1) text_add_char(out, '\n');
+        if (says && scenario_page_lines(&line[-1], 2, 0) == 1)
+            text_add_char(out, '\n');
         print_line(line, out);
     }
 }

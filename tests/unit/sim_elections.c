@@ -47,13 +47,15 @@ static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed)
 static int sent[MESSAGE_COUNT];
 
 static void count_message(const struct event *event) {
-    if (event->kind == EVENT_SEND) sent[event->message]++;
+    if (event->kind == EVENT_SEND)
+        sent[event->message]++;
 }
 
 static void counting_ring(uint8_t nodes, enum quorum_policy policy, int hop_ms, bool reversed) {
     static const uint8_t backwards[NODES_MAX] = { 9, 8, 7, 6, 5, 4, 3, 2, 1, 0 };
     struct elect_config config = config_of(nodes, policy, (struct timers){ .hop_us = MS(hop_ms) });
-    if (reversed) elect_ring(&config, backwards + NODES_MAX - nodes, nodes);
+    if (reversed)
+        elect_ring(&config, backwards + NODES_MAX - nodes, nodes);
     memset(sent, 0, sizeof sent);
     prepare(config, 1, false);
     on_event = count_message;
@@ -94,7 +96,8 @@ TEST(slow_links_do_not_multiply_messages) {
         FOR_EACH (delay, "5ms", "11ms", "12ms", "13ms", "20ms", "25ms", "30ms", "40ms", "50ms",
                   "75ms", "100ms", "150ms", "200ms", "300ms", "500ms", "1s", "2s", "5s") {
             const int slow = messages_in_a_minute(policy, delay);
-            if (slow > 3 * healthy) fail_msg("delay %s: %d instead of %d", delay, slow, healthy);
+            if (slow > 3 * healthy)
+                fail_msg("delay %s: %d instead of %d", delay, slow, healthy);
         }
     }
 }
@@ -103,7 +106,8 @@ TEST(slow_links_do_not_multiply_messages) {
 static bool lose(uint64_t id) {
     for (int i = 0; i < seen.flight_count; i++) {
         const struct state_flight *flight = &seen.flight[i];
-        if (flight->id != id || flight->to == flight->origin) continue;
+        if (flight->id != id || flight->to == flight->origin)
+            continue;
         return sim_lose(&sim, id, flight->to, DROP_LOSS);
     }
     return false;
@@ -129,7 +133,8 @@ TEST(a_lost_message_costs_one_time_out) {
 /* ---- handing over ---- */
 
 static void check_one_lease(const struct event *event) {
-    if (event->kind != EVENT_LEASE) return;
+    if (event->kind != EVENT_LEASE)
+        return;
     for (uint8_t node = 0; node < sim.ring.config.nodes; node++) {
         assert_true(node == event->node || !leads(node));
     }
@@ -152,7 +157,8 @@ static uint8_t hand_over(void) {
         /* The events show of each follower when it will campaign. */
         for (uint8_t i = 0; i < sim.ring.config.nodes; i++) {
             const struct ring_node *node = &sim.ring.node[i];
-            if (!node->alive || node->elect.role != ROLE_FOLLOWER) continue;
+            if (!node->alive || node->elect.role != ROLE_FOLLOWER)
+                continue;
             const int64_t at_us = elect_pre_vote_deadline(&node->elect, &sim.ring.config);
             assert_int_equal(state_next_pre_vote_us(&seen, i),
                              node_clock_cluster(&node->clock, at_us));
@@ -171,9 +177,11 @@ TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_dead_node_in_
                 random_ring(nodes, policy, seed);
                 run_at_least(1000);
                 assert_int_equal(hand_over(), B);
-                if (rng_below(&chance, 2) == 0) run_at_least(0);
+                if (rng_below(&chance, 2) == 0)
+                    run_at_least(0);
                 assert_int_equal(hand_over(), A);
-                if (nodes == 2) continue;
+                if (nodes == 2)
+                    continue;
                 run_at_least(0);
                 command(text_temp("kill %s", node_name((uint8_t)rng_below(&chance, nodes))));
                 run_at_least(10000);
@@ -194,7 +202,8 @@ static void cut_links(void) {
         const uint8_t to = (uint8_t)((from + 1 + rng_below(&chance, nodes - 1u)) % nodes);
         struct cuts wanted = sim.ring.cuts;
         wanted.blocked[from] = set_with(wanted.blocked[from], to);
-        if (!quorum_is_connected(QUORUM_MAJORITY, nodes, all, all, wanted.blocked)) continue;
+        if (!quorum_is_connected(QUORUM_MAJORITY, nodes, all, all, wanted.blocked))
+            continue;
         command(text_temp("cut %s > %s", node_name(from), node_name(to)));
     }
 }
@@ -204,7 +213,8 @@ static bool finds_a_steady_leader(void) {
     run_for(timers_recovery_us(timers));
     const int64_t end_us = sim.ring.now_us + 2 * timers_recovery_us(timers);
     const uint8_t first = leader();
-    while (leader() == first && sim_step(&sim, end_us, NULL)) continue;
+    while (leader() == first && sim_step(&sim, end_us, NULL))
+        continue;
     return first != NODE_NONE && leader() == first;
 }
 
@@ -224,7 +234,8 @@ static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
             command("heal");
         }
         cut_links();
-        if (!finds_a_steady_leader()) fail_msg("seed %d, %s", (int)seed, quorum_table[policy].name);
+        if (!finds_a_steady_leader())
+            fail_msg("seed %d, %s", (int)seed, quorum_table[policy].name);
     }
 }
 
@@ -293,7 +304,8 @@ static struct judge_safety judge;
 static void check_safety(const struct event *event) {
     struct violations found = { 0 };
     judge_safety_event(&judge, event, &found);
-    if (found.count > 0) fail_msg("%s", found.v[0].detail);
+    if (found.count > 0)
+        fail_msg("%s", found.v[0].detail);
 }
 
 /* Its leader may lead again; for the others no term is left.  The list of `active` knows that the

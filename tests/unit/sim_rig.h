@@ -40,8 +40,10 @@ static inline void show_message(struct text *out, const struct event *event) {
     text_addf(out, " %s's %s #%d %s %s", node_name(event->origin),
               message_table[event->message].words, (int)event->id, sends ? "to" : "from",
               node_name(sends ? event->to : event->from));
-    if (sends && event->copy_of != 0) text_addf(out, ", copy %d", (int)event->copy_of);
-    if (event->kind == EVENT_DROP) text_addf(out, ", reason %s", drop_table[event->reason].name);
+    if (sends && event->copy_of != 0)
+        text_addf(out, ", copy %d", (int)event->copy_of);
+    if (event->kind == EVENT_DROP)
+        text_addf(out, ", reason %s", drop_table[event->reason].name);
 }
 
 static inline void show_event(struct text *out, const struct event *event) {
@@ -60,13 +62,15 @@ static inline void show_event(struct text *out, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         assert_int_equal(event->revived, event->t_us > 0);
-        if (event->voted_for == NODE_NONE) return;
+        if (event->voted_for == NODE_NONE)
+            return;
         text_addf(out, " in term %u, voted %s, until %s", event->term, node_name(event->voted_for),
                   ms_of(event->promise_until_us).data);
         return;
     case EVENT_ROLE:
         text_addf(out, " %s in term %u", role_names[event->role], event->term);
-        if (event->why == WHY_LEASE_ENDED) text_add(out, ": its lease is over");
+        if (event->why == WHY_LEASE_ENDED)
+            text_add(out, ": its lease is over");
         return;
     case EVENT_VOTE:
         text_addf(out, " %s in term %u until %s", node_name(event->leader), event->term,
@@ -85,12 +89,17 @@ static inline void show_event(struct text *out, const struct event *event) {
     case EVENT_LEADER_WRITE:
     case EVENT_WRITE:
         text_addf(out, " in term %u", event->term);
-        if (bounces) text_addf(out, ": the fence is at %u", event->highest_token);
+        if (bounces)
+            text_addf(out, ": the fence is at %u", event->highest_token);
         return;
     case EVENT_SEND:
     case EVENT_DELIVER:
-    case EVENT_DROP: show_message(out, event); return;
-    case EVENT_SKIP: text_addf(out, " %s", node_name(event->skipped)); return;
+    case EVENT_DROP:
+        show_message(out, event);
+        return;
+    case EVENT_SKIP:
+        text_addf(out, " %s", node_name(event->skipped));
+        return;
     case EVENT_MEMBERSHIP:
         text_addf(out, "list %u %s", event->membership_version, letters(event->members).data);
         if (!set_is_empty(event->joining))
@@ -98,18 +107,24 @@ static inline void show_event(struct text *out, const struct event *event) {
         if (!set_is_empty(event->leaving))
             text_addf(out, " leaving %s", letters(event->leaving).data);
         return;
-    case EVENT_COMMAND: command_print(&event->command, out); return;
-    default: return;
+    case EVENT_COMMAND:
+        command_print(&event->command, out);
+        return;
+    default:
+        return;
     }
 }
 
 static inline void put_event(struct event_sink *self, const struct event *event) {
     assert_true(event->t_us >= seen.now_us);
-    if (on_event != NULL) on_event(event);
+    if (on_event != NULL)
+        on_event(event);
     state_event(&seen, event);
-    if (played == NULL) return;
+    if (played == NULL)
+        return;
     const bool is_shown = shown_kinds[0] == '\0' || strstr(shown_kinds, event_name(event->kind));
-    if (!is_shown && event->kind != EVENT_COMMAND) return;
+    if (!is_shown && event->kind != EVENT_COMMAND)
+        return;
     text_addf(played, "%s ", ms_of(event->t_us).data);
     show_event(played, event);
     text_add(played, "\n");
@@ -137,7 +152,8 @@ static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
 }
 
 static inline void run_until(int64_t until_us) {
-    while (sim_step(&sim, until_us, &sink)) continue;
+    while (sim_step(&sim, until_us, &sink))
+        continue;
 }
 
 static inline void run_for(int64_t us) {
@@ -146,7 +162,8 @@ static inline void run_for(int64_t us) {
 
 static inline void command(const char *text) {
     struct command parsed;
-    if (!command_parse(text, sim.ring.config.nodes, &parsed)) fail_msg("what is `%s`?", text);
+    if (!command_parse(text, sim.ring.config.nodes, &parsed))
+        fail_msg("what is `%s`?", text);
     sim_command(&sim, &parsed, &sink);
 }
 
@@ -182,7 +199,8 @@ static inline bool leads(uint8_t node) {
 /* The first that leads, or NODE_NONE. */
 static inline uint8_t leader(void) {
     for (uint8_t node = 0; node < sim.ring.config.nodes; node++) {
-        if (leads(node)) return node;
+        if (leads(node))
+            return node;
     }
     return NODE_NONE;
 }
@@ -192,8 +210,10 @@ static inline uint8_t agreed(void) {
     const uint8_t first = leader();
     for (uint8_t node = 0; node < sim.ring.config.nodes && first != NODE_NONE; node++) {
         const int64_t now_us = ring_local_us(&sim.ring, node);
-        if (!ring_runs(&sim.ring, node)) continue;
-        if (!elect_acknowledges(&sim.ring.node[node].elect, first, now_us)) return NODE_NONE;
+        if (!ring_runs(&sim.ring, node))
+            continue;
+        if (!elect_acknowledges(&sim.ring.node[node].elect, first, now_us))
+            return NODE_NONE;
     }
     return first;
 }

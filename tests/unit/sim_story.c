@@ -24,15 +24,19 @@ static void follow_story(const struct event *event) {
 static void then(const char *text, struct text *out) {
     char *line = text_temp("%s", text);
     const int64_t for_us = next_time(&line);
-    if (*line != '\0') command(line);
-    if (for_us > 0) run_for(for_us);
+    if (*line != '\0')
+        command(line);
+    if (for_us > 0)
+        run_for(for_us);
     struct story now = incident;
     story_time(&now, &seen, sim.ring.now_us);
     for (int i = 0; i < now.count; i++) {
-        if (i > 0) text_add(out, "; ");
+        if (i > 0)
+            text_add(out, "; ");
         story_step_describe(&now.step[i], true, out);
     }
-    if (!now.over) text_add(out, " ...");
+    if (!now.over)
+        text_add(out, " ...");
 }
 
 static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
@@ -87,7 +91,8 @@ TEST(without_a_majority_the_story_goes_on_and_repetitions_are_one_step) {
 TEST(a_candidate_dies_in_its_election) {
     a_second_of(5, QUORUM_MAJORITY);
     command("kill A");
-    while (seen.node[B].role != ROLE_CANDIDATE) run_for(MS(1));
+    while (seen.node[B].role != ROLE_CANDIDATE)
+        run_for(MS(1));
     STORY(then, "1000 kill B => A is killed; promises over; B stands; B asks for votes; "
                 "B is killed; promises over; C stands; C asks for votes; C leads term 3\n");
 }
@@ -135,7 +140,8 @@ TEST(a_split_brain_heals) {
 static int incidents, long_ones, without_cause;
 
 static void check_story(const struct story *whole) {
-    if (whole->count == 0) return;
+    if (whole->count == 0)
+        return;
     incidents++;
     long_ones += whole->count > 10;
     without_cause += whole->step[0].kind == STORY_HEARTBEAT;
@@ -156,7 +162,8 @@ static void check_story(const struct story *whole) {
 static void check_each_story(const struct event *event) {
     const struct story before = incident;
     follow_story(event);
-    if (incident.began_us != before.began_us) check_story(&before);
+    if (incident.began_us != before.began_us)
+        check_story(&before);
 }
 
 TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
@@ -174,10 +181,12 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
         assert_true(trial_run(&trial, &plan, &sink));
         story_time(&incident, &seen, plan.end_us);
         check_story(&incident);
-        if (state_leader(&seen, plan.end_us) == NODE_NONE) continue; /* all are dead */
+        if (state_leader(&seen, plan.end_us) == NODE_NONE)
+            continue; /* all are dead */
         assert_true(incident.over);
         int last = incident.count - 1;
-        while (incident.step[last].kind == STORY_REFUSED) last--; /* a node that woke up late */
+        while (incident.step[last].kind == STORY_REFUSED)
+            last--; /* a node that woke up late */
         assert_int_equal(incident.step[last].node, state_leader(&seen, plan.end_us));
     }
     assert_true(without_cause > 0);               /* lost messages, long after the command */

@@ -55,7 +55,8 @@ static void check_command(const struct command *command) {
     struct text written = text_local(256), again = text_local(256);
     struct command read;
     command_print(command, &written);
-    if (!command_parse(written.data, plan.config.nodes, &read)) fail_msg("%s", written.data);
+    if (!command_parse(written.data, plan.config.nodes, &read))
+        fail_msg("%s", written.data);
     command_print(&read, &again);
     assert_string_equal(written.data, again.data);
     assert_in_range(command->drift_ppm + rho, 0, 2 * rho);
@@ -100,7 +101,8 @@ TEST(links_often_stay_cut_but_leave_a_connected_quorum) {
             draw(policy, seed);
             cuts_init(&cuts, plan.config.nodes);
             for (const struct fault *fault = plan.fault; fault < plan.fault + plan.count; fault++) {
-                if (!is_lasting_cut(fault)) continue;
+                if (!is_lasting_cut(fault))
+                    continue;
                 assert_true(fault->command.one_way && cuts_command(&cuts, &fault->command));
             }
             const struct node_set all = set_all(cuts.nodes);
@@ -116,7 +118,8 @@ TEST(every_kind_of_fault_is_drawn_alone_and_with_many_others) {
     int with_many = 0, shuffled = 0;
     for (uint64_t seed = 0; seed < PLANS; seed++) {
         draw(QUORUM_MAJORITY, seed);
-        if (__builtin_popcount(plan.kinds) == 1) alone |= plan.kinds;
+        if (__builtin_popcount(plan.kinds) == 1)
+            alone |= plan.kinds;
         with_many += __builtin_popcount(plan.kinds) >= 6;
         shuffled += plan.shuffle;
     }
@@ -130,13 +133,16 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
         draw(QUORUM_ACTIVE, seed);
         const struct elect_config before = plan.config;
         assert_int_equal(plan_without_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
-        if (before.nodes == NODES_MIN) continue;
+        if (before.nodes == NODES_MIN)
+            continue;
         assert_int_equal(plan.config.nodes, before.nodes - 1);
         assert_int_equal(plan.config.timers.promise_us, before.timers.promise_us);
-        for (int i = 0; i < plan.count; i++) check_command(&plan.fault[i].command);
+        for (int i = 0; i < plan.count; i++)
+            check_command(&plan.fault[i].command);
         struct node_set met = SET_EMPTY;
         uint8_t node = A;
-        for (; !set_has(met, node); node = plan.config.next[node]) met = set_with(met, node);
+        for (; !set_has(met, node); node = plan.config.next[node])
+            met = set_with(met, node);
         assert_true(node == A && set_equal(met, set_all(plan.config.nodes)));
     }
 }
@@ -145,7 +151,8 @@ static void without_b(const char *line, struct text *out) {
     plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
     plan.count = 1;
     assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_without_node(&plan, B));
-    if (plan.count > 0) command_print(&plan.fault[0].command, out);
+    if (plan.count > 0)
+        command_print(&plan.fault[0].command, out);
 }
 
 TEST(the_nodes_after_one_that_goes_move_up_a_name) {
@@ -172,7 +179,8 @@ static void survives(enum quorum_policy policy) {
     struct plan_options options = options_for(policy);
     uint64_t seen = 0;
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        if (seed > seeds / 10) options.faults_us = 2 * US_PER_S;
+        if (seed > seeds / 10)
+            options.faults_us = 2 * US_PER_S;
         plan_draw(&plan, &options, seed);
         if (!trial_run(&trial, &plan, NULL))
             fail_msg("seed %d: %s", (int)seed, trial.violation.detail);
@@ -180,7 +188,8 @@ static void survives(enum quorum_policy policy) {
         seen |= trial.sometimes.seen;
     }
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_sanitized(); kind++) {
-        if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy)) continue;
+        if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy))
+            continue;
         fail_msg("never: %s", sometimes_table[kind].help);
     }
 }
@@ -237,11 +246,13 @@ static const struct finding {
 static void find(enum rule rule) {
     const struct finding *row = &findings[rule];
     struct plan_options options = options_for(row->policy);
-    if (row->nodes != 0) options.nodes_min = options.nodes_max = row->nodes;
+    if (row->nodes != 0)
+        options.nodes_min = options.nodes_max = row->nodes;
     options.broken = rule_break(options.broken, rule);
     for (int seed = 1; seed <= row->within; seed++) {
         plan_draw(&plan, &options, (uint64_t)seed);
-        if (!trial_run(&trial, &plan, NULL)) return;
+        if (!trial_run(&trial, &plan, NULL))
+            return;
     }
     fail_msg("--break %s is not found in %d seeds", rule_table[rule].name, row->within);
 }
@@ -250,16 +261,19 @@ TEST(broken_rules_are_found) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         const struct finding *row = &findings[rule];
         assert_non_null(row->as);
-        if (row->within == 0 || (row->within > 50 && is_sanitized())) continue;
+        if (row->within == 0 || (row->within > 50 && is_sanitized()))
+            continue;
         find(rule);
         const char *found = property_name(trial.violation.property);
-        if (strstr(row->as, found) == NULL) fail_msg("%s: %s", rule_table[rule].name, found);
+        if (strstr(row->as, found) == NULL)
+            fail_msg("%s: %s", rule_table[rule].name, found);
     }
 }
 
 static int cures(void) {
     int count = 0;
-    for (int i = 0; i < plan.count; i++) count += plan.fault[i].cure;
+    for (int i = 0; i < plan.count; i++)
+        count += plan.fault[i].cure;
     return count;
 }
 
@@ -273,7 +287,8 @@ TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
         assert_true(plan.count < faults / 2);
         assert_false(trial_run(&trial, &plan, NULL));
         assert_int_equal(trial.violation.property, property);
-        if (property != PROPERTY_L1) continue;
+        if (property != PROPERTY_L1)
+            continue;
         assert_int_equal(cures(), trial.violation.t_us > plan.calm_us ? cures_before : 0);
     }
 }

@@ -53,9 +53,11 @@ static void write_for(int ms, enum answer a, enum answer b) {
 static void read_back(uint64_t b_has, bool succeeds) {
     const struct node_set asked = clients_next_reads(&clients, set_all(2), set_of(leader));
     for (uint8_t node = A; node <= B; node++) {
-        if (!set_has(asked, node)) continue;
+        if (!set_has(asked, node))
+            continue;
         for (uint64_t n = 0; n < (node == B ? b_has : NUMBERS); n++) {
-            if (stored[n]) clients_found(&clients, node, n);
+            if (stored[n])
+                clients_found(&clients, node, n);
         }
         clients_read(&clients, node, succeeds);
     }
@@ -149,7 +151,8 @@ TEST(more_losses_and_pauses_than_can_be_stored_are_all_counted) {
     write_for(100, KEEPS, REFUSES);
     write_for(6900, REFUSES, REFUSES);
     for (int i = 0; i < 300; i++) {
-        for (int k = 0; k < 3; k++) write_for(100, k == 1 ? LOSES : KEEPS, REFUSES);
+        for (int k = 0; k < 3; k++)
+            write_for(100, k == 1 ? LOSES : KEEPS, REFUSES);
         write_for(900, REFUSES, REFUSES);
     }
     ask_for_a_read();

@@ -22,14 +22,16 @@ static uint32_t sequence[2];
 
 static void begin(const char *protocol) {
     struct text ports = text_local(40);
-    if (protocol != NULL) text_addf(&ports, "7000=%s", protocol);
+    if (protocol != NULL)
+        text_addf(&ports, "7000=%s", protocol);
     assert_true(traffic_init(&traffic, ports.data));
     now_us = 0;
     sequence[TO_SERVER] = sequence[TO_CLIENT] = UINT32_MAX - 5; /* it soon wraps around */
 }
 
 static void put(uint8_t *at, size_t bytes, size_t number) {
-    for (; bytes-- > 0; number >>= 8) at[bytes] = (uint8_t)number;
+    for (; bytes-- > 0; number >>= 8)
+        at[bytes] = (uint8_t)number;
 }
 
 static bool frame_after(int ms, uint8_t from, const uint8_t *frame, size_t length) {
@@ -141,7 +143,8 @@ TEST(captured_packets_are_named) {
 
 static size_t append(char *out, const char *protocol, const char *name) {
     size_t i = 0;
-    while (!text_equal(captured[i].protocol, protocol) || !text_equal(captured[i].name, name)) i++;
+    while (!text_equal(captured[i].protocol, protocol) || !text_equal(captured[i].name, name))
+        i++;
     memcpy(out, captured[i].data, captured[i].length);
     return captured[i].length;
 }
@@ -222,9 +225,12 @@ TEST(a_minute_at_rest_is_sampled_and_every_packet_is_counted) {
         assert_false(tcp_after(0, TO_SERVER, BYTES("")));
         if (!(i % 2 == 0 ? tcp_after(50, TO_SERVER, PING) : tcp_after(50, TO_SERVER, WRITE)))
             continue;
-        if (!packet.routine) news++;
-        else if (text_equal(packet.name, "heartbeat")) heartbeats++;
-        else writes++;
+        if (!packet.routine)
+            news++;
+        else if (text_equal(packet.name, "heartbeat"))
+            heartbeats++;
+        else
+            writes++;
         packets += packet.packets;
         assert_int_equal(packets, 2 * i);
     }
@@ -243,8 +249,10 @@ TEST(an_election_is_traced_without_retransmissions_and_up_to_a_rate) {
     assert_false(tcp_after(200, TO_CLIENT, DOWN));
     assert_true(tcp_after(20, TO_CLIENT, DOWN));
     assert_int_equal(packet.bytes, 2 * (HEADERS_BYTES + 19));
-    for (int i = 0; i < 18; i++) assert_true(tcp_after(20, TO_CLIENT, DOWN) && !packet.routine);
-    for (int i = 0; i < 500; i++) count += tcp_after(20, TO_CLIENT, DOWN);
+    for (int i = 0; i < 18; i++)
+        assert_true(tcp_after(20, TO_CLIENT, DOWN) && !packet.routine);
+    for (int i = 0; i < 500; i++)
+        count += tcp_after(20, TO_CLIENT, DOWN);
     assert_in_range(count, 19, 21);
 }
 
@@ -256,8 +264,10 @@ TEST(an_unknown_protocol_is_named_by_port_and_size) {
     begin(NULL);
     is_called("7000: 42 B", TO_CLIENT, data, 42);
     EXPECT_TEXT(packet.detail, "tcp 7000, 42 B");
-    for (int i = 0; i < 100; i++) regular += tcp_after(200, TO_CLIENT, data, 42);
-    for (size_t i = 0; i < 100; i++) irregular += tcp_after(200, TO_CLIENT, data, 300 + i);
+    for (int i = 0; i < 100; i++)
+        regular += tcp_after(200, TO_CLIENT, data, 42);
+    for (size_t i = 0; i < 100; i++)
+        irregular += tcp_after(200, TO_CLIENT, data, 300 + i);
     for (size_t i = 1; i <= 1024; i *= 2)
         news += tcp_after(1, TO_SERVER, data, i) && !packet.routine;
     assert_in_range(regular, 20, 21);

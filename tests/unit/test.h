@@ -34,7 +34,8 @@ static size_t test_count;
 static void (*after_each_test)(void);
 
 static int tear_down_test(void **state) {
-    if (after_each_test != NULL) after_each_test();
+    if (after_each_test != NULL)
+        after_each_test();
     return 0;
 }
 
@@ -64,18 +65,22 @@ static int tear_down_test(void **state) {
 /* In what is expected, [...] matches any text. */
 static inline bool text_matches(const char *actual, const char *expected) {
     for (; !text_starts(expected, "[...]"); actual++, expected++) {
-        if (*actual != *expected) return false;
-        if (*actual == '\0') return true;
+        if (*actual != *expected)
+            return false;
+        if (*actual == '\0')
+            return true;
     }
     do {
-        if (text_matches(actual, expected + strlen("[...]"))) return true;
+        if (text_matches(actual, expected + strlen("[...]")))
+            return true;
     } while (*actual++ != '\0');
     return false;
 }
 
 static inline bool compare_text(const char *input, const char *actual, const char *expected,
                                 const char *file, int line) {
-    if (text_matches(actual, expected)) return true;
+    if (text_matches(actual, expected))
+        return true;
     fprintf(stderr, "%s:%d: %s\n  expected: %s\n    actual: %s\n", file, line, input, expected,
             actual);
     return false;
@@ -96,14 +101,17 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
 
         char *arrow = strstr(input.data, " =>");
         const char *expected = arrow == NULL ? "" : arrow + (arrow[3] == ' ' ? 4 : 3);
-        while (arrow != NULL && arrow > input.data && arrow[-1] == ' ') arrow--;
-        if (arrow != NULL) *arrow = '\0';
+        while (arrow != NULL && arrow > input.data && arrow[-1] == ' ')
+            arrow--;
+        if (arrow != NULL)
+            *arrow = '\0';
 
         step(input.data, &actual);
         const char *where = text_temp("step %d: %s", number, input.data);
         good = compare_text(where, actual.data, expected, file, line) && good;
     }
-    if (!good) _fail(file, line);
+    if (!good)
+        _fail(file, line);
 }
 #define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
 
@@ -115,7 +123,8 @@ static inline int unless_all(int part, int all) {
 /* For a step(): takes these words from the beginning of *line, and the blanks after them. */
 static inline bool take(const char **line, const char *words) {
     const size_t length = strlen(words);
-    if (!text_starts(*line, words) || strchr(" ", (*line)[length]) == NULL) return false;
+    if (!text_starts(*line, words) || strchr(" ", (*line)[length]) == NULL)
+        return false;
     *line += length + strspn(*line + length, " ");
     return true;
 }
@@ -123,7 +132,8 @@ static inline bool take(const char **line, const char *words) {
 /* The same for a duration such as 200ms, a number, and a node. */
 static inline bool take_duration(const char **line, int64_t *out_us) {
     const size_t length = strcspn(*line, " ");
-    if (!text_parse_duration(*line, length, out_us)) return false;
+    if (!text_parse_duration(*line, length, out_us))
+        return false;
     *line += length + strspn(*line + length, " ");
     return true;
 }
@@ -138,7 +148,8 @@ static inline int64_t take_number(const char **line) {
 
 static inline uint8_t take_node(const char **line) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (take(line, node_name(node))) return node;
+        if (take(line, node_name(node)))
+            return node;
     }
     return NODE_NONE;
 }

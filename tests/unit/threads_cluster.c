@@ -21,14 +21,17 @@ AFTER_EACH_TEST {
 
 TEST(all_nodes_start_at_time_0_before_anything_else_happens) {
     start(10);
-    for (uint8_t i = 0; i < 10; i++) EXPECT_TEXT(next_event(), text_temp("%s start", node_name(i)));
+    for (uint8_t i = 0; i < 10; i++)
+        EXPECT_TEXT(next_event(), text_temp("%s start", node_name(i)));
     assert_int_equal(event.t_us, 0);
 }
 
 /* A write that is on its way, and a message that is lost, are not the node's doing. */
 static void assert_a_did_nothing(void) {
-    if (event.kind == EVENT_WRITE || event.kind == EVENT_DROP) return;
-    if (event.node == A) fail_msg("%s", last_event());
+    if (event.kind == EVENT_WRITE || event.kind == EVENT_DROP)
+        return;
+    if (event.node == A)
+        fail_msg("%s", last_event());
 }
 
 TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
@@ -38,7 +41,8 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
     wait_for("kill A");
     while (!text_equal(next_event(), "A stop")) {
         assert_a_did_nothing();
-        if (event.node == A && event.kind == EVENT_DROP) assert_int_equal(event.reason, DROP_DOWN);
+        if (event.node == A && event.kind == EVENT_DROP)
+            assert_int_equal(event.reason, DROP_DOWN);
     }
     EXPECT_TEXT(next_event(), "nobody list");
     EXPECT_TEXT(text_temp("%u: %s", event.membership_version, short_set(event.members).data),
@@ -47,7 +51,8 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
 
 TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
     start(2);
-    FOR_EACH (command, "kill A", "kill A", "stall A", "wake A", "revive B") submit(command);
+    FOR_EACH (command, "kill A", "kill A", "stall A", "wake A", "revive B")
+        submit(command);
     RUN_UNTIL(leader() == B && TOTAL(EVENT_COMMAND) == 5);
     assert_int_equal(TOTAL(EVENT_STOP), 1);
     assert_int_equal(TOTAL(EVENT_STALL) + TOTAL(EVENT_WAKE), 0);
@@ -60,7 +65,8 @@ TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
     submit("stall A");
     wait_for("A stall");
     const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
-    while (next_before(until_us)) assert_a_did_nothing();
+    while (next_before(until_us))
+        assert_a_did_nothing();
     submit("wake A");
     wait_for("A role");
     assert_true(event.role == ROLE_FOLLOWER && event.why == WHY_LEASE_ENDED);
@@ -69,7 +75,8 @@ TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
 
 TEST(a_stalled_node_can_be_killed) {
     start(2);
-    FOR_EACH (command, "stall A B", "kill A B", "revive A B") submit(command);
+    FOR_EACH (command, "stall A B", "kill A B", "revive A B")
+        submit(command);
     RUN_UNTIL(TOTAL(EVENT_START) == 4 && all_agree());
     assert_int_equal(TOTAL(EVENT_STOP), 2);
 }
@@ -79,7 +86,8 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
     RUN_UNTIL(leader() == A);
     submit("stall A mid-duty");
     struct event write_schedule = event;
-    while (!text_equal(next_event(), "A stall")) write_schedule = event;
+    while (!text_equal(next_event(), "A stall"))
+        write_schedule = event;
     assert_true(write_schedule.kind == EVENT_LEADER_WRITE && write_schedule.node == A &&
                 write_schedule.t_us == event.t_us);
     wait_for("B write accepted");
@@ -93,26 +101,30 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
 
 TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     start(3);
-    FOR_EACH (command, "loss 20", "duplicate 20", "reorder 20") submit(command);
+    FOR_EACH (command, "loss 20", "duplicate 20", "reorder 20")
+        submit(command);
     RUN_UNTIL(drops[DROP_LOSS] >= 10);
     submit("loss 0");
     submit("kill A B C");
     RUN_UNTIL(TOTAL(EVENT_STOP) == 3);
     run_for(20 * ring.elect.timers.hop_us);
     unsigned ended = TOTAL(EVENT_DELIVER);
-    for (int i = 0; i < DROP_COUNT; i++) ended += drop_table[i].arrived ? 0 : drops[i];
+    for (int i = 0; i < DROP_COUNT; i++)
+        ended += drop_table[i].arrived ? 0 : drops[i];
     assert_int_equal(TOTAL(EVENT_SEND), ended);
 }
 
 /* A long stall in miniature: pipes of one page, and links that send everything twice. */
 TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
     start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
-    for (int fd = 3; fd < 64; fd++) (void)fcntl(fd, F_SETPIPE_SZ, 4096);
+    for (int fd = 3; fd < 64; fd++)
+        (void)fcntl(fd, F_SETPIPE_SZ, 4096);
     RUN_UNTIL(all_agree());
     submit("stall C");
     submit("duplicate 100");
     RUN_UNTIL(drops[DROP_FULL] > 0);
-    for (int i = 0; i < 3; i++) wait_for("[...] duty");
+    for (int i = 0; i < 3; i++)
+        wait_for("[...] duty");
     submit("duplicate 0");
     submit("wake C");
     wait_for("C wake");
@@ -124,7 +136,8 @@ TEST(hundreds_of_restarts_leak_no_thread_and_no_descriptor) {
     start(3);
     const struct resources running = resources_now();
     for (int i = 0; i < 150; i++) {
-        FOR_EACH (command, "kill A", "revive A", "kill B C", "revive B C") submit(command);
+        FOR_EACH (command, "kill A", "revive A", "kill B C", "revive B C")
+            submit(command);
         run_for(0);
     }
     assert_no_leak(running);
@@ -141,14 +154,16 @@ static void wait_for_threads(const char *names) {
         sleep_ms(10);
         FILE *list =
             popen("cat /proc/$PPID/task/*/comm | grep -e ^node -e ^the | sort | xargs", "r");
-        if (fgets(found, sizeof found, list) != NULL) found[strcspn(found, "\n")] = '\0';
+        if (fgets(found, sizeof found, list) != NULL)
+            found[strcspn(found, "\n")] = '\0';
         pclose(list);
     }
     EXPECT_TEXT(found, names);
 }
 
 TEST(each_node_has_a_named_thread_which_ends_with_it) {
-    if (entries_of("/proc/self/task") < 0) skip();
+    if (entries_of("/proc/self/task") < 0)
+        skip();
     start(3);
     wait_for_threads("node A node B node C the housekeeper");
     submit("kill B");

@@ -29,10 +29,14 @@ static void pace(const char *line, struct text *out) {
         text_add(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).data);
         return;
     }
-    if (take(&line, "init")) pacer_init(&pacer, real_ns);
-    if (take(&line, "pause")) pacer_pause(&pacer, true, real_ns);
-    if (take(&line, "run")) pacer_pause(&pacer, false, real_ns);
-    if (take(&line, "step") && take_duration(&line, &us)) pacer_run_for(&pacer, us, real_ns);
+    if (take(&line, "init"))
+        pacer_init(&pacer, real_ns);
+    if (take(&line, "pause"))
+        pacer_pause(&pacer, true, real_ns);
+    if (take(&line, "run"))
+        pacer_pause(&pacer, false, real_ns);
+    if (take(&line, "step") && take_duration(&line, &us))
+        pacer_run_for(&pacer, us, real_ns);
     if (take(&line, "permille")) {
         const uint32_t speed = (uint32_t)take_number(&line);
         const bool changes = take(&line, "from") && take_duration(&line, &us);
@@ -122,7 +126,8 @@ TEST(distant_times_and_long_runs_do_not_overflow) {
     assert_int_equal(pacer_wait_ns(&pacer, TIME_PAST, ORIGIN_NS), 0);
     assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, ORIGIN_NS) >= HOUR_NS);
     STORY(pace, "0 permille 10000 => 0s");
-    for (int i = 1; i < 100000; i++) (void)pacer_read(&pacer, ORIGIN_NS + i * 200 * NS_PER_MS);
+    for (int i = 1; i < 100000; i++)
+        (void)pacer_read(&pacer, ORIGIN_NS + i * 200 * NS_PER_MS);
     STORY(pace, "20000s => 200000s");
     assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, pacer.read_ns) > 0);
 }
@@ -143,7 +148,8 @@ static void start_and_agree(void) {
 
 static void assert_no_election(void) {
     const uint8_t old = leader();
-    for (int i = 0; i < 2; i++) wait_for("[...] lease");
+    for (int i = 0; i < 2; i++)
+        wait_for("[...] lease");
     assert_int_equal(counts[EVENT_LEASE][old], TOTAL(EVENT_LEASE));
     assert_int_equal(TOTAL(EVENT_PRE_VOTE), 0);
 }

@@ -44,7 +44,8 @@ static inline void watch(const struct trace_header *header) {
 static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy policy,
                                             struct timers wanted) {
     struct trace_header header = { .engine = ENGINE_THREADS, .seed = 42 };
-    for (uint8_t i = 0; i < nodes; i++) header.ring[i] = i;
+    for (uint8_t i = 0; i < nodes; i++)
+        header.ring[i] = i;
     elect_ring(&header.elect, header.ring, nodes);
     header.elect.policy = policy;
     wanted.drift_ppm = DRIFT_PPM_DEFAULT;
@@ -72,11 +73,16 @@ static inline const char *last_event(void) {
         return bytes;
     }
     text_addf(&out, "%s %s", node_name(event.node), event_name(kind));
-    if (kind == EVENT_START && event.revived) text_add(&out, " again");
-    if (kind == EVENT_SEND || kind == EVENT_DELIVER) text_addf(&out, " %s", event.message_type);
-    if (kind == EVENT_ERROR) text_addf(&out, " %s", event.detail);
-    if (kind == EVENT_STORE) text_addf(&out, " %s", event.stored_value);
-    if (kind == EVENT_WRITE) text_add(&out, event.accepted ? " accepted" : " refused");
+    if (kind == EVENT_START && event.revived)
+        text_add(&out, " again");
+    if (kind == EVENT_SEND || kind == EVENT_DELIVER)
+        text_addf(&out, " %s", event.message_type);
+    if (kind == EVENT_ERROR)
+        text_addf(&out, " %s", event.detail);
+    if (kind == EVENT_STORE)
+        text_addf(&out, " %s", event.stored_value);
+    if (kind == EVENT_WRITE)
+        text_add(&out, event.accepted ? " accepted" : " refused");
     return bytes;
 }
 
@@ -86,22 +92,27 @@ static inline bool next_before(int64_t until_us) {
     enum engine_answer answer;
     struct event taken;
     while ((answer = cluster_take(cluster, until_us, &taken)) == ENGINE_IDLE) {
-        if (sys_real_ns() > deadline_ns) fail_msg("nothing happens after %s", last_event());
+        if (sys_real_ns() > deadline_ns)
+            fail_msg("nothing happens after %s", last_event());
         (void)cluster_wait(cluster, until_us);
     }
-    if (answer != ENGINE_EVENT) return false;
+    if (answer != ENGINE_EVENT)
+        return false;
 
     assert_true(taken.t_us >= event.t_us);
     event = taken;
     state_event(&ring, &event);
     TOTAL(event.kind)++;
-    if (event.node < NODES_MAX) counts[event.kind][event.node]++;
-    if (event.kind == EVENT_DROP) drops[event.reason]++;
+    if (event.node < NODES_MAX)
+        counts[event.kind][event.node]++;
+    if (event.kind == EVENT_DROP)
+        drops[event.reason]++;
     return true;
 }
 
 static inline void run_to(int64_t until_us) {
-    while (next_before(until_us)) continue;
+    while (next_before(until_us))
+        continue;
 }
 
 static inline void run_for(int64_t us) {
@@ -121,7 +132,8 @@ static inline const char *next_event(void) {
 static inline void wait_for(const char *expected) {
     const int64_t deadline_ns = sys_real_ns() + TIMEOUT_NS;
     while (!text_matches(next_event(), expected)) {
-        if (sys_real_ns() > deadline_ns) fail_msg("never: %s", expected);
+        if (sys_real_ns() > deadline_ns)
+            fail_msg("never: %s", expected);
     }
 }
 
@@ -144,13 +156,15 @@ static inline void sleep_ms(int64_t ms) {
 }
 
 static inline void close_cluster(void) {
-    if (cluster != NULL) cluster_close(cluster);
+    if (cluster != NULL)
+        cluster_close(cluster);
     cluster = NULL;
 }
 
 /* Ends the run, and checks that there was no error and that no event was lost. */
 static inline void finish(void) {
-    if (cluster == NULL) return;
+    if (cluster == NULL)
+        return;
     cluster_stop(cluster);
     run_to(TIME_NEVER);
     const enum err err = cluster->ring->err;
@@ -168,9 +182,11 @@ struct resources {
 
 static inline int entries_of(const char *path) {
     DIR *folder = opendir(path);
-    if (folder == NULL) return -1;
+    if (folder == NULL)
+        return -1;
     int entries = 0;
-    while (readdir(folder) != NULL) entries++;
+    while (readdir(folder) != NULL)
+        entries++;
     closedir(folder);
     return entries;
 }
@@ -190,6 +206,7 @@ static inline struct resources resources_now(void) {
 static inline void assert_no_leak(struct resources before) {
     assert_int_equal(entries_of("/proc/self/fd"), before.fds);
     /* a joined thread may still be listed for a moment */
-    for (int i = 0; i < 500 && entries_of("/proc/self/task") != before.threads; i++) sleep_ms(10);
+    for (int i = 0; i < 500 && entries_of("/proc/self/task") != before.threads; i++)
+        sleep_ms(10);
     assert_int_equal(entries_of("/proc/self/task"), before.threads);
 }

@@ -8,7 +8,8 @@
 
 static void reprint(const char *line, struct text *out) {
     struct command command;
-    if (command_parse(line, NODES_MAX, &command)) command_print(&command, out);
+    if (command_parse(line, NODES_MAX, &command))
+        command_print(&command, out);
 }
 
 TEST(canonical_texts_are_read_and_printed_the_same) {
@@ -60,7 +61,8 @@ TEST(what_is_no_command_is_refused) {
     for (char *line = texts, *end; (end = strchr(line, ';')) != NULL; line = end + 1) {
         *end = '\0';
         struct command command;
-        if (command_parse(line, 3, &command)) fail_msg("read: `%s`", line);
+        if (command_parse(line, 3, &command))
+            fail_msg("read: `%s`", line);
     }
 }
 
@@ -95,7 +97,8 @@ static void cut(const char *line, struct text *out) {
         text_addf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).data);
     }
     text_addf(out, "(%u, %u)", cuts.generation[A][B], cuts.generation[B][A]);
-    if (cuts_any(&cuts)) text_add(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");
+    if (cuts_any(&cuts))
+        text_add(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");
 }
 
 /* A partition replaces all earlier cuts; the other commands add to them. */

@@ -40,20 +40,25 @@ static bool read_bytes(const char *line, size_t length) {
 static const char *json(const char *quoted) {
     static char line[TRACE_LINE_BYTES];
     text_copy(line, sizeof line, quoted);
-    for (char *at = line; (at = strchr(at, '\'')) != NULL;) *at = '"';
+    for (char *at = line; (at = strchr(at, '\'')) != NULL;)
+        *at = '"';
     return line;
 }
 
 static void read_line(const char *line) {
-    if (!read_bytes(line, strlen(line))) fail_msg("%s: %s", line, info.text);
+    if (!read_bytes(line, strlen(line)))
+        fail_msg("%s: %s", line, info.text);
 }
 
 static const char *written(void) {
     static char line[TRACE_LINE_BYTES];
     struct text text = text_in(line, sizeof line);
-    if (record.kind == LINE_HEADER) write_header_line(&record.header, &text);
-    if (record.kind == LINE_EVENT) write_event_line(&record.event, &header, &text);
-    if (record.kind == LINE_VERDICT) write_verdict_line(&record.verdict, &header, &text);
+    if (record.kind == LINE_HEADER)
+        write_header_line(&record.header, &text);
+    if (record.kind == LINE_EVENT)
+        write_event_line(&record.event, &header, &text);
+    if (record.kind == LINE_VERDICT)
+        write_verdict_line(&record.verdict, &header, &text);
     assert_false(text.cut);
     return line;
 }
@@ -229,7 +234,8 @@ static void parse(const char *quoted, struct text *out) {
     const char *line = json(quoted);
     header.subject = SUBJECT_BUILTIN;
     header.elect = (struct elect_config){ .nodes = 3 };
-    if (!read_bytes(line, strlen(line))) text_add(out, info.text);
+    if (!read_bytes(line, strlen(line)))
+        text_add(out, info.text);
 }
 
 /* The same for an event, from the value of `event` on.  The error must begin with that. */
@@ -237,7 +243,8 @@ static void parse_event(const char *fields, struct text *out) {
     struct text error = text_local(400);
     parse(text_temp("{'type':'event','t_us':5,'seq':1,'event':%s}", fields), &error);
     const char *prefix = text_temp("event `%.*s`: ", (int)strcspn(fields + 1, "'"), fields + 1);
-    if (error.length == 0) return;
+    if (error.length == 0)
+        return;
     assert_true(text_starts(error.data, prefix));
     text_add(out, error.data + strlen(prefix));
 }
@@ -256,7 +263,8 @@ TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
 
 TEST(a_line_that_is_cut_anywhere_is_refused) {
     const char *line = json(HEADER);
-    for (size_t length = 0; length < strlen(line); length++) assert_false(read_bytes(line, length));
+    for (size_t length = 0; length < strlen(line); length++)
+        assert_false(read_bytes(line, length));
     EXPECT_TEXT(info.text, "the record ends in the middle; expected one JSON object per line");
 }
 
@@ -370,7 +378,8 @@ static void parse_header(const char *fields, struct text *out) {
               "'promise':232607,'stand':56000}",
               "'broken':[]", "'type':'header'") {
         const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
-        if (strstr(fields, name) == NULL) text_addf(&line, ",%s", good);
+        if (strstr(fields, name) == NULL)
+            text_addf(&line, ",%s", good);
     }
     text_add(&line, "}");
     parse(line.data, out);

@@ -43,7 +43,8 @@ static struct {
 static inline void trace_begin(struct elect_config config, void (*put)(const struct event *)) {
     memset(&trace, 0, sizeof trace);
     trace.header = (struct trace_header){ .engine = ENGINE_SIM, .elect = config };
-    for (uint8_t i = 0; i < config.nodes; i++) trace.header.ring[i] = i;
+    for (uint8_t i = 0; i < config.nodes; i++)
+        trace.header.ring[i] = i;
     trace.put = put;
     trace.version = 1;
 }
@@ -78,31 +79,49 @@ static inline int64_t *end_of(struct event *event) {
 /* What follows the verb.  A node without a keyword before it becomes `leader`. */
 static inline void read_details(char *line, struct event *event, int64_t *promised_us) {
     for (const char *word; *(word = next_word(&line)) != '\0';) {
-        if (strstr(" in for to from ", text_temp(" %s ", word)) != NULL) continue;
-        if (word[0] == '#') event->id = strtoull(word + 1, NULL, 10);
-        else if (text_equal(word + 1, "'s")) event->origin = node_of(word);
-        else if (message_by_word(word) != MESSAGE_COUNT) event->message = message_by_word(word);
-        else if (node_of(word) != NODE_NONE || text_equal(word, "-")) event->leader = node_of(word);
-        else if (text_equal(word, "voted")) event->voted_for = node_of(next_word(&line));
-        else if (text_equal(word, "term")) event->term = next_number(&line);
-        else if (text_equal(word, "until")) *end_of(event) = next_time(&line);
-        else if (text_equal(word, "promised")) *promised_us = next_time(&line);
-        else if (text_equal(word, "by")) event->votes = nodes_of(next_word(&line));
-        else if (text_equal(word, "list")) event->membership_version = next_number(&line);
-        else if (text_equal(word, "joining")) event->joining = nodes_of(next_word(&line));
-        else if (text_equal(word, "leaving")) event->leaving = nodes_of(next_word(&line));
-        else if (text_equal(word, "direct")) event->direct = true;
-        else if (text_equal(word, "reordered")) event->reordered = true;
-        else if (text_equal(word, "copy")) event->copy_of = next_number(&line);
+        if (strstr(" in for to from ", text_temp(" %s ", word)) != NULL)
+            continue;
+        if (word[0] == '#')
+            event->id = strtoull(word + 1, NULL, 10);
+        else if (text_equal(word + 1, "'s"))
+            event->origin = node_of(word);
+        else if (message_by_word(word) != MESSAGE_COUNT)
+            event->message = message_by_word(word);
+        else if (node_of(word) != NODE_NONE || text_equal(word, "-"))
+            event->leader = node_of(word);
+        else if (text_equal(word, "voted"))
+            event->voted_for = node_of(next_word(&line));
+        else if (text_equal(word, "term"))
+            event->term = next_number(&line);
+        else if (text_equal(word, "until"))
+            *end_of(event) = next_time(&line);
+        else if (text_equal(word, "promised"))
+            *promised_us = next_time(&line);
+        else if (text_equal(word, "by"))
+            event->votes = nodes_of(next_word(&line));
+        else if (text_equal(word, "list"))
+            event->membership_version = next_number(&line);
+        else if (text_equal(word, "joining"))
+            event->joining = nodes_of(next_word(&line));
+        else if (text_equal(word, "leaving"))
+            event->leaving = nodes_of(next_word(&line));
+        else if (text_equal(word, "direct"))
+            event->direct = true;
+        else if (text_equal(word, "reordered"))
+            event->reordered = true;
+        else if (text_equal(word, "copy"))
+            event->copy_of = next_number(&line);
         else if (text_equal(word, "type"))
             text_copy(event->message_type, EVENT_WORD_BYTES, next_word(&line));
         else if (text_equal(word, "reason")) {
             word = next_word(&line);
-            while (!text_equal(word, drop_table[event->reason].name)) event->reason++;
+            while (!text_equal(word, drop_table[event->reason].name))
+                event->reason++;
         } else if (text_equal(word, "saying")) {
             text_copy(event->explanation, sizeof event->explanation, line);
             return;
-        } else fail_msg("what is `%s`?", word);
+        } else
+            fail_msg("what is `%s`?", word);
     }
 }
 
@@ -110,8 +129,10 @@ static inline void put_role(struct event event, const char *role) {
     static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_PRE_VOTE_WON, WHY_QUORUM_VOTED };
     event.kind = EVENT_ROLE;
     event.role = text_equal(role, "elected") ? ROLE_CANDIDATE : role_by_name(role);
-    if (trace_reports_roles()) text_copy(event.role_name, sizeof event.role_name, role);
-    else if (event.why != WHY_RESIGNED) event.why = usual[event.role];
+    if (trace_reports_roles())
+        text_copy(event.role_name, sizeof event.role_name, role);
+    else if (event.why != WHY_RESIGNED)
+        event.why = usual[event.role];
     trace.put(&event);
 }
 
@@ -138,7 +159,8 @@ static inline void put_votes(const struct event *lease, int64_t promised_us) {
     trace.put(&heartbeat);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (node == lease->node || !set_has(lease->votes, node)) continue;
+        if (node == lease->node || !set_has(lease->votes, node))
+            continue;
         put_as(vote, EVENT_VOTE, node);
         put_as(vote, EVENT_FOLLOW, node);
     }
@@ -170,7 +192,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     const struct elect_config *config = &trace.header.elect;
     size_t row = 0;
     while (!is_verb(verb, verbs[row].verb)) {
-        if (++row == COUNT_OF(verbs)) fail_msg("what is `%s`?", verb);
+        if (++row == COUNT_OF(verbs))
+            fail_msg("what is `%s`?", verb);
     }
     struct event event = blank_event(verbs[row].kind, node);
     const bool sends = event.kind == EVENT_SEND;
@@ -178,11 +201,13 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     if (is_message) {
         event.id = trace.last_id + sends;
         event.message = MESSAGE_HEARTBEAT;
-        if (!trace_reports_roles()) event.term = 1;
+        if (!trace_reports_roles())
+            event.term = 1;
     } else if (event.kind == EVENT_LEASE) {
         event.lease_until_us =
             trace_reports_roles() ? TIME_NEVER : trace.now_us + config->timers.lease_us;
-        if (!trace_reports_roles()) event.votes = set_of(node);
+        if (!trace_reports_roles())
+            event.votes = set_of(node);
     } else if (event.kind == EVENT_VOTE || event.kind == EVENT_START) {
         event.promise_until_us =
             trace.now_us + (event.kind == EVENT_VOTE ? config->timers.promise_us : 0);
@@ -191,7 +216,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
     event.accepted = is_verb(verb, "passes");
     event.ended = event.kind == EVENT_ERROR;
-    if (is_verb(verb, "resigns")) event.why = WHY_RESIGNED;
+    if (is_verb(verb, "resigns"))
+        event.why = WHY_RESIGNED;
 
     *promised_us = TIME_PAST;
     read_details(text_temp("%s", details), &event, promised_us);
@@ -203,8 +229,10 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         event.from = sends ? node : event.leader;
         event.to = sends ? event.leader : node;
         event.leader = NODE_NONE;
-        if (event.origin == NODE_NONE) event.origin = event.from;
-        if (sends && event.id > trace.last_id) trace.last_id = event.id;
+        if (event.origin == NODE_NONE)
+            event.origin = event.from;
+        if (sends && event.id > trace.last_id)
+            trace.last_id = event.id;
     } else if (trace_reports_roles()) {
         event.from = event.to = event.origin = 0; /* as the ring leaves them */
     }
@@ -215,7 +243,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
 static inline const char *take_time(const char *line) {
     char *end;
     const double ms = strtod(line, &end);
-    if (end != line) trace.now_us = (int64_t)(ms * 1000 + 0.5);
+    if (end != line)
+        trace.now_us = (int64_t)(ms * 1000 + 0.5);
     return end + strspn(end, " ");
 }
 
@@ -237,14 +266,19 @@ static inline void put_line(const char *text) {
         trace.put(&event);
         return;
     }
-    if (*who != '\0' && node_of(who) == NODE_NONE) fail_msg("what is `%s`?", text);
+    if (*who != '\0' && node_of(who) == NODE_NONE)
+        fail_msg("what is `%s`?", text);
     const char *verb = next_word(&line);
     const char *role = text_equal(verb, "is") ? next_word(&line) : "follower";
     for (; *who != '\0'; who++) {
         event = event_of((uint8_t)(*who - 'A'), verb, line, &promised_us);
-        if (is_verb(verb, "wins")) put_votes(&event, promised_us);
-        if (is_verb(verb, "wins") || is_verb(verb, "leads")) put_role(event, "leader");
-        if (event.kind == EVENT_ROLE) put_role(event, role);
-        else trace.put(&event);
+        if (is_verb(verb, "wins"))
+            put_votes(&event, promised_us);
+        if (is_verb(verb, "wins") || is_verb(verb, "leads"))
+            put_role(event, "leader");
+        if (event.kind == EVENT_ROLE)
+            put_role(event, role);
+        else
+            trace.put(&event);
     }
 }

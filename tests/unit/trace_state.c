@@ -226,7 +226,8 @@ TEST(nor_can_one_whose_lease_is_over_or_that_is_down) {
 
 TEST(of_too_many_messages_the_oldest_are_forgotten) {
     five(QUORUM_MAJORITY);
-    for (int i = 0; i < STATE_FLIGHTS_MAX + 10; i++) put_line("A sends to B");
+    for (int i = 0; i < STATE_FLIGHTS_MAX + 10; i++)
+        put_line("A sends to B");
     const int count = ring.flight_count;
     assert_in_range(count, STATE_FLIGHTS_MAX * 3 / 4, STATE_FLIGHTS_MAX);
     put_line("B gets #1 from A");

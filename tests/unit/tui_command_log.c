@@ -51,11 +51,14 @@ static const struct scenario *parsed(void) {
 /* Gives a command or lets time pass.  The output is the last line of the scenario. */
 static void act(const char *line, struct text *out) {
     int64_t us;
-    if (take_duration(&line, &us)) pass(us);
-    else type(text_temp(":%s\n", line));
+    if (take_duration(&line, &us))
+        pass(us);
+    else
+        type(text_temp(":%s\n", line));
     (void)parsed();
     const char *text = written(), *end = strrchr(text, '\n'), *last = end;
-    while (last[-1] != '\n') last--;
+    while (last[-1] != '\n')
+        last--;
     text_add_n(out, last, (size_t)(end - last));
 }
 
@@ -120,7 +123,8 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
-    while (session_next(&again, true, &event) == ENGINE_EVENT) continue;
+    while (session_next(&again, true, &event) == ENGINE_EVENT)
+        continue;
     session_close(&again);
     return again.monitor.verdict.exit;
 }
@@ -149,7 +153,8 @@ TEST(what_is_saved_passes_when_it_is_played) {
         open_with_leader(policies[i % 3]);
         const enum quorum_policy policy = session.header.elect.policy;
         act_at_random(&chance);
-        if (exit_of(parsed(), policy) != EXIT_HOLDS) fail_msg("fails:\n%s", written());
+        if (exit_of(parsed(), policy) != EXIT_HOLDS)
+            fail_msg("fails:\n%s", written());
     }
 }
 
@@ -168,7 +173,8 @@ static void decide(const char *line, struct text *out) {
     command_log_event(d.branch->command_log, &event, dashboard_present(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
-    while (at[-1] != '\n') at--;
+    while (at[-1] != '\n')
+        at--;
     text_add_n(out, at, strcspn(at, "\n"));
 }
 
@@ -194,7 +200,8 @@ TEST(a_full_record_says_that_more_was_done) {
 /* Types these keys, with ; for Enter, and then z until nothing is left to undo. */
 static void undo_all(const char *keys, struct text *out) {
     open_ring("quorum majority");
-    for (; *keys != '\0'; keys++) press(*keys == ';' ? CODE_ENTER : *keys);
+    for (; *keys != '\0'; keys++)
+        press(*keys == ';' ? CODE_ENTER : *keys);
     for (press('z'); text_starts(d.answer, "undone: ") && out->length < 200; press('z')) {
         const char *fault = d.answer + strlen("undone: ");
         text_addf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
@@ -238,21 +245,25 @@ static void all_stop_together(const char *settings, const char *keys, const char
     assert_false(
         scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){ 0 }, 1));
     assert_true(session_play(&session, &scenario, &(struct err_info){ "" }));
-    if (can_be_expected) type(text_temp(":expect %s within 60s\n", condition));
+    if (can_be_expected)
+        type(text_temp(":expect %s within 60s\n", condition));
     type(text_temp(":until %s\n", condition));
     type(keys);
 
-    for (int i = 0; i < 6000 && !d.branch->paused; i++) pass(0);
+    for (int i = 0; i < 6000 && !d.branch->paused; i++)
+        pass(0);
     const int64_t true_us = d.breakpoint.true_us;
     type(" ");
     pass(5 * US_PER_S);
     assert_true(!d.breakpoint.active && session.player.index == 1);
     assert_int_equal(session.player.done_us, true_us);
-    if (can_be_expected) assert_expectation_met_at(true_us);
+    if (can_be_expected)
+        assert_expectation_met_at(true_us);
 
     past_go_to(&d, from_us); /* the past is played in steps of a millisecond */
     type(text_temp(":until %s\n ", condition));
-    for (int i = 0; i < 3000 && d.breakpoint.active; i++) pass(0);
+    for (int i = 0; i < 3000 && d.breakpoint.active; i++)
+        pass(0);
     assert_false(d.breakpoint.active);
     assert_in_range(d.now_us, true_us, true_us + US_PER_MS);
 }

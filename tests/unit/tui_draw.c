@@ -40,7 +40,8 @@ static const char *screen(void) {
         text_add(&out, line);
         text_add(&out, "\n");
     }
-    while (out.length > 0 && bytes[out.length - 1] == '\n') bytes[--out.length] = '\0';
+    while (out.length > 0 && bytes[out.length - 1] == '\n')
+        bytes[--out.length] = '\0';
     return bytes;
 }
 
@@ -131,7 +132,8 @@ TEST(a_click_hits_what_was_drawn_there_last) {
 }
 
 TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
-    for (uint32_t rune = ' '; rune <= '~'; rune++) assert_int_equal(theme_ascii(rune), rune);
+    for (uint32_t rune = ' '; rune <= '~'; rune++)
+        assert_int_equal(theme_ascii(rune), rune);
     EXPECT_TEXT(text_temp("%c%c%c%c%c", theme_ascii(U'★'), theme_ascii(U'─'), theme_ascii(U'…'),
                           theme_ascii(U'😀'), theme_ascii(0)),
                 "*-~??");
@@ -296,7 +298,8 @@ static double linear(unsigned byte) {
 }
 
 static void linear_of(uint32_t rgb, double out[3]) {
-    for (int i = 0; i < 3; i++) out[i] = linear(rgb >> (16 - 8 * i) & 0xff);
+    for (int i = 0; i < 3; i++)
+        out[i] = linear(rgb >> (16 - 8 * i) & 0xff);
 }
 
 static double luminance(uint32_t rgb) {
@@ -353,8 +356,10 @@ static double distance(uint32_t a, uint32_t b) {
         double la[3], lb[3], sum = 0;
         lab_of(a, eye, la);
         lab_of(b, eye, lb);
-        for (int i = 0; i < 3; i++) sum += (la[i] - lb[i]) * (la[i] - lb[i]);
-        if (sqrt(sum) < least) least = sqrt(sum);
+        for (int i = 0; i < 3; i++)
+            sum += (la[i] - lb[i]) * (la[i] - lb[i]);
+        if (sqrt(sum) < least)
+            least = sqrt(sum);
     }
     return least;
 }
@@ -390,7 +395,8 @@ TEST(the_measure_of_distance_finds_colours_that_look_the_same) {
 
 TEST(in_the_contrast_theme_every_word_has_a_contrast_of_seven) {
     for (enum style style = 0; style < STYLE_COUNT; style++) {
-        if (style == STYLE_BAR_EMPTY || style == STYLE_FRAME) continue; /* no words */
+        if (style == STYLE_BAR_EMPTY || style == STYLE_FRAME)
+            continue; /* no words */
         assert_true(contrast(ink(THEME_CONTRAST, style), paper(THEME_CONTRAST, style)) >= 7);
     }
 }

@@ -32,7 +32,8 @@ static struct session session;
 static bool ring_is_open;
 
 static inline void close_ring(void) {
-    if (!ring_is_open) return;
+    if (!ring_is_open)
+        return;
     loop_close(&d);
     (void)session_close(&session);
     ring_is_open = false;
@@ -106,7 +107,8 @@ static inline void open_ring(const char *settings) {
 
 static inline void open_with_leader(const char *settings) {
     open_ring(settings);
-    while (state_leader(d.view->state, d.now_us) == NODE_NONE) pass(0);
+    while (state_leader(d.view->state, d.now_us) == NODE_NONE)
+        pass(0);
 }
 
 static inline void press(int code) {
@@ -115,7 +117,8 @@ static inline void press(int code) {
 
 /* Characters; '\n' is Enter. */
 static inline void type(const char *keys) {
-    for (; *keys != '\0'; keys++) press(*keys == '\n' ? CODE_ENTER : *keys);
+    for (; *keys != '\0'; keys++)
+        press(*keys == '\n' ? CODE_ENTER : *keys);
 }
 
 static inline void click(int row, int col) {

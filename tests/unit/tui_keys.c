@@ -56,7 +56,8 @@ static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
         key_function *function = keys[i]->press;
         if (function == key_quit || function == save_by_key || function == save_screen_by_key)
             continue;
-        if (keys[i]->label[0] != '^') count += key_codes(keys[i], out + count);
+        if (keys[i]->label[0] != '^')
+            count += key_codes(keys[i], out + count);
     }
     return count;
 }
@@ -78,7 +79,8 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
-        if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0) continue;
+        if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0)
+            continue;
         const struct key *key = keymap_find(&d, codes[0]);
         if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
@@ -112,9 +114,11 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             page_home(&d);
             page_open(&d, &main_page);
-            if (d.playhead->past) press('n');
+            if (d.playhead->past)
+                press('n');
             type(way->type);
-            if (codes[i] != 'S' && codes[i] != 'w') press(codes[i]);
+            if (codes[i] != 'S' && codes[i] != 'w')
+                press(codes[i]);
             press(CODE_ENTER);
             assert_int_equal(d.branch->command_log->count, recorded);
             assert_int_equal(d.branch->speed_permille, 1000);
@@ -158,7 +162,8 @@ TEST(the_first_screen_of_the_help_fits_80x24) {
 
 static void is_in_help(const char *text) {
     help_open(&d, text);
-    if (shows("nothing here contains")) fail_msg("%s is not found", text);
+    if (shows("nothing here contains"))
+        fail_msg("%s is not found", text);
     page_home(&d);
 }
 
@@ -167,12 +172,16 @@ TEST(the_help_finds_every_key_word_and_statement) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         for (int i = keymap_of_page(d.page_set, *page, keys); i-- > 0;) {
-            if (keys[i]->help != NULL) is_in_help(keys[i]->help);
-            if (keys[i]->help != NULL && keys[i]->word != NULL) is_in_help(keys[i]->word);
+            if (keys[i]->help != NULL)
+                is_in_help(keys[i]->help);
+            if (keys[i]->help != NULL && keys[i]->word != NULL)
+                is_in_help(keys[i]->word);
         }
     }
-    for (int i = 0; prompt_words[i].help != NULL; i++) is_in_help(prompt_words[i].help);
-    for (int i = 0; i < COMMAND_COUNT; i++) is_in_help(command_info[i].syntax);
+    for (int i = 0; prompt_words[i].help != NULL; i++)
+        is_in_help(prompt_words[i].help);
+    for (int i = 0; i < COMMAND_COUNT; i++)
+        is_in_help(command_info[i].syntax);
 #define X(symbol, words, shape, expect_only, rest, help) is_in_help(words rest);
     CONDITIONS(X)
 #undef X
@@ -188,7 +197,8 @@ TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
 TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
     open_with_leader("");
     type("3");
-    for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
+    for (int i = 0; i < STORY_STEPS_MAX; i++)
+        type("kr");
     incident_pick(&d, STORY_STEPS_MAX / 2);
     const uint64_t first = d.story_cursor.story.step[d.story_cursor.at].first;
     type("krkr");
@@ -202,9 +212,11 @@ TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
 static void check_script(const char *line, struct text *out) {
     struct statement_error error;
     char *text = text_temp("%s", line);
-    for (char *end; (end = strchr(text, ';')) != NULL;) *end = '\n';
+    for (char *end; (end = strchr(text, ';')) != NULL;)
+        *end = '\n';
     const uint32_t number = script_parse(text, strlen(text), false, &error);
-    if (number > 0) text_addf(out, "%u:%u: %s", number, error.column, error.message);
+    if (number > 0)
+        text_addf(out, "%u:%u: %s", number, error.column, error.message);
 }
 
 TEST(a_mistake_in_a_script_is_reported_with_its_place) {

@@ -14,12 +14,14 @@ TEST(every_row_belongs_to_exactly_one_part) {
             for (int reader = 0; reader <= 8; reader += 4) {
                 struct layout l;
                 layout_compute(rows, 80, nodes, reader, &l);
-                if (l.too_small) continue;
+                if (l.too_small)
+                    continue;
                 const struct rect all[] = { l.title,    l.status,  l.body,  l.lesson,
                                             l.timeline, l.message, l.footer };
                 int row = 0;
                 for (size_t i = 0; i < COUNT_OF(all); i++) {
-                    if (all[i].rows == 0) continue;
+                    if (all[i].rows == 0)
+                        continue;
                     assert_int_equal(all[i].row, row);
                     assert_int_equal(all[i].cols, 80);
                     row += all[i].rows;
@@ -53,7 +55,8 @@ static void compute(uint8_t nodes, int cols, int rows) {
 }
 
 static bool overlap(struct rect a, struct rect b) {
-    if (a.rows == 0 || b.rows == 0) return false;
+    if (a.rows == 0 || b.rows == 0)
+        return false;
     return a.row < b.row + b.rows && b.row < a.row + a.rows && a.col < b.col + b.cols &&
            b.col < a.col + a.cols;
 }
@@ -107,13 +110,17 @@ static void assert_nothing_overlaps(int cols, int rows) {
     const struct rect texts[] = { stage.headline, stage.story, stage.events };
     struct rect all[NODES_MAX + 3];
     int count = 0;
-    for (int i = 0; i < stage.nodes; i++) all[count++] = stage.panel[i];
-    for (int i = 0; i < 3; i++) all[count++] = texts[i];
+    for (int i = 0; i < stage.nodes; i++)
+        all[count++] = stage.panel[i];
+    for (int i = 0; i < 3; i++)
+        all[count++] = texts[i];
     for (int i = 0; i < count; i++) {
-        if (all[i].rows == 0) continue;
+        if (all[i].rows == 0)
+            continue;
         assert_true(all[i].row >= 0 && all[i].col >= 0 && all[i].rows > 0 && all[i].cols > 0);
         assert_true(all[i].row + all[i].rows <= rows && all[i].col + all[i].cols <= cols);
-        for (int j = i + 1; j < count; j++) assert_false(overlap(all[i], all[j]));
+        for (int j = i + 1; j < count; j++)
+            assert_false(overlap(all[i], all[j]));
     }
     assert_true(stage.headline.rows > 0);
 }
@@ -137,7 +144,8 @@ TEST(at_every_size_nothing_overlaps_and_every_link_can_be_seen_and_cut) {
         for (int rows = 10; rows <= CELLS_ROWS_MAX; rows += rows < 45 ? 1 : unless_all(13, 1)) {
             for (int cols = 40; cols <= CELLS_COLS_MAX; cols += cols < 130 ? 1 : 19) {
                 compute(nodes, cols, rows);
-                if (!stage.fits) continue;
+                if (!stage.fits)
+                    continue;
                 assert_nothing_overlaps(cols - 2, rows - 5);
                 assert_links_are_free(cols - 2, rows - 5);
             }
@@ -168,7 +176,8 @@ TEST(a_direct_message_crosses_no_panel_and_takes_the_same_way_back) {
     for (uint8_t nodes = 4; nodes <= NODES_MAX; nodes++) {
         for (int i = 0; i < 7 * 6; i++) {
             compute(nodes, cols[i % 6], rows[i / 6]);
-            if (stage.fits) assert_chords_are_free(cols[i % 6] - 2, rows[i / 6] - 5);
+            if (stage.fits)
+                assert_chords_are_free(cols[i % 6] - 2, rows[i / 6] - 5);
         }
     }
 }

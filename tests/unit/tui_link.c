@@ -67,10 +67,12 @@ static void begin_run(void) {
     speed_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;
-    if (next.two_worlds) worlds_toggle(&d);
+    if (next.two_worlds)
+        worlds_toggle(&d);
     actions_begin(&d);
     seek_begin(&d);
-    while (d.seek.active) seek_continue(&d);
+    while (d.seek.active)
+        seek_continue(&d);
 }
 
 static void end_run(void) {
@@ -107,7 +109,8 @@ static void frames(uint32_t count) {
         playback_advance(&d);
         playlist_follow(&d);
     }
-    while (!intake_second_world(&d)) continue;
+    while (!intake_second_world(&d))
+        continue;
     screen_draw(&d);
 }
 
@@ -119,11 +122,13 @@ static void keys(const char *typed) {
               : *typed == '^' ? CODE_UP
               : *typed == '~' ? CODE_ESC
                               : *typed);
-        if (!next.begins) continue;
+        if (!next.begins)
+            continue;
         end_run();
         begin_run();
     }
-    if (page_on_top(&d) != &why_page || below(2) == 0) page_home(&d);
+    if (page_on_top(&d) != &why_page || below(2) == 0)
+        page_home(&d);
 }
 
 static const char *const any_keys[] = { "K",
@@ -208,13 +213,15 @@ static void look(struct seen *out) {
     d.playhead->playing = d.story_cursor.picked = false;
     d.past_speed_permille = d.branch->speed_permille;
     d.answer[0] = '\0';
-    while (!intake_second_world(&d)) continue;
+    while (!intake_second_world(&d))
+        continue;
     speed_apply(&d);
     text_copy(out->screen, sizeof out->screen, screen());
     out->count = d.playhead->history.count;
     out->events = calloc(out->count, sizeof *out->events);
     assert_non_null(out->events);
-    for (size_t i = 0; i < out->count; i++) history_get(&d.playhead->history, i, &out->events[i]);
+    for (size_t i = 0; i < out->count; i++)
+        history_get(&d.playhead->history, i, &out->events[i]);
 }
 
 /* Afterwards the dashboard is the one that the link has opened. */
@@ -223,9 +230,11 @@ static void follow_link(void) {
     look(&was);
     close_line();
     open_line(was.line);
-    if (!compare_text(was.line, d.answer, "", __FILE__, __LINE__)) fail();
+    if (!compare_text(was.line, d.answer, "", __FILE__, __LINE__))
+        fail();
     look(&is);
-    if (!compare_text(was.line, is.screen, was.screen, __FILE__, __LINE__)) fail();
+    if (!compare_text(was.line, is.screen, was.screen, __FILE__, __LINE__))
+        fail();
     assert_int_equal(was.count, is.count);
     for (size_t i = 0; i < was.count; i++) {
         struct text one = text_local(2000), other = text_local(2000);
@@ -249,7 +258,8 @@ static void try_from(const char *start, int rounds, int count) {
         for (int links = 0; links < 3; links++) {
             play(count);
             follow_link();
-            if (!d.lesson.holds) speed_set_paused(&d, false);
+            if (!d.lesson.holds)
+                speed_set_paused(&d, false);
         }
         close_line();
     }
@@ -266,7 +276,8 @@ TEST(a_link_leads_back_in_a_scenario_with_faults_on_top) {
 }
 
 TEST(a_link_leads_back_in_every_lesson) {
-    for (int i = 0; i < course_count; i++) try_from(builtins[i].name, 1, 15);
+    for (int i = 0; i < course_count; i++)
+        try_from(builtins[i].name, 1, 15);
 }
 
 TEST(a_link_leads_back_in_a_lesson_that_waits_for_keys) {
@@ -296,7 +307,8 @@ TEST(a_scenario_continues_after_the_moment_of_the_link) {
     frames(30);
     assert_int_equal(d.present_us, 2 * US_PER_S);
     keys(" ");
-    while (d.present_us < 3 * US_PER_S) frames(1);
+    while (d.present_us < 3 * US_PER_S)
+        frames(1);
     assert_false(d.view->state->node[0].live);
     assert_int_equal(d.view->state->node[0].changed_us, 3 * US_PER_S);
     close_line();

@@ -11,7 +11,8 @@ enum { READ_BYTES = 10000 };
 
 TEST(a_frame_of_any_size_arrives_whole_and_in_order) {
     static char frame[3 << 20], arrived[sizeof frame + READ_BYTES];
-    for (size_t i = 0; i < sizeof frame - 1; i++) frame[i] = (char)('!' + i % 89);
+    for (size_t i = 0; i < sizeof frame - 1; i++)
+        frame[i] = (char)('!' + i % 89);
 
     int terminal[2];
     struct err_info info = { "" };

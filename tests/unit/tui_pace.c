@@ -50,7 +50,8 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
 }
 
 static void run_to(int64_t until_us) {
-    while (sim_step(&sim, until_us, &sink)) continue;
+    while (sim_step(&sim, until_us, &sink))
+        continue;
 }
 
 static void give(const char *text) {
@@ -77,11 +78,16 @@ static bool is_election(int at) {
             continue;
         for (int i = at + 1; i < count; i++) {
             const struct event *event = &events[i];
-            if (event->kind == EVENT_COMMAND) return false;
-            if (event->node != node) continue;
-            if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) return true;
-            if (event->kind == EVENT_PRE_VOTE || event->kind == EVENT_STOP) break;
-            if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER) break;
+            if (event->kind == EVENT_COMMAND)
+                return false;
+            if (event->node != node)
+                continue;
+            if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER)
+                return true;
+            if (event->kind == EVENT_PRE_VOTE || event->kind == EVENT_STOP)
+                break;
+            if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER)
+                break;
         }
     }
     return false;
@@ -108,7 +114,8 @@ static void check_pace(const char *story, int64_t rest_us) {
         state_event(&ring, &events[i]);
         campaigns |= events[i].kind == EVENT_PRE_VOTE;
         disturbed |= events[i].kind == EVENT_COMMAND || events[i].kind == EVENT_START;
-        if (next_us == now_us) continue;
+        if (next_us == now_us)
+            continue;
 
         const char *wrong = NULL;
         const bool elects = is_election(i);
@@ -167,9 +174,12 @@ TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
             const char y = (char)('A' + (x - 'A' + 1 + rng_below(&dice, nodes - 1u)) % nodes);
             const uint32_t word = rng_below(&dice, 8);
             run_to(now_us += rng_below(&dice, (uint32_t)ring.elect.timers.promise_us * 2));
-            if (word < 5) give(text_temp("%s %c", words[word], x));
-            else if (word == 5) give("heal");
-            else give(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
+            if (word < 5)
+                give(text_temp("%s %c", words[word], x));
+            else if (word == 5)
+                give("heal");
+            else
+                give(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
         }
         now_us += 2 * timers_half_connected_recovery_us(&ring.elect.timers);
         run_to(now_us + 2 * US_PER_S);
@@ -184,8 +194,10 @@ static void at(const char *line, struct text *out) {
     int64_t now_us;
     assert_true(take_duration(&line, &now_us));
     run_to(now_us);
-    if (*line != '\0') give(line);
-    while (ring.events < (uint64_t)count) state_event(&ring, &events[ring.events]);
+    if (*line != '\0')
+        give(line);
+    while (ring.events < (uint64_t)count)
+        state_event(&ring, &events[ring.events]);
     text_addf(out, "%s, B is %s", pace_at(now_us).permille == slow() ? "slow" : "fast",
               status_word(state_status(&ring, 1, now_us)));
 }
@@ -201,7 +213,8 @@ TEST(votes_that_are_lost_are_not_waited_for) {
     start(5, QUORUM_ACTIVE);
     STORY(at, "5s kill A => fast, B is follower");
     int ms = 5000;
-    while (ring.node[1].role != ROLE_CANDIDATE) STORY(at, text_temp("%dms => [...]", ++ms));
+    while (ring.node[1].role != ROLE_CANDIDATE)
+        STORY(at, text_temp("%dms => [...]", ++ms));
     STORY(at, text_temp("%dms partition A B | C D E => slow, B is elected", ms += 2 * 40));
     STORY(at, text_temp("%dms => slow, B is elected", ms += 40));
     STORY(at, text_temp("%dms => fast, B is elected", ms + (int)ring.elect.timers.ring_us / 1000));
@@ -230,7 +243,8 @@ TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
     state_init(&ring, &(struct trace_header){
                           .subject = SUBJECT_PROGRAM,
                           .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
-    for (uint8_t node = 0; node < 3; node++) happens(0, node, EVENT_START, ROLE_FOLLOWER);
+    for (uint8_t node = 0; node < 3; node++)
+        happens(0, node, EVENT_START, ROLE_FOLLOWER);
     assert_int_equal(pace_at(0).permille, 8 * slow());
     happens(200, 0, EVENT_ROLE, ROLE_CANDIDATE);
     happens(200, 0, EVENT_SEND, ROLE_FOLLOWER);
@@ -248,7 +262,8 @@ TEST(a_late_frame_finds_the_election_at_its_beginning) {
     open_with_leader("");
     speed_set(&d, 0);
     type("K");
-    while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000) pass(0);
+    while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000)
+        pass(0);
     const int64_t change_us = d.pace.change_us;
     assert_true(d.present_us < change_us);
     clock_pass(240000);

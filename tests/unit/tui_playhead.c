@@ -57,10 +57,13 @@ static void happen(const char *line) {
     } else if (next.node == NODE_NONE && command_parse(line, 3, &next.command)) {
         next.kind = EVENT_COMMAND;
     } else {
-        while (!take(&line, event_name(next.kind))) assert_true(++next.kind < EVENT_COUNT);
+        while (!take(&line, event_name(next.kind)))
+            assert_true(++next.kind < EVENT_COUNT);
     }
-    if (next.kind == EVENT_VIOLATION) next.property = (uint8_t)property_by_name(line);
-    if (next.kind == EVENT_VOTE) next.leader = 0;
+    if (next.kind == EVENT_VIOLATION)
+        next.property = (uint8_t)property_by_name(line);
+    if (next.kind == EVENT_VOTE)
+        next.leader = 0;
     if (take(&line, "until")) {
         int64_t *end_us = next.kind == EVENT_LEASE ? &next.lease_until_us : &next.promise_until_us;
         assert_true(take_duration(&line, end_us));
@@ -70,8 +73,10 @@ static void happen(const char *line) {
         const uint8_t other = take_node(&line);
         next.from = next.kind == EVENT_SEND ? next.node : other;
         next.to = next.kind == EVENT_SEND ? other : next.node;
-        if (take(&line, "ack")) next.message = MESSAGE_HOPACK;
-        while (*line != '\0' && !take(&line, drop_table[next.reason].name)) next.reason++;
+        if (take(&line, "ack"))
+            next.message = MESSAGE_HOPACK;
+        while (*line != '\0' && !take(&line, drop_table[next.reason].name))
+            next.reason++;
     }
     add(next);
 }
@@ -84,7 +89,8 @@ static void record(const char *events) {
     elect_ring(&header.elect, header.ring, 3);
     header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &wanted);
     assert_true(playhead_open(&playhead, &header, true));
-    FOR_EACH (start, "0 A start", "0 B start", "0 C start") happen(start);
+    FOR_EACH (start, "0 A start", "0 B start", "0 C start")
+        happen(start);
     for (; *events != '\0'; events += strspn(events, ", ")) {
         happen(text_temp("%.*s", (int)strcspn(events, ","), events));
         events += strcspn(events, ",");
@@ -94,7 +100,8 @@ static void record(const char *events) {
 static void add_event(size_t number, struct text *out) {
     history_get(history, number, &event);
     text_addf(out, "%s %s", node_name(event.node), event_name(event.kind));
-    if (event.id != 0) text_addf(out, " %d", (int)event.id);
+    if (event.id != 0)
+        text_addf(out, " %d", (int)event.id);
 }
 
 /* ---- the playhead ---- */
@@ -124,9 +131,12 @@ static void assert_looks_as_it_did(void) {
 /* The output is where the playhead is then, and the last event before it. */
 static void move(const char *line, struct text *out) {
     int64_t from_us, to_us;
-    if (take(&line, "before the violation")) assert_true(playhead_before_violation(&playhead));
-    if (take(&line, "next event")) assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
-    if (take(&line, "next mark")) assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
+    if (take(&line, "before the violation"))
+        assert_true(playhead_before_violation(&playhead));
+    if (take(&line, "next event"))
+        assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
+    if (take(&line, "next mark"))
+        assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
     if (take(&line, "click") && take_duration(&line, &from_us) && take_duration(&line, &to_us))
         playhead_to_mark(&playhead, from_us, to_us);
     assert_looks_as_it_did();
@@ -145,7 +155,8 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
         playhead_to(&playhead, stops_ms[i] * MS);
         assert_looks_as_it_did();
         for (int step = 0; step < 3; step++) {
-            if (playhead_jump(&playhead, JUMP_EVENT, false, 0)) assert_looks_as_it_did();
+            if (playhead_jump(&playhead, JUMP_EVENT, false, 0))
+                assert_looks_as_it_did();
         }
     }
     assert_false(playhead_before_violation(&playhead));
@@ -175,7 +186,8 @@ TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
 TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
     record("1ms note the loop begins");
     header.engine = ENGINE_CHECK;
-    for (int ms = 2; ms < 32; ms++) happen(text_temp("%dms B %s", ms, event_name(EVENT_PRE_VOTE)));
+    for (int ms = 2; ms < 32; ms++)
+        happen(text_temp("%dms B %s", ms, event_name(EVENT_PRE_VOTE)));
     happen("40ms violation L1");
     STORY(move, "before the violation => 0s after C start");
 }
@@ -200,7 +212,8 @@ static void add_arrow(const struct arrow *arrow, struct text *out) {
     text_addf(out, "%s%s %s %s", out->length > 0 ? "; " : "",
               short_duration(arrow->sent.sent_us).data, fates[arrow->fate],
               short_duration(arrow->end_us).data);
-    if (arrow->fate >= FATE_LOST) text_addf(out, " %s", drop_table[arrow->reason].name);
+    if (arrow->fate >= FATE_LOST)
+        text_addf(out, " %s", drop_table[arrow->reason].name);
 }
 
 /* "FROM TO at NOW": a window with a row for each millisecond. */
@@ -219,11 +232,13 @@ static void arrows(const char *line, struct text *out) {
     if (take(&line, "pick")) {
         history_get(history, (size_t)take_number(&line), &event);
         const struct arrow *picked = diagram_arrow(&diagram, &event);
-        if (picked != NULL) add_arrow(picked, out);
+        if (picked != NULL)
+            add_arrow(picked, out);
         return;
     }
     look(&line);
-    for (int i = 0; i < diagram.arrow_count; i++) add_arrow(&diagram.arrow[i], out);
+    for (int i = 0; i < diagram.arrow_count; i++)
+        add_arrow(&diagram.arrow[i], out);
 }
 
 TEST(a_message_is_shown_whole_if_any_part_of_it_is_in_the_window) {
@@ -285,10 +300,13 @@ TEST(a_new_history_at_the_same_address_is_not_mistaken_for_the_old_one) {
 
 static void pick_on_lane_b(const char *line, struct text *out) {
     static size_t number;
-    if (take(&line, "from the end")) number = history->count;
-    if (take(&line, "from the start")) number = history->first;
+    if (take(&line, "from the end"))
+        number = history->count;
+    if (take(&line, "from the start"))
+        number = history->first;
     const bool forward = take(&line, "down"), acks = take(&line, "with acks");
-    if (diagram_step(history, history->count, 1, acks, forward, &number)) add_event(number, out);
+    if (diagram_step(history, history->count, 1, acks, forward, &number))
+        add_event(number, out);
 }
 
 TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
@@ -304,7 +322,8 @@ TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
 
 TEST(short_pauses_are_not_folded) {
     struct folds folds = { 0 };
-    for (int64_t i = 1; i <= 5; i++) folds_reach(&folds, i * FOLD_QUIET_US, true);
+    for (int64_t i = 1; i <= 5; i++)
+        folds_reach(&folds, i * FOLD_QUIET_US, true);
     assert_null(folds_before(&folds, TIME_NEVER, false));
     assert_int_equal(folds_shown_us(&folds, 123456789), 123456789);
 }

@@ -93,10 +93,14 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             assert_sound();
             for (int p = 0; pages_of_ring.pages[p] != NULL; p++)
                 seen |= (unsigned)(pages_of_ring.pages[p] == page_on_top(&d)) << p;
-            if (below(12) == 0) any_statement();
-            else if (below(12) == 0) click(below(60), below(200));
-            else press(any_code());
-            if (below(4) == 0) pass(below(200) * US_PER_MS);
+            if (below(12) == 0)
+                any_statement();
+            else if (below(12) == 0)
+                click(below(60), below(200));
+            else
+                press(any_code());
+            if (below(4) == 0)
+                pass(below(200) * US_PER_MS);
         }
     }
     for (int p = 0; pages_of_ring.pages[p] != NULL; p++) /* only programs have output */
@@ -139,7 +143,8 @@ static bool is_whole(struct rect panel) {
     const struct cell *last = &d.cells->cell[panel.row + panel.rows - 1][panel.col];
     for (int row = 1; row < panel.rows - 1; row++) {
         const struct cell *cell = &d.cells->cell[panel.row + row][panel.col];
-        if (cell->rune != U'│' || cell[panel.cols - 1].rune != U'│') return false;
+        if (cell->rune != U'│' || cell[panel.cols - 1].rune != U'│')
+            return false;
     }
     return top->rune == U'╭' && top[panel.cols - 1].rune == U'╮' && last->rune == U'╰' &&
            last[panel.cols - 1].rune == U'╯';
@@ -147,7 +152,8 @@ static bool is_whole(struct rect panel) {
 
 /* "♥ A ●●○": the votes have their sign and name before them, and no other label. */
 static bool has_its_sign(const struct cell *votes) {
-    while (votes[-1].rune == U'●' || votes[-1].rune == U'○') votes--;
+    while (votes[-1].rune == U'●' || votes[-1].rune == U'○')
+        votes--;
     const uint32_t sign = votes[-4].rune;
     return votes[-1].rune == ' ' && votes[-2].rune >= 'A' && votes[-2].rune <= 'J' &&
            votes[-3].rune == ' ' && (sign == U'◉' || sign == U'♥' || sign == U'✗');
@@ -183,13 +189,15 @@ TEST(tokens_travel_between_the_panels_and_never_over_one) {
         int seen = 0;
         open_ring(text_temp("nodes %d", nodes));
         for (size_t i = 0; i < 8 * 60; i++) {
-            if (i % 60 == 0) type(faults[i / 60]);
+            if (i % 60 == 0)
+                type(faults[i / 60]);
             pass(30 * US_PER_MS);
             draw_at(sizes[i % 3][0], sizes[i % 3][1]);
             const struct stage *stage = stage_now();
             seen += count_tokens();
             for (int node = 0; node < nodes; node++) {
-                if (d.view->state->node[node].live) assert_true(is_whole(stage->panel[node]));
+                if (d.view->state->node[node].live)
+                    assert_true(is_whole(stage->panel[node]));
             }
         }
         assert_true(seen > 100);
@@ -241,8 +249,10 @@ TEST(the_event_that_is_picked_stays_visible) {
     for (int row = 0; row < before.rows; row++) {
         for (int col = 0; col < before.cols; col++) {
             const uint32_t rune = before.cell[row][col].rune;
-            if (rune != U'✓' && rune != U'★') continue;
-            if (before.under[row][col].on != CLICK_EVENT) continue;
+            if (rune != U'✓' && rune != U'★')
+                continue;
+            if (before.under[row][col].on != CLICK_EVENT)
+                continue;
             press(CODE_END);
             draw_at(40, 100);
             click(row, col);
@@ -287,9 +297,12 @@ static const char *logged(void) {
         const struct view_line *line = view_log_at(view, back);
         const bool is_command = line->event.kind == EVENT_COMMAND;
         text_add(&out, " ");
-        if (is_command) command_print(&line->event.command, &out);
-        else text_add(&out, event_name(line->event.kind));
-        if (line->times > 5 && line->last_us > line->event.t_us + US_PER_S) text_add(&out, "*");
+        if (is_command)
+            command_print(&line->event.command, &out);
+        else
+            text_add(&out, event_name(line->event.kind));
+        if (line->times > 5 && line->last_us > line->event.t_us + US_PER_S)
+            text_add(&out, "*");
     }
     return bytes;
 }
@@ -323,7 +336,8 @@ TEST(the_active_list_is_logged_only_if_the_quorum_depends_on_it) {
 
 TEST(a_full_log_keeps_the_newest_lines) {
     open_ring("");
-    for (int i = 1; i <= VIEW_NOTABLE_MAX + 1; i++) type(text_temp(":note %d\n", i));
+    for (int i = 1; i <= VIEW_NOTABLE_MAX + 1; i++)
+        type(text_temp(":note %d\n", i));
     EXPECT_TEXT(logged(), text_temp(" note 2 note 3 [...] note %d", VIEW_NOTABLE_MAX + 1));
 }
 
@@ -366,9 +380,11 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
 
 /* Brought up to date, as before each frame. */
 static const struct view *second(void) {
-    while (!intake_second_world(&d)) continue;
+    while (!intake_second_world(&d))
+        continue;
     assert_non_null(d.second);
-    if (!d.playhead->past) assert_int_equal(d.second->session.now_us, d.now_us);
+    if (!d.playhead->past)
+        assert_int_equal(d.second->session.now_us, d.now_us);
     return second_view(d.second, d.now_us);
 }
 

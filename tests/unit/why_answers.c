@@ -50,7 +50,8 @@ static struct event event(const char *text) {
 
 static bool has(enum why_kind kind) {
     for (int i = 0; i < why.count; i++) {
-        if (why.line[i].kind == kind && why.line[i].text[0] != '\0') return true;
+        if (why.line[i].kind == kind && why.line[i].text[0] != '\0')
+            return true;
     }
     return false;
 }
@@ -64,7 +65,8 @@ static void fail_with_answer(const char *problem) {
 
 static void says(enum why_kind kind, const char *text) {
     for (int i = 0; i < why.count; i++) {
-        if (why.line[i].kind == kind && text_matches(why.line[i].text, text)) return;
+        if (why.line[i].kind == kind && text_matches(why.line[i].text, text))
+            return;
     }
     fail_with_answer(text_temp("no line `%s %s`", why_kind_info[kind].name, text));
 }
@@ -201,10 +203,12 @@ TEST(nor_is_a_promise_that_was_not_given) {
 TEST(every_reason_has_its_rule_and_its_conditions) {
     five(QUORUM_MAJORITY);
     for (enum reason reason = 0; reason < WHY_COUNT; reason++) {
-        if (reason == WHY_NONE || reason == WHY_CLOCK) continue;
+        if (reason == WHY_NONE || reason == WHY_CLOCK)
+            continue;
         const struct event skip = blank_event(EVENT_SKIP, B);
         struct event about = event("B sends candidacy to C");
-        if (reason != WHY_SILENCE) about.kind = EVENT_ROLE;
+        if (reason != WHY_SILENCE)
+            about.kind = EVENT_ROLE;
         about.why = reason;
         ask(&about, reason == WHY_SILENCE ? &skip : NULL, NULL);
         assert_true(has(WHY_IS_HELD) || has(WHY_IS_FAILED));
@@ -226,7 +230,8 @@ TEST(every_broken_rule_is_named_in_some_answer) {
                 named = named || has(WHY_IS_NOTE) || has(WHY_IS_BROKEN);
             }
         }
-        if (!named) fail_msg("no answer names %s", rule_table[rule].name);
+        if (!named)
+            fail_msg("no answer names %s", rule_table[rule].name);
     }
 }
 
@@ -240,7 +245,8 @@ static void check_answer(const struct event *about, const struct event *cause,
     assert_true(why.line[0].kind == WHY_IS_SAYS && why.count <= WHY_LINES_MAX);
     for (const struct why_line *line = why.line + 1; line < why.line + why.count; line++) {
         const bool is_condition = line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED;
-        if (line->text[0] == '\0') fail_with_answer("an empty line");
+        if (line->text[0] == '\0')
+            fail_with_answer("an empty line");
         if (is_condition && (!strstr(line->text, ": ") || strstr(line->text, " not free"))) {
             fail_with_answer("a condition says what is asked, without a negation; then the fact");
         }
@@ -249,7 +255,8 @@ static void check_answer(const struct event *about, const struct event *cause,
         }
     }
     const bool has_reasons = has(WHY_IS_HELD) || has(WHY_IS_FAILED) || has(WHY_IS_SO);
-    if (has(WHY_IS_RULE) && has(WHY_IS_SOURCE) && (has_reasons || is_strange)) return;
+    if (has(WHY_IS_RULE) && has(WHY_IS_SOURCE) && (has_reasons || is_strange))
+        return;
     fail_with_answer("the rule, the source or the reasons are missing");
 }
 
@@ -284,12 +291,14 @@ static void check_events_of(uint8_t node) {
         if (about.kind == EVENT_COMMAND) {
             about.command =
                 (struct command){ row % COMMAND_COUNT, .from = NODE_NONE, .to = NODE_NONE };
-        } else text_copy(about.detail, sizeof about.detail, "some words");
+        } else
+            text_copy(about.detail, sizeof about.detail, "some words");
         check_with_each_cause(&about);
 
         const bool is_message = about.kind >= EVENT_SEND && about.kind <= EVENT_SKIP;
         for (unsigned k = 0; k < MESSAGE_COUNT * 5; k++) {
-            if (!all && !is_message && (k + row) % 7 != 0) continue;
+            if (!all && !is_message && (k + row) % 7 != 0)
+                continue;
             about.message = k % MESSAGE_COUNT;
             about.origin = k / MESSAGE_COUNT;
             about.from = node == NODE_NONE ? A : node;
@@ -303,7 +312,8 @@ TEST(every_event_has_an_answer) {
     for (enum quorum_policy policy = 0; policy < QUORUM_COUNT; policy++) {
         five(policy);
         STORY(step, "10 A wins term 1 by ABCDE\n20 kill E\n20 E stops");
-        if (policy == QUORUM_ACTIVE) put_line("list 2 ABCD");
+        if (policy == QUORUM_ACTIVE)
+            put_line("list 2 ABCD");
         check_events_of(A);
         check_events_of(D);
         check_events_of(NODE_NONE);

@@ -47,7 +47,8 @@ static void show_story(struct text *out) {
     struct story story = view.story;
     story_time(&story, &ring, trace.now_us);
     for (int i = 0; i < story.count; i++) {
-        if (i > 0) text_add(out, "; ");
+        if (i > 0)
+            text_add(out, "; ");
         story_step_describe(&story.step[i], true, out);
     }
 }
@@ -68,11 +69,16 @@ static void step(const char *line, struct text *out) {
     } else if (take(&line, "beliefs")) {
         beliefs_explain(&ring, trace.now_us, &beliefs);
         text_addf(out, "(%s) %s", cases[beliefs.is], beliefs.says);
-    } else if (take(&line, "meaning")) text_add(out, beliefs.means);
-    else if (take(&line, "groups")) text_add(out, beliefs.groups);
-    else if (take(&line, "link")) beliefs_link(&ring, node_of(line), node_of(line + 2), out);
-    else if (take(&line, "story")) show_story(out);
-    else put_line(line);
+    } else if (take(&line, "meaning"))
+        text_add(out, beliefs.means);
+    else if (take(&line, "groups"))
+        text_add(out, beliefs.groups);
+    else if (take(&line, "link"))
+        beliefs_link(&ring, node_of(line), node_of(line + 2), out);
+    else if (take(&line, "story"))
+        show_story(out);
+    else
+        put_line(line);
 }
 
 TEST(without_a_quorum_the_summary_counts_the_votes_and_names_a_remedy) {
@@ -215,7 +221,8 @@ TEST(a_link_is_described_in_both_directions) {
 
 static void send_to_both(uint8_t from, const char *type) {
     for (uint8_t to = A; to <= C; to++) {
-        if (to == from) continue;
+        if (to == from)
+            continue;
         put_line(text_temp("%s sends to %s, type %s", node_name(from), node_name(to), type));
         put_line(text_temp("%s gets from %s, type %s", node_name(to), node_name(from), type));
     }

@@ -19,7 +19,8 @@ int64_t activity_next_us(const struct member *self, int64_t t_us) {
 
 int64_t activity_last_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
-    if (i < self->activity.count && self->activity.at[i].from_us < t_us) return t_us;
+    if (i < self->activity.count && self->activity.at[i].from_us < t_us)
+        return t_us;
     return i > 0 ? self->activity.at[i - 1].to_us : TIME_PAST;
 }
 
@@ -27,11 +28,17 @@ struct span activity_downtime(const struct member *self, const struct entry *sta
     enum { STARTUP_US = 15000000 }; /* it may log this long before its `start` line */
     const span_list *spans = &self->activity;
     struct span longest = span_at(start->at.from_us);
+
     for (size_t i = span_after(spans, start->at.from_us - STARTUP_US); i < spans->count; i++) {
-        if (spans->at[i].from_us > start->at.to_us) break;
-        if (i == 0) continue;
+        if (spans->at[i].from_us > start->at.to_us)
+            break;
+        if (i == 0)
+            continue;
+
         const struct span pause = { spans->at[i - 1].to_us, spans->at[i].from_us };
-        if (pause.to_us - pause.from_us >= longest.to_us - longest.from_us) longest = pause;
+        if (pause.to_us - pause.from_us >= longest.to_us - longest.from_us)
+            longest = pause;
     }
+
     return longest;
 }

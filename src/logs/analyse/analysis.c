@@ -41,15 +41,24 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
     struct tally tally[64], *end = tally;
     for (size_t i = 0; i < self->facts->log_count; i++) {
         const struct log *log = &self->facts->logs[i];
+
         for (size_t k = 0; k < log->fact_count; k++) {
             const struct log_rule *rule = log->facts[k].rule;
-            if ((rule->means & (MEANS_ROLE | leading)) == 0) continue;
+            if ((rule->means & (MEANS_ROLE | leading)) == 0)
+                continue;
+
             struct tally *t = tally;
-            while (t < end && t->system != rule->system) t++;
-            if (t == tally + COUNT_OF(tally)) continue;
-            if (t == end) *end++ = (struct tally){ .system = rule->system };
+            while (t < end && t->system != rule->system)
+                t++;
+            if (t == tally + COUNT_OF(tally))
+                continue;
+            if (t == end)
+                *end++ = (struct tally){ .system = rule->system };
+
             t->lines += log->facts[k].times;
-            if ((rule->means & leading) == 0 || t->log == log) continue;
+            if ((rule->means & leading) == 0 || t->log == log)
+                continue;
+
             t->log = log;
             t->logs++;
         }
@@ -57,11 +66,15 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
 
     const struct tally *best = NULL, *also = NULL;
     for (const struct tally *t = tally; t < end; t++) {
-        if ((wanted == NULL || text_equal(wanted, t->system->name)) && outweighs(t, best)) best = t;
+        if ((wanted == NULL || text_equal(wanted, t->system->name)) && outweighs(t, best))
+            best = t;
     }
+
     for (const struct tally *t = tally; t < end; t++) {
-        if (t != best && outweighs(t, also)) also = t;
+        if (t != best && outweighs(t, also))
+            also = t;
     }
+
     if (best == NULL && also != NULL)
         return err_describe(info, ERR_TRACE,
                             "no line is about an election of `%.40s`, but some are from %s", wanted,
@@ -71,6 +84,7 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
                             "no line (of %lu) is about an election of a known system; for rules of "
                             "your own see ringleader help logs",
                             (unsigned long)self->facts->lines);
+
     self->system = best->system;
     self->also = also != NULL && also->logs > 0 ? also->system : NULL;
     return ERR_NONE;
@@ -82,10 +96,12 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
     const struct facts *facts = analysis->facts;
     for (size_t i = 0; i < facts->log_count; i++) {
         const struct log *log = &facts->logs[i];
+
         for (size_t k = 0; k < log->fact_count; k++) {
             const struct fact *fact = &log->facts[k];
             const struct log_rule *rule = fact->rule;
-            if (rule->system != analysis->system) continue;
+            if (rule->system != analysis->system)
+                continue;
             if ((rule->means & MEANS(FOREIGN)) != 0)
                 return err_describe(
                     info, ERR_TRACE,
@@ -93,6 +109,7 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
                     "rules of your own see ringleader help logs",
                     log->path, (unsigned long)fact->line_no,
                     rule->words[0] != '\0' ? rule->words : "another system", rule->system->title);
+
             const struct entry entry = { fact->at,
                                          fact->last_us,
                                          fact,
@@ -101,14 +118,18 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
                                          fact->term,
                                          .member = NODE_NONE,
                                          .who = NODE_NONE };
-            if (!list_add(&analysis->entries, entry)) return ERR_NO_MEMORY;
+            if (!list_add(&analysis->entries, entry))
+                return ERR_NO_MEMORY;
+
             self->logs[i].count++;
         }
     }
+
     for (size_t i = 0, first = 0; i < facts->log_count; first += self->logs[i++].count) {
         self->logs[i].member = NODE_NONE;
         self->logs[i].entries = analysis->entries.at + first;
     }
+
     return ERR_NONE;
 }
 
@@ -121,35 +142,49 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     };
     LIST(struct group) groups = { 0 };
     const char *minor = self->system->minor;
+
     for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
         const char *name = e->fact->group;
-        if (name[0] == '\0') continue;
+        if (name[0] == '\0')
+            continue;
+
         size_t i = 0;
-        while (i < groups.count && groups.at[i].name != name) i++;
+        while (i < groups.count && groups.at[i].name != name)
+            i++;
         const bool major = minor[0] == '\0' || strstr(name, minor) == NULL;
         if (i == groups.count &&
             !list_add(&groups, (struct group){ name, major ? UINT32_MAX : 0 })) {
             free(groups.at);
             return ERR_NO_MEMORY;
         }
+
         groups.at[i].score += entry_means(e, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
     }
 
     const struct group *best = NULL;
     for (size_t i = 0; i < groups.count; i++) {
         struct group *group = &groups.at[i];
-        if (wanted != NULL && strstr(group->name, wanted) == NULL) continue;
-        if (wanted != NULL) group->score = UINT32_MAX - strlen(group->name);
-        if (best == NULL || group->score > best->score) best = group;
+        if (wanted != NULL && strstr(group->name, wanted) == NULL)
+            continue;
+        if (wanted != NULL)
+            group->score = UINT32_MAX - strlen(group->name);
+        if (best == NULL || group->score > best->score)
+            best = group;
     }
+
     const bool found = best != NULL;
     self->other_groups = (int)groups.count - found;
-    if (self->other_groups > 0) self->other_group = groups.at[best == groups.at].name;
-    if (found && self->other_groups > 0) self->group = best->name;
+    if (self->other_groups > 0)
+        self->other_group = groups.at[best == groups.at].name;
+    if (found && self->other_groups > 0)
+        self->group = best->name;
+
     free(groups.at);
-    if (wanted == NULL || found) return ERR_NONE;
+    if (wanted == NULL || found)
+        return ERR_NONE;
     if (self->other_groups == 0)
         return err_describe(info, ERR_TRACE, "--group: these logs contain only one election");
+
     return err_describe(info, ERR_TRACE,
                         "--group: no election has `%.40s` in its name; one is %.100s", wanted,
                         self->other_group);
@@ -172,17 +207,25 @@ static bool sort_entries(struct analysis *self) {
     struct entry *sorted = malloc(all * sizeof *sorted);
     const bool ok = order != NULL && moved != NULL && sorted != NULL;
     size_t count = 0;
+
     for (size_t i = 0; ok && i < all; i++) {
         const char *group = old[i].fact->group;
         const bool chosen = self->group[0] == '\0' || group[0] == '\0' || group == self->group;
-        if (old[i].member != NODE_NONE && chosen) order[count++] = &old[i];
+        if (old[i].member != NODE_NONE && chosen)
+            order[count++] = &old[i];
     }
-    if (ok) qsort(order, count, sizeof(const struct entry *), by_time);
-    for (size_t i = 0; i < count; i++) moved[order[i] - old] = &sorted[i];
+
+    if (ok)
+        qsort(order, count, sizeof(const struct entry *), by_time);
+    for (size_t i = 0; i < count; i++)
+        moved[order[i] - old] = &sorted[i];
+
     for (size_t i = 0; i < count; i++) {
         sorted[i] = *order[i];
-        if (order[i]->cause != NULL) sorted[i].cause = moved[order[i]->cause - old];
+        if (order[i]->cause != NULL)
+            sorted[i].cause = moved[order[i]->cause - old];
     }
+
     free(order);
     free(moved);
     free(old);
@@ -200,9 +243,11 @@ static void measure_watchers_timeout(struct analysis *self) {
     const struct entry *switched[NODES_MAX] = { NULL };
     uint8_t old[NODES_MAX] = { 0 };
     int64_t least_us = TIME_NEVER;
+
     for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
         const struct entry *last = switched[e->member];
-        if (!e->watcher) continue;
+        if (!e->watcher)
+            continue;
         if (entry_means(e, MEANS(NAMES))) {
             old[e->member] = last != NULL && last->who != e->who ? last->who : NODE_NONE;
             switched[e->member] = e;
@@ -212,7 +257,10 @@ static void measure_watchers_timeout(struct analysis *self) {
             old[e->member] = NODE_NONE;
         }
     }
-    if (least_us < 2 * TICK_US || least_us > 2 * self->timeout.to_us) return;
+
+    if (least_us < 2 * TICK_US || least_us > 2 * self->timeout.to_us)
+        return;
+
     self->timeout = (struct span){ least_us - TICK_US, least_us };
     self->timeout_from = TIMEOUT_MEASURED;
 }
@@ -220,16 +268,22 @@ static void measure_watchers_timeout(struct analysis *self) {
 /* In order of preference: given by the user, logged, measured, the system's default. */
 static void find_timeout(struct analysis *self, int64_t given_us) {
     self->timeout = (struct span){ self->system->timeout_least_us, self->system->timeout_most_us };
-    if (self->system->leading == LEADS_WATCHED) measure_watchers_timeout(self);
+    if (self->system->leading == LEADS_WATCHED)
+        measure_watchers_timeout(self);
     int64_t logged_us = 0, times = 1;
+
     for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
         const struct fact *fact = e->fact;
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
-        if (entry_means(e, MEANS(TIMES)) && fact->count > 0) times = time_min(fact->count, 1000);
+        if (entry_means(e, MEANS(TIMES)) && fact->count > 0)
+            times = time_min(fact->count, 1000);
         if (entry_means(e, MEANS(TIMEOUT)) && fact->long_us > 0)
             logged_us = time_min(fact->long_us, HOUR_US) * permille / 1000;
     }
-    if (given_us <= 0 && logged_us <= 0) return;
+
+    if (given_us <= 0 && logged_us <= 0)
+        return;
+
     self->timeout = span_at(given_us > 0 ? given_us : logged_us * times);
     self->timeout_from = given_us > 0 ? TIMEOUT_GIVEN : TIMEOUT_LOGGED;
 }
@@ -239,19 +293,28 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
 static enum err run_steps(struct analyzer *self, const struct analysis_options *options,
                           struct err_info *info) {
     struct analysis *analysis = self->analysis;
+
     /* the lists are walked with pointers, so even an empty one needs an address */
     if (self->logs == NULL || !list_grow(&analysis->tenures) || !list_grow(&analysis->gaps) ||
         !list_grow(&analysis->overlaps) || !list_grow(&analysis->absences))
         return ERR_NO_MEMORY;
+
     enum err err = make_entries(self, info);
-    if (err == ERR_NONE) err = choose_group(analysis, options->group, info);
-    if (err == ERR_NONE) err = members_find(self, info);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = choose_group(analysis, options->group, info);
+    if (err == ERR_NONE)
+        err = members_find(self, info);
+    if (err != ERR_NONE)
+        return err;
+
     clocks_align(self);
-    if (self->no_memory || !sort_entries(analysis)) return ERR_NO_MEMORY;
+    if (self->no_memory || !sort_entries(analysis))
+        return ERR_NO_MEMORY;
+
     find_timeout(analysis, options->timeout_us);
     tenures_find(self);
-    if (!self->no_memory) gaps_find(self);
+    if (!self->no_memory)
+        gaps_find(self);
     return self->no_memory ? ERR_NO_MEMORY : ERR_NONE;
 }
 
@@ -259,7 +322,9 @@ enum err analysis_open(struct analysis *self, const struct facts *facts,
                        const struct analysis_options *options, struct err_info *info) {
     *self = (struct analysis){ .facts = facts, .group = "" };
     enum err err = choose_system(self, options->system, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     struct analyzer analyzer = { self, .logs = calloc(facts->log_count, sizeof *analyzer.logs) };
     err = run_steps(&analyzer, options, info);
     free(analyzer.logs);
@@ -268,7 +333,8 @@ enum err analysis_open(struct analysis *self, const struct facts *facts,
 }
 
 void analysis_close(struct analysis *self) {
-    for (int i = 0; i < NODES_MAX; i++) free(self->member[i].activity.at);
+    for (int i = 0; i < NODES_MAX; i++)
+        free(self->member[i].activity.at);
     free(self->entries.at);
     free(self->tenures.at);
     free(self->gaps.at);
@@ -281,12 +347,14 @@ enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info) {
     const struct facts *facts = log_reader_facts(reader);
     *out = calloc(1, sizeof **out);
-    if (facts == NULL || *out == NULL) return ERR_NO_MEMORY;
+    if (facts == NULL || *out == NULL)
+        return ERR_NO_MEMORY;
     return analysis_open(*out, facts, options, info);
 }
 
 void analysis_free(struct analysis *self) {
-    if (self != NULL) analysis_close(self);
+    if (self != NULL)
+        analysis_close(self);
     free(self);
 }
 
@@ -298,7 +366,9 @@ static bool is_startup(const struct analysis *self, const struct tenure *tenure)
     bool started = false;
     if (e != self->entries.at || tenure->until.to_us - tenure->from.from_us > MOMENT_US)
         return false;
-    for (; e < tenure->began; e++) started |= entry_means(e, MEANS(START));
+
+    for (; e < tenure->began; e++)
+        started |= entry_means(e, MEANS(START));
     return started && (tenure->ending == ENDING_GAVE_WAY || tenure->ending == ENDING_RESIGNED);
 }
 
@@ -306,10 +376,14 @@ int64_t analysis_incident_us(const struct analysis *self) {
     int64_t t_us = TIME_NEVER;
     for (size_t i = 0; i < self->tenures.count; i++) {
         const struct tenure *tenure = &self->tenures.at[i];
-        if (tenure->began != NULL && is_startup(self, tenure)) continue;
-        if (tenure->isolated.to_us != 0) t_us = time_min(t_us, span_middle(tenure->isolated));
-        if (tenure->ending != ENDING_NONE) t_us = time_min(t_us, span_middle(tenure->until));
+        if (tenure->began != NULL && is_startup(self, tenure))
+            continue;
+        if (tenure->isolated.to_us != 0)
+            t_us = time_min(t_us, span_middle(tenure->isolated));
+        if (tenure->ending != ENDING_NONE)
+            t_us = time_min(t_us, span_middle(tenure->until));
     }
+
     return t_us;
 }
 
@@ -321,7 +395,9 @@ bool analysis_assumes_clocks(const struct analysis *self) {
         assumes |= a != b && a->has_log && b->has_log &&
                    time_max(clocks_error_us(a), clocks_error_us(b)) == TIME_NEVER;
     }
-    for (size_t i = 0; i < self->gaps.count; i++) assumes |= self->gaps.at[i].length.assumed;
+
+    for (size_t i = 0; i < self->gaps.count; i++)
+        assumes |= self->gaps.at[i].length.assumed;
     for (size_t i = 0; i < self->overlaps.count; i++)
         assumes |= self->overlaps.at[i].length.assumed;
     return assumes;
@@ -331,7 +407,9 @@ uint64_t analysis_lines(const struct analysis *self) {
     uint64_t lines = 0;
     for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
         const bool message = e->fact->rule->sends[0] != '\0' || e->fact->rule->receives[0] != '\0';
-        if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER)))) lines += e->fact->times;
+        if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER))))
+            lines += e->fact->times;
     }
+
     return lines;
 }

@@ -79,18 +79,24 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
     point.from = point.arrives ? entry->who : entry->member;
     point.to = point.arrives ? entry->member : entry->who;
     point.entry = entry;
-    if (point.from != NODE_NONE && !analysis->member[point.from].has_log) return;
+    if (point.from != NODE_NONE && !analysis->member[point.from].has_log)
+        return;
     if (key[0] != '\0') { /* the hash of a {key} (FNV-1a) serves as a term */
         uint32_t hash = UINT32_C(2166136261);
-        for (const char *c = key; *c != '\0'; c++) hash = (hash ^ (uint8_t)*c) * UINT32_C(16777619);
+        for (const char *c = key; *c != '\0'; c++)
+            hash = (hash ^ (uint8_t)*c) * UINT32_C(16777619);
         point.term = hash / 2;
     }
+
     if (point.from == point.to) { /* what it receives from itself it has broadcast */
-        if (!entry->watcher) point.entry = broadcast;
-        if (!point.arrives || point.entry == NULL || (!entry->watcher && key[0] == '\0')) return;
+        if (!entry->watcher)
+            point.entry = broadcast;
+        if (!point.arrives || point.entry == NULL || (!entry->watcher && key[0] == '\0'))
+            return;
         point.to = NODE_NONE;
         point.arrives = false;
     }
+
     point.t_us = point.entry->at.from_us;
     self->analyzer->no_memory |= !list_add(&self->endpoints, point);
 }
@@ -99,23 +105,33 @@ static void find_endpoints(struct aligner *self) {
     struct entry *named = NULL, *sent = NULL; /* this log's last leader, its last broadcast */
     for (struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
         const char *sends = e->fact->rule->sends, *receives = e->fact->rule->receives;
-        if (e->member == NODE_NONE) continue;
-        if (named != NULL && (named->log != e->log || entry_means(e, MEANS(START)))) named = NULL;
-        if (sent != NULL && sent->log != e->log) sent = NULL;
-        if (sends[0] != '\0' && e->who == NODE_NONE) sent = e;
-        if (sends[0] != '\0') add_endpoint(self, e, sent, (struct endpoint){ .kind = sends });
+        if (e->member == NODE_NONE)
+            continue;
+        if (named != NULL && (named->log != e->log || entry_means(e, MEANS(START))))
+            named = NULL;
+        if (sent != NULL && sent->log != e->log)
+            sent = NULL;
+        if (sends[0] != '\0' && e->who == NODE_NONE)
+            sent = e;
+        if (sends[0] != '\0')
+            add_endpoint(self, e, sent, (struct endpoint){ .kind = sends });
         if (receives[0] != '\0')
             add_endpoint(self, e, sent, (struct endpoint){ receives, .arrives = true });
+
         if (entry_means(e, MEANS(LEADER))) {
             add_endpoint(self, e, sent, (struct endpoint){ .kind = leader_news });
             named = e;
         }
-        if (!entry_means(e, MEANS(FOLLOWS) | MEANS(NAMES)) || e->who == NODE_NONE) continue;
+
+        if (!entry_means(e, MEANS(FOLLOWS) | MEANS(NAMES)) || e->who == NODE_NONE)
+            continue;
+
         const struct endpoint news = { leader_news, .arrives = true, .first = named == NULL };
         const bool repeats =
             named != NULL && named->who == e->who && named->fact->group == e->fact->group;
         if (e->who != e->member && (e->term != FACT_NO_TERM || !repeats))
             add_endpoint(self, e, sent, news);
+
         named = e;
     }
 }
@@ -127,7 +143,9 @@ static void add_pair(struct aligner *self, const struct endpoint *cause,
         effect->entry->at.to_us - cause->t_us + (vague ? NOTICED_EARLY_US : LOGGED_LATE_US);
     self->analyzer->no_memory |=
         !list_add(&self->pairs, (struct pair){ cause->entry, effect->entry, most_us, 0 });
-    if (effect->kind == leader_news) return;
+    if (effect->kind == leader_news)
+        return;
+
     effect->entry->cause = cause->entry;
     effect->entry->who = cause->from;
 }
@@ -144,8 +162,10 @@ static int by_time(const struct endpoint *a, const struct endpoint *b) {
 /* Within a term, causes come before effects. */
 static int by_term(const void *left, const void *right) {
     const struct endpoint *a = left, *b = right;
-    if (by_topic(a, b) != 0) return by_topic(a, b);
-    if (a->term != b->term) return compare(a->term, b->term);
+    if (by_topic(a, b) != 0)
+        return by_topic(a, b);
+    if (a->term != b->term)
+        return compare(a->term, b->term);
     return a->arrives != b->arrives ? compare(a->arrives, b->arrives) : by_time(a, b);
 }
 
@@ -154,12 +174,18 @@ static const struct endpoint *cause_in_term(const struct endpoint *causes,
                                             const struct endpoint *effect) {
     const struct endpoint *found = NULL;
     for (const struct endpoint *c = causes; !c->arrives && c - causes < 4 * SAMPLE; c++) {
-        if (c->from == effect->to || (c->to != NODE_NONE && c->to != effect->to)) continue;
-        if (c->from == effect->from) return c;
-        if (effect->from != NODE_NONE || effect->entry->fact->who[0] != '\0') continue;
-        if (found != NULL && found->from != c->from) return NULL;
-        if (found == NULL) found = c;
+        if (c->from == effect->to || (c->to != NODE_NONE && c->to != effect->to))
+            continue;
+        if (c->from == effect->from)
+            return c;
+        if (effect->from != NODE_NONE || effect->entry->fact->who[0] != '\0')
+            continue;
+        if (found != NULL && found->from != c->from)
+            return NULL;
+        if (found == NULL)
+            found = c;
     }
+
     return found;
 }
 
@@ -180,7 +206,8 @@ struct traffic {
 
 /* A sender's broadcasts come before their arrivals. */
 static int by_route(const struct endpoint *a, const struct endpoint *b) {
-    if (by_topic(a, b) != 0) return by_topic(a, b);
+    if (by_topic(a, b) != 0)
+        return by_topic(a, b);
     return a->from != b->from ? compare(a->from, b->from) : compare(b->to, a->to);
 }
 
@@ -196,7 +223,9 @@ static const struct endpoint *cause_before(const struct route *route, size_t eff
     const size_t count =
         list_count_before(route->causes, route->cause_count, sizeof(struct endpoint),
                           offsetof(struct endpoint, t_us), at.to_us - shift_us + JITTER_US + 1);
-    if (count == 0) return NULL;
+    if (count == 0)
+        return NULL;
+
     const struct endpoint *cause = &route->causes[count - 1];
     return at.from_us - shift_us - cause->entry->at.to_us <= within_us ? cause : NULL;
 }
@@ -206,12 +235,15 @@ static int count_fits(const struct traffic *traffic, int64_t ahead_us, int64_t w
     int count = 0;
     for (const struct route *r = traffic->route; r < traffic->route + traffic->count; r++) {
         const struct endpoint *counted = NULL;
+
         for (size_t i = 0; i < r->effect_count && i < 8 * SAMPLE; i++) {
             const struct endpoint *cause = cause_before(r, i, ahead_us, within_us);
             count += cause != NULL && cause != counted;
-            if (cause != NULL) counted = cause;
+            if (cause != NULL)
+                counted = cause;
         }
     }
+
     return count;
 }
 
@@ -224,25 +256,34 @@ static int64_t likely_offset_us(const struct traffic *traffic) {
     for (const struct route *r = traffic->route; r < end; r++) {
         for (size_t i = 0; i < r->effect_count && i < 8 * SAMPLE; i++) {
             const bool news = r->effects[i].kind == leader_news && !r->effects[i].first;
-            if (news && cause_before(r, i, 0, TIME_NEVER) == NULL) single_us = 60 * US_PER_S;
+            if (news && cause_before(r, i, 0, TIME_NEVER) == NULL)
+                single_us = 60 * US_PER_S;
         }
     }
+
     int best = count_fits(traffic, 0, SLOW_US);
     bool unique = true;
     for (const struct route *r = traffic->route; r < end; r++) {
         for (size_t i = 0; i < SAMPLE * SAMPLE; i++) {
-            if (i / SAMPLE >= r->cause_count || i % SAMPLE >= r->effect_count) continue;
+            if (i / SAMPLE >= r->cause_count || i % SAMPLE >= r->effect_count)
+                continue;
+
             const int64_t apart_us = r->effects[i % SAMPLE].t_us - r->causes[i / SAMPLE].t_us;
             const int64_t ahead_us = r->sign * apart_us;
-            if (llabs(apart_us) >= 15 * HOUR_US) continue;
+            if (llabs(apart_us) >= 15 * HOUR_US)
+                continue;
+
             const int fits = count_fits(traffic, ahead_us, 2 * JITTER_US);
             if (fits < best || fits == 0 || (fits == 1 && (apart_us > 0 || -apart_us > single_us)))
                 continue;
+
             unique = fits > best || (unique && llabs(ahead_us - best_us) <= US_PER_S);
-            if (fits > best) best_us = ahead_us;
+            if (fits > best)
+                best_us = ahead_us;
             best = fits;
         }
     }
+
     return unique ? best_us : 0;
 }
 
@@ -253,7 +294,8 @@ static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t term
     size_t count, cause_count = 0;
     for (const struct endpoint *p = self->endpoints.at; p < end && traffic.count < SAMPLE;
          p += count) {
-        for (count = 1; p + count < end && by_route(p, p + count) == 0;) count++;
+        for (count = 1; p + count < end && by_route(p, p + count) == 0;)
+            count++;
         if (!p->arrives) {
             causes = p;
             cause_count = count;
@@ -272,41 +314,53 @@ static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t term
         if (p->cause->member == b && p->effect->member == a)
             behind_us = time_min(behind_us, p->most_us);
     }
+
     if (ahead_us == UNBOUNDED)
         ahead_us = behind_us != UNBOUNDED ? -behind_us : likely_offset_us(&traffic);
     for (const struct route *r = traffic.route; r < traffic.route + traffic.count; r++) {
         for (size_t i = 0; i < r->effect_count; i++) {
             const struct endpoint *cause = cause_before(r, i, ahead_us, SLOW_US);
-            if (cause != NULL) add_pair(self, cause, &r->effects[i]);
+            if (cause != NULL)
+                add_pair(self, cause, &r->effects[i]);
         }
     }
 }
 
 static void find_pairs(struct aligner *self) {
     find_endpoints(self);
-    if (self->endpoints.count == 0) return;
+    if (self->endpoints.count == 0)
+        return;
+
     qsort(self->endpoints.at, self->endpoints.count, sizeof(struct endpoint), by_term);
     const struct endpoint *causes = self->endpoints.at;
     for (size_t i = 0; i < self->endpoints.count; i++) {
         const struct endpoint *point = &self->endpoints.at[i];
-        if (by_topic(causes, point) != 0 || causes->term != point->term) causes = point;
-        if (!point->arrives || point->term == FACT_NO_TERM) continue;
+        if (by_topic(causes, point) != 0 || causes->term != point->term)
+            causes = point;
+        if (!point->arrives || point->term == FACT_NO_TERM)
+            continue;
+
         const struct endpoint *cause = cause_in_term(causes, point);
-        if (cause != NULL) add_pair(self, cause, point);
+        if (cause != NULL)
+            add_pair(self, cause, point);
     }
 
     /* what has no term is paired by timing */
     const size_t term_pairs = self->pairs.count;
     size_t kept = 0;
+
     for (size_t i = 0; i < self->endpoints.count; i++) {
         const struct endpoint *point = &self->endpoints.at[i];
         const bool unpaired = point->term == FACT_NO_TERM && point->from != NODE_NONE;
-        if (point->arrives ? unpaired : point->to == NODE_NONE) self->endpoints.at[kept++] = *point;
+        if (point->arrives ? unpaired : point->to == NODE_NONE)
+            self->endpoints.at[kept++] = *point;
     }
+
     self->endpoints.count = kept;
     qsort(self->endpoints.at, kept, sizeof(struct endpoint), by_route_and_time);
     for (uint8_t b = 0; b < self->analysis->members; b++) {
-        for (uint8_t a = 0; a < b; a++) pair_members(self, a, b, term_pairs);
+        for (uint8_t a = 0; a < b; a++)
+            pair_members(self, a, b, term_pairs);
     }
 }
 
@@ -315,14 +369,18 @@ static void find_pairs(struct aligner *self) {
 /* Adds that b's clock is at most this far ahead of a's.  False: that is a contradiction. */
 static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t most_us) {
     int64_t(*most)[NODES_MAX] = period->most_us;
-    if (most_us >= most[a][b]) return true;
-    if (most[b][a] != UNBOUNDED && most[b][a] + most_us < 0) return false;
+    if (most_us >= most[a][b])
+        return true;
+    if (most[b][a] != UNBOUNDED && most[b][a] + most_us < 0)
+        return false;
+
     for (int x = 0; x < NODES_MAX; x++) {
         for (int y = 0; y < NODES_MAX && most[x][a] != UNBOUNDED; y++) {
             if (most[b][y] != UNBOUNDED)
                 most[x][y] = time_min(most[x][y], most[x][a] + most_us + most[b][y]);
         }
     }
+
     return true;
 }
 
@@ -349,6 +407,7 @@ static const struct entry *next_term(const struct analysis *analysis, uint8_t me
             (last == NULL || e->term > last->term))
             return e;
     }
+
     return NULL;
 }
 
@@ -364,15 +423,24 @@ static void bound_by_terms(const struct analysis *analysis, struct clock_period 
     int64_t apart_us[64];
     size_t count = 0, near = 0;
     const struct entry *x = next_term(analysis, a, NULL), *y = next_term(analysis, b, NULL);
+
     while (x != NULL && y != NULL && count < COUNT_OF(apart_us)) {
-        if (x->term == y->term) apart_us[count++] = y->at.from_us - x->at.from_us;
-        if (x->term <= y->term) x = next_term(analysis, a, x);
-        else y = next_term(analysis, b, y);
+        if (x->term == y->term)
+            apart_us[count++] = y->at.from_us - x->at.from_us;
+        if (x->term <= y->term)
+            x = next_term(analysis, a, x);
+        else
+            y = next_term(analysis, b, y);
     }
+
     qsort(apart_us, count, sizeof *apart_us, by_first_time);
-    for (size_t i = 0; i < count; i++) near += llabs(apart_us[i] - apart_us[count / 2]) <= news_us;
+    for (size_t i = 0; i < count; i++)
+        near += llabs(apart_us[i] - apart_us[count / 2]) <= news_us;
+
     /* one of them may have been cut off: a single term does not prove that their clocks differ */
-    if (2 * near <= count || (near == 1 && llabs(apart_us[0]) > news_us)) return;
+    if (2 * near <= count || (near == 1 && llabs(apart_us[0]) > news_us))
+        return;
+
     (void)add_bound(period, a, b, apart_us[count / 2] + news_us);
     (void)add_bound(period, b, a, news_us - apart_us[count / 2]);
 }
@@ -390,20 +458,24 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
     struct pair *end = self->pairs.at + self->pairs.count;
     int64_t ahead_us[NODES_MAX] = { 0 };
     struct node_set placed = set_of(suspect == 0 ? 1 : 0);
+
     for (uint8_t round = 1; round < self->clocks; round++) {
         const struct node_set before = placed;
         for (const struct pair *p = self->pairs.at; p < end; p++) {
             const uint8_t a = p->cause->member, b = p->effect->member;
-            if (a == suspect || b == suspect || !set_has(before, a) || set_has(before, b)) continue;
+            if (a == suspect || b == suspect || !set_has(before, a) || set_has(before, b))
+                continue;
             if (!set_has(placed, b) || ahead_us[a] + p->most_us < ahead_us[b])
                 ahead_us[b] = ahead_us[a] + p->most_us;
             placed = set_with(placed, b);
         }
     }
+
     for (struct pair *p = self->pairs.at; p < end; p++) {
         const struct entry *by = p->effect->member == suspect ? p->cause : p->effect;
         p->t_us = by->at.from_us - ahead_us[by->member];
     }
+
     qsort(self->pairs.at, self->pairs.count, sizeof(struct pair), pairs_by_time);
 }
 
@@ -412,16 +484,23 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
 static int64_t period_start_us(const struct aligner *self, uint8_t member, const struct pair *first,
                                int64_t last_us) {
     const struct pair *p = first, *end = self->pairs.at + self->pairs.count;
-    while (p < end && p->cause->member != member && p->effect->member != member) p++;
-    if (p == end) return TIME_NEVER;
+    while (p < end && p->cause->member != member && p->effect->member != member)
+        p++;
+    if (p == end)
+        return TIME_NEVER;
+
     const int64_t next_us = (p->effect->member == member ? p->effect : p->cause)->at.from_us;
     const span_list *lines = &self->lines[member];
     struct span longest = span_at(next_us);
+
     for (size_t i = 1; i < lines->count; i++) {
         const struct span pause = { lines->at[i - 1].to_us, lines->at[i].from_us };
-        if (pause.from_us < last_us || pause.to_us > next_us) continue;
-        if (pause.to_us - pause.from_us > longest.to_us - longest.from_us) longest = pause;
+        if (pause.from_us < last_us || pause.to_us > next_us)
+            continue;
+        if (pause.to_us - pause.from_us > longest.to_us - longest.from_us)
+            longest = pause;
     }
+
     return time_max(span_middle(longest), last_us);
 }
 
@@ -432,18 +511,24 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
     struct analyzer *analyzer = self->analyzer;
     struct clock_period empty = { 0 };
     int64_t last_us[NODES_MAX];
+
     for (int a = 0; a < NODES_MAX; a++) {
         empty.own_us[a] = last_us[a] = TIME_PAST;
-        for (int b = 0; b < NODES_MAX; b++) empty.most_us[a][b] = a == b ? 0 : UNBOUNDED;
+        for (int b = 0; b < NODES_MAX; b++)
+            empty.most_us[a][b] = a == b ? 0 : UNBOUNDED;
     }
+
     analyzer->periods.count = 0;
     analyzer->no_memory |= !list_add(&analyzer->periods, empty);
-    if (analyzer->no_memory || self->pairs.count == 0) return 1;
+    if (analyzer->no_memory || self->pairs.count == 0)
+        return 1;
 
     sort_pairs(self, suspect);
     const struct pair *all_end = self->pairs.at + self->pairs.count;
     for (const struct pair *first = self->pairs.at, *end; first < all_end; first = end) {
-        for (end = first + 1; end < all_end && end->t_us - end[-1].t_us < ELECTION_US;) end++;
+        for (end = first + 1; end < all_end && end->t_us - end[-1].t_us < ELECTION_US;)
+            end++;
+
         struct clock_period *period = &analyzer->periods.at[analyzer->periods.count - 1];
         struct clock_period next = *period;
         if (add_bounds(&next, first, end) || first == self->pairs.at ||
@@ -457,11 +542,13 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
                     time_max(period_start_us(self, i, first, last_us[i]), period->own_us[i]);
             analyzer->no_memory |= !list_add(&analyzer->periods, next);
         }
+
         for (const struct pair *p = first; p < end; p++) {
             last_us[p->cause->member] = time_max(last_us[p->cause->member], p->cause->at.to_us);
             last_us[p->effect->member] = time_max(last_us[p->effect->member], p->effect->at.to_us);
         }
     }
+
     return analyzer->periods.count;
 }
 
@@ -476,32 +563,44 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
         for (uint8_t b = 0; b < count; b++) {
             const struct span bounds = bounds_of(period, a, b);
             const int64_t apart_us = ahead_us[b] - ahead_us[a];
-            if (bounds.from_us == TIME_PAST && bounds.to_us == UNBOUNDED) continue;
+            if (bounds.from_us == TIME_PAST && bounds.to_us == UNBOUNDED)
+                continue;
             score[b] += bounds.from_us <= apart_us && apart_us <= bounds.to_us ? 2 : 1;
         }
     }
+
     struct node_set settled = SET_EMPTY;
     uint8_t first = 0;
     for (uint8_t round = 0; round < count; round++) {
         uint8_t next = NODE_NONE;
         struct span range = { TIME_PAST, UNBOUNDED };
+
         for (uint8_t i = 0; i < count; i++) {
-            if (!set_has(settled, i) && (next == NODE_NONE || score[i] > score[next])) next = i;
+            if (!set_has(settled, i) && (next == NODE_NONE || score[i] > score[next]))
+                next = i;
         }
+
         for (uint8_t i = 0; i < count; i++) {
-            if (!set_has(settled, i)) continue;
+            if (!set_has(settled, i))
+                continue;
+
             const struct span bounds = bounds_of(period, i, next);
             if (bounds.from_us != TIME_PAST)
                 range.from_us = time_max(range.from_us, ahead_us[i] + bounds.from_us);
             if (bounds.to_us != UNBOUNDED)
                 range.to_us = time_min(range.to_us, ahead_us[i] + bounds.to_us);
         }
+
         const int64_t nearest_us = time_max(range.from_us, time_min(range.to_us, ahead_us[next]));
         const bool narrow = time_minus(range.to_us, range.from_us) <= VAGUE_US;
-        if (nearest_us != ahead_us[next]) ahead_us[next] = narrow ? span_middle(range) : nearest_us;
-        if (round == 0) first = next;
+        if (nearest_us != ahead_us[next])
+            ahead_us[next] = narrow ? span_middle(range) : nearest_us;
+        if (round == 0)
+            first = next;
+
         settled = set_with(settled, next);
     }
+
     return first;
 }
 
@@ -510,12 +609,14 @@ static void find_offsets(struct aligner *self) {
     struct analysis *analysis = self->analysis;
     struct clock_period *first = self->analyzer->periods.at;
     struct clock_period *last = first + self->analyzer->periods.count - 1;
+
     for (uint8_t a = 0; a < self->clocks && analysis->system->news_us > 0 && last == first; a++) {
         for (uint8_t b = 0; b < a; b++) {
             if (last->most_us[a][b] == UNBOUNDED || last->most_us[b][a] == UNBOUNDED)
                 bound_by_terms(analysis, last, b, a);
         }
     }
+
     analysis->reference = settle_offsets(last, self->clocks);
     for (struct clock_period *p = last; p > first; p--) {
         memcpy(p[-1].ahead_us, p->ahead_us, sizeof p->ahead_us);
@@ -527,14 +628,18 @@ static void find_offsets(struct aligner *self) {
                 p->from_us = time_min(p->from_us, time_minus(p->own_us[i], ahead_us));
         }
     }
+
     for (uint8_t i = 0; i < analysis->members; i++) {
         struct member *member = &analysis->member[i];
         member->ahead_us = last->ahead_us[i];
         member->ahead = bounds_of(last, analysis->reference, i);
-        if (member->jump_us != 0) member->jumped_us -= member->ahead_us;
+        if (member->jump_us != 0)
+            member->jumped_us -= member->ahead_us;
+
         for (const struct clock_period *p = first + 1; p <= last; p++) {
             const int64_t jump_us = p->ahead_us[i] - p[-1].ahead_us[i];
-            if (llabs(jump_us) <= llabs(member->jump_us)) continue;
+            if (llabs(jump_us) <= llabs(member->jump_us))
+                continue;
             member->jump_us = jump_us;
             member->jumped_us = p->from_us;
         }
@@ -565,19 +670,24 @@ static void undo_steps_back(struct analyzer *self) {
         const int64_t began_us = facts->logs[i].spans[0].from_us;
         struct log_info *info = &self->logs[i];
         int64_t step_us = step_back_us(self, i);
-        if (step_us == 0) continue;
+        if (step_us == 0)
+            continue;
+
         for (size_t k = 1; k < facts->log_count; k++) { /* a busier log shows more of the step */
             if (self->logs[k].member == info->member && self->logs[k].watcher != info->watcher &&
                 llabs(facts->logs[k].spans[0].from_us - began_us) < step_back_us(self, k))
                 step_us = time_max(step_us, step_back_us(self, k));
         }
-        if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US) step_us = HOUR_US; /* end of DST */
+
+        if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US)
+            step_us = HOUR_US; /* end of DST */
         info[-1].back_us = info->back_us + step_us;
         struct member *member = &self->analysis->member[info->member];
         if (step_us > -member->jump_us) {
             member->jump_us = -step_us;
             member->jumped_us = began_us - info->back_us;
         }
+
         for (size_t k = 0; k < info[-1].count; k++)
             shift_entry(&info[-1].entries[k], info[-1].back_us);
     }
@@ -585,13 +695,18 @@ static void undo_steps_back(struct analyzer *self) {
 
 /* Sorts them and joins those that overlap. */
 static void merge_spans(span_list *spans) {
-    if (spans->count == 0) return;
+    if (spans->count == 0)
+        return;
+
     qsort(spans->at, spans->count, sizeof *spans->at, by_first_time);
     struct span *last = spans->at;
     for (size_t i = 1; i < spans->count; i++) {
-        if (spans->at[i].from_us > last->to_us) *++last = spans->at[i];
-        else last->to_us = time_max(last->to_us, spans->at[i].to_us);
+        if (spans->at[i].from_us > last->to_us)
+            *++last = spans->at[i];
+        else
+            last->to_us = time_max(last->to_us, spans->at[i].to_us);
     }
+
     spans->count = (size_t)(last - spans->at) + 1;
 }
 
@@ -603,7 +718,8 @@ static void add_activity(struct aligner *self, uint8_t node, struct span span, b
     struct member *member = &self->analysis->member[node];
     widen(&member->logs, span);
     self->analyzer->no_memory |= !list_add(&self->lines[node], span);
-    if (!watcher) self->analyzer->no_memory |= !list_add(&member->activity, span);
+    if (!watcher)
+        self->analyzer->no_memory |= !list_add(&member->activity, span);
 }
 
 static void find_activity(struct aligner *self, const struct log *log,
@@ -611,24 +727,29 @@ static void find_activity(struct aligner *self, const struct log *log,
     const struct entry *e = info->entries, *end = e + info->count;
     for (; info->member == NODE_NONE && e < end; e++) { /* a mixed log */
         const struct span span = { e->at.from_us, time_max(e->at.to_us, e->last_us) };
-        if (e->member != NODE_NONE) add_activity(self, e->member, span, e->watcher);
+        if (e->member != NODE_NONE)
+            add_activity(self, e->member, span, e->watcher);
     }
+
     for (size_t i = 0; i < log->span_count && info->member != NODE_NONE; i++) {
         const struct span span = { log->spans[i].from_us - info->back_us,
                                    log->spans[i].to_us - info->back_us };
+
         /* a member and its watcher may share a log: a span may have only the watcher's facts */
         bool watcher = false, own = false;
         for (; e < end && e->at.from_us <= span.to_us; e++) {
             watcher |= e->watcher;
             own |= !e->watcher;
         }
+
         add_activity(self, info->member, span, info->watcher || (watcher && !own));
     }
 }
 
 static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t own_us) {
     size_t i = self->periods.count - 1;
-    while (i > 0 && self->periods.at[i].own_us[member] > own_us) i--;
+    while (i > 0 && self->periods.at[i].own_us[member] > own_us)
+        i--;
     return self->periods.at[i].ahead_us[member];
 }
 
@@ -640,12 +761,16 @@ static void correct_span(const struct analyzer *self, uint8_t member, struct spa
 static void correct_times(struct analyzer *self, uint8_t clocks) {
     struct analysis *analysis = self->analysis;
     for (struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (e->member != NODE_NONE) shift_entry(e, offset_at(self, e->member, e->at.from_us));
-        if (e->member != analysis->reference) continue;
+        if (e->member != NODE_NONE)
+            shift_entry(e, offset_at(self, e->member, e->at.from_us));
+        if (e->member != analysis->reference)
+            continue;
+
         analysis->zoned = e->log->zoned;
         analysis->zone_s = e->log->zone_s;
         analysis->dated = e->log->dated;
     }
+
     analysis->logs = (struct span){ TIME_NEVER, TIME_PAST };
     for (uint8_t i = 0; i < clocks; i++) {
         struct member *member = &analysis->member[i];
@@ -665,45 +790,58 @@ void clocks_align(struct analyzer *analyzer) {
     undo_steps_back(analyzer);
     for (size_t i = 0; i < analysis->facts->log_count; i++)
         find_activity(&self, &analysis->facts->logs[i], &analyzer->logs[i]);
-    for (uint8_t i = 0; i < self.clocks; i++) merge_spans(&self.lines[i]);
+    for (uint8_t i = 0; i < self.clocks; i++)
+        merge_spans(&self.lines[i]);
+
     find_pairs(&self);
 
     /* there are fewest periods when the clock that jumped is not used to sort the pairs */
     uint8_t jumped = NODE_NONE;
     size_t fewest = find_periods(&self, NODE_NONE);
     const bool any_jump = fewest > 1;
+
     for (uint8_t suspect = 0; any_jump && suspect < self.clocks; suspect++) {
         const size_t count = find_periods(&self, suspect);
-        if (count >= fewest) continue;
+        if (count >= fewest)
+            continue;
         fewest = count;
         jumped = suspect;
     }
-    if (any_jump) (void)find_periods(&self, jumped);
+
+    if (any_jump)
+        (void)find_periods(&self, jumped);
     if (!analyzer->no_memory) {
         find_offsets(&self);
         correct_times(analyzer, self.clocks);
     }
+
     free(self.endpoints.at);
     free(self.pairs.at);
-    for (int i = 0; i < NODES_MAX; i++) free(self.lines[i].at);
+    for (int i = 0; i < NODES_MAX; i++)
+        free(self.lines[i].at);
 }
 
 struct span clocks_convert(const struct analyzer *self, struct span span, uint8_t from, uint8_t to,
                            bool *assumed) {
-    if (from == to) return span;
+    if (from == to)
+        return span;
+
     const struct clock_period *period = &self->periods.at[self->periods.count - 1];
-    while (period > self->periods.at && period->from_us > span.to_us) period--;
+    while (period > self->periods.at && period->from_us > span.to_us)
+        period--;
     const struct span bounds = bounds_of(period, from, to);
     if (time_minus(bounds.to_us, bounds.from_us) > VAGUE_US) {
         *assumed = true;
         return span;
     }
+
     const int64_t applied_us = period->ahead_us[to] - period->ahead_us[from];
     return (struct span){ time_plus(span.from_us, bounds.from_us - applied_us),
                           time_plus(span.to_us, bounds.to_us - applied_us) };
 }
 
 int64_t clocks_error_us(const struct member *self) {
-    if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER) return TIME_NEVER;
+    if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER)
+        return TIME_NEVER;
     return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);
 }

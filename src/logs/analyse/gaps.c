@@ -41,8 +41,10 @@ static struct duration_range time_between(const struct analyzer *self, struct sp
 /* ---- no leader ------------------------------------------------------------------------------- */
 
 static void add_gap(struct analyzer *self, struct gap gap) {
-    if (gap.length.most_us < NOTICEABLE_US) return;
-    if (gap.one_side || gap.unsure) gap.length.least_us = 0;
+    if (gap.length.most_us < NOTICEABLE_US)
+        return;
+    if (gap.one_side || gap.unsure)
+        gap.length.least_us = 0;
     self->no_memory |= !list_add(&self->analysis->gaps, gap);
 }
 
@@ -52,13 +54,16 @@ static int count_leaderless(const struct analysis *analysis, const struct gap *g
     const uint32_t trouble = MEANS_CAMPAIGN | MEANS(MISSED) | MEANS(LOST) | MEANS(START);
     struct node_set set = SET_EMPTY;
     const struct entry *e = entries_from(analysis, gap->from.from_us);
+
     for (; e < entries_end(analysis) && e->at.from_us <= gap->until.to_us; e++) {
-        if (entry_means(e, MEANS(ELECTED))) return analysis->members;
+        if (entry_means(e, MEANS(ELECTED)))
+            return analysis->members;
         if (entry_means(e, trouble) && e->last_us >= gap->until.from_us - within_us)
             set = set_with(set, e->member);
         if (entry_means(e, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
             set = set_without(set, e->member);
     }
+
     return set_count(set);
 }
 
@@ -69,13 +74,18 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
     const int64_t failover_us =
         timing_delay(analysis, &analysis->system->silence).to_us + MARGIN_US;
     const struct tenure *before = gap->before, *after = gap->after;
-    if (after != NULL && after->led_before) return true;
-    if (after != NULL && gap->length.least_us <= failover_us) return false;
+    if (after != NULL && after->led_before)
+        return true;
+    if (after != NULL && gap->length.least_us <= failover_us)
+        return false;
     if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
         return false;
+
     const bool too_few =
         count_leaderless(analysis, gap, failover_us) < timing_quorum_loss(analysis);
-    if (leads_alone(analysis)) return too_few;
+    if (leads_alone(analysis))
+        return too_few;
+
     int witnesses = 0; /* members whose logs reach into the gap */
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
@@ -83,6 +93,7 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
         witnesses += member->has_log && member->logs.from_us <= gap->from.to_us &&
                      (dead || member->logs.to_us > gap->from.to_us);
     }
+
     return (witnesses < analysis->members || witnesses < 3) && (after != NULL || too_few);
 }
 
@@ -91,13 +102,17 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
                             const struct tenure *after) {
     const struct analysis *analysis = self->analysis;
     const bool to_a_rival = before->reason != NULL && entry_means(before->reason, MEANS(RIVAL));
-    if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival) return;
+    if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival)
+        return;
+
     struct gap gap = { before->until, span_at(analysis->logs.to_us), .before = before,
                        .after = after };
-    if (after != NULL) gap.until = after->ready;
+    if (after != NULL)
+        gap.until = after->ready;
     if (after != NULL && after->led_before)
         gap.until =
             (struct span){ time_max(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
+
     const uint8_t clock = after != NULL ? beginning_clock(after) : before->clock;
     gap.length = time_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
@@ -106,6 +121,7 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
             time_min(gap.length.most_us, time_max(gap.length.least_us, before->noticed_us));
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
+
     const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
                          (before->hearsay || timing_notices_within_us(analysis) == TIME_NEVER);
     gap.one_side = leads_alone(analysis) && after != NULL &&
@@ -122,10 +138,13 @@ static void add_one_sided_gaps(struct analyzer *self) {
         const struct absence *absence = &analysis->absences.at[i];
         for (; after < tenures_end(analysis) && after->from.to_us < absence->from.to_us; after++)
             last[after->member] = after;
+
         const struct tenure *before = last[absence->member];
         if (absence->kind != ENDING_CUT_OFF || after == tenures_end(analysis) || before == NULL)
             continue;
-        if (before->isolated.to_us == 0 || before->until.to_us <= after->from.from_us) continue;
+        if (before->isolated.to_us == 0 || before->until.to_us <= after->from.from_us)
+            continue;
+
         const uint8_t clock = beginning_clock(after);
         add_gap(self, (struct gap){ absence->from, after->ready,
                                     time_between(self, absence->from, clock, after->ready, clock),
@@ -138,9 +157,13 @@ static void add_opening_gap(struct analyzer *self) {
     const struct analysis *analysis = self->analysis;
     const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.at : NULL;
     const struct span until = after != NULL ? after->ready : span_at(analysis->logs.to_us);
+
     for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (entry_means(e, MEANS(START)) || e->at.to_us > until.from_us) return;
-        if (!entry_means(e, MEANS_CAMPAIGN | MEANS(HANDED))) continue;
+        if (entry_means(e, MEANS(START)) || e->at.to_us > until.from_us)
+            return;
+        if (!entry_means(e, MEANS_CAMPAIGN | MEANS(HANDED)))
+            continue;
+
         const uint8_t clock = after != NULL ? beginning_clock(after) : e->member;
         add_gap(self,
                 (struct gap){ e->at, until, time_between(self, e->at, e->member, until, clock),
@@ -158,8 +181,10 @@ static bool have_met(const struct analysis *analysis, const struct overlap *over
     for (; e < entries_end(analysis) && e->at.from_us <= overlap->until.to_us; e++) {
         const bool theirs =
             e->member == overlap->older->member || e->member == overlap->newer->member;
-        if (theirs && entry_means(e, MEANS(RIVAL)) && entry_means(e, MEANS(LEADS))) return true;
+        if (theirs && entry_means(e, MEANS(RIVAL)) && entry_means(e, MEANS(LEADS)))
+            return true;
     }
+
     return false;
 }
 
@@ -167,9 +192,13 @@ static bool have_met(const struct analysis *analysis, const struct overlap *over
 static int64_t surely_claimed_us(const struct analysis *analysis, const struct tenure *tenure) {
     const struct member *member = &analysis->member[tenure->member];
     const int64_t claimed_us = tenure->claimed.from_us;
-    if (tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START))) return claimed_us;
-    if (activity_next_us(member, claimed_us) != TIME_NEVER) return claimed_us;
-    if (tenure->isolated.to_us == 0 && !tenure->led_before) return claimed_us;
+    if (tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START)))
+        return claimed_us;
+    if (activity_next_us(member, claimed_us) != TIME_NEVER)
+        return claimed_us;
+    if (tenure->isolated.to_us == 0 && !tenure->led_before)
+        return claimed_us;
+
     return time_max(tenure->from.from_us, activity_last_us(member, claimed_us));
 }
 
@@ -183,12 +212,15 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
         time_min(surely_claimed_us(analysis, older), surely_claimed_us(analysis, newer));
     overlap.length = time_between(self, overlap.from, beginning_clock(newer), overlap.until,
                                   logged ? ends->quit->member : ends->clock);
+
     /* neither the coarse stamps of a handover nor the uncertain time of a death is an overlap */
     const bool lingers = older->claimed.to_us > older->until.to_us ||
                          (older->until.from_us > newer->from.to_us && leads_alone(analysis));
     const bool possible = lingers && ends->claimed.to_us - newer->from.to_us >= US_PER_S;
     const bool certain = overlap.length.least_us >= NOTICEABLE_US;
-    if (!certain && !possible && !have_met(analysis, &overlap)) return;
+    if (!certain && !possible && !have_met(analysis, &overlap))
+        return;
+
     overlap.can_have_acted = leads_alone(analysis) && (older->until.to_us > newer->from.from_us ||
                                                        older->claimed.from_us < newer->from.to_us);
     overlap.proven = overlap.can_have_acted && certain && logged && !older->hearsay &&
@@ -210,10 +242,12 @@ struct follower {
 
 /* A start without a shutdown before it means that the member died. */
 static void on_start(struct analyzer *self, const struct follower *f, const struct entry *start) {
-    if (f->last == NULL || f->stops || entry_means(f->last, MEANS(START))) return;
+    if (f->last == NULL || f->stops || entry_means(f->last, MEANS(START)))
+        return;
     if (f->tenure != NULL && f->tenure->ending == ENDING_DIED &&
         f->tenure->until.to_us + US_PER_S >= f->last->at.from_us)
         return;
+
     struct span from = activity_downtime(&self->analysis->member[start->member], start);
     const struct entry *line = start;
     if (f->missed != NULL && f->missed->at.to_us >= from.from_us) {
@@ -222,6 +256,7 @@ static void on_start(struct analyzer *self, const struct follower *f, const stru
         if (entry_means(line, MEANS(GONE)))
             from.from_us = time_max(from.from_us, line->at.from_us - NOTICEABLE_US);
     }
+
     from.from_us = time_min(from.from_us, from.to_us);
     const struct absence absence = { start->member, ENDING_DIED, from, start->at.from_us, line };
     self->no_memory |= !list_add(&self->analysis->absences, absence);
@@ -233,7 +268,8 @@ static void end_campaign(struct analyzer *self, struct follower *f, int64_t unti
     const struct entry *first = f->tries > 1 ? f->campaign : NULL;
     f->campaign = NULL;
     f->tries = 0;
-    if (first == NULL) return;
+    if (first == NULL)
+        return;
     if (f->tenure != NULL && f->tenure->ending == ENDING_CUT_OFF &&
         first->at.from_us - f->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
         return; /* known from its tenure */
@@ -254,20 +290,27 @@ static void on_own_line(struct analyzer *self, struct follower *f, const struct 
     const bool has_leader = current != NULL && current->member != e->member &&
                             current->ready.to_us < e->at.from_us &&
                             e->at.to_us < current->until.from_us;
-    if (entry_means(e, MEANS(START))) on_start(self, f, e);
+    if (entry_means(e, MEANS(START)))
+        on_start(self, f, e);
+
     if (entry_means(e, MEANS(WOKE)) && e->fact->long_us >= US_PER_S && !was_leader) {
         const struct absence absence = { e->member, ENDING_PAUSED, paused, e->at.from_us, e };
         self->no_memory |= !list_add(&self->analysis->absences, absence);
     }
+
     if (entry_means(e, MEANS_CAMPAIGN) && has_leader) {
-        if (f->campaign == NULL) f->campaign = e;
+        if (f->campaign == NULL)
+            f->campaign = e;
         f->tries += e->fact->times;
     } else if (entry_means(e, in_contact)) {
         end_campaign(self, f, e->at.from_us);
     }
+
     if (entry_means(e, MEANS(START) | MEANS(STOP) | MEANS(STOPPING)))
         f->stops = !entry_means(e, MEANS(START));
-    if (!entry_means(e, MEANS_ROLE | MEANS(START))) return;
+    if (!entry_means(e, MEANS_ROLE | MEANS(START)))
+        return;
+
     f->last = e;
     f->missed = NULL;
 }
@@ -282,16 +325,22 @@ static void find_absences(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
     struct follower all[NODES_MAX] = { { 0 } };
     const struct tenure *next = analysis->tenures.at, *current = NULL;
+
     for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
         for (; next < tenures_end(analysis) && next->from.to_us < e->at.from_us; next++)
             all[next->member].tenure = current = next;
-        if (!e->watcher) on_own_line(self, &all[e->member], e, current);
-        if (e->who == NODE_NONE || entry_is_of(e, e->who)) continue;
-        if (entry_hears(e, e->who)) all[e->who].missed = NULL;
+        if (!e->watcher)
+            on_own_line(self, &all[e->member], e, current);
+        if (e->who == NODE_NONE || entry_is_of(e, e->who))
+            continue;
+        if (entry_hears(e, e->who))
+            all[e->who].missed = NULL;
         else if (entry_means(e, MEANS(GONE) | MEANS(MISSED)) && all[e->who].missed == NULL)
             all[e->who].missed = e;
     }
-    for (uint8_t i = 0; i < analysis->members; i++) end_campaign(self, &all[i], TIME_NEVER);
+
+    for (uint8_t i = 0; i < analysis->members; i++)
+        end_campaign(self, &all[i], TIME_NEVER);
     qsort(analysis->absences.at, analysis->absences.count, sizeof(struct absence),
           absences_by_time);
 }
@@ -307,17 +356,23 @@ void gaps_find(struct analyzer *self) {
     const struct tenure *latest = NULL, *last[NODES_MAX] = { NULL }; /* latest: ends last so far */
     find_absences(self);
     add_opening_gap(self);
+
     for (const struct tenure *t = analysis->tenures.at; t < tenures_end(analysis); t++) {
         if (latest != NULL && t->ready.to_us > latest->until.from_us)
             add_gap_between(self, latest, t);
-        if (latest == NULL || span_middle(t->until) >= span_middle(latest->until)) latest = t;
+        if (latest == NULL || span_middle(t->until) >= span_middle(latest->until))
+            latest = t;
+
         for (uint8_t i = 0; i < analysis->members; i++) {
             if (i != t->member && last[i] != NULL && last[i]->claimed.to_us >= t->from.to_us)
                 add_overlap(self, last[i], t);
         }
+
         last[t->member] = t;
     }
-    if (latest != NULL) add_gap_between(self, latest, NULL);
+
+    if (latest != NULL)
+        add_gap_between(self, latest, NULL);
     add_one_sided_gaps(self);
     qsort(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap), gaps_by_time);
 }

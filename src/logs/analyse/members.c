@@ -64,13 +64,21 @@ static bool is_short_for(struct slice a, struct slice b) {
 /* 4: the same name, 3: the name of its file, 2: the same host, 1: a similar host, 0: no match. */
 static int match_score(const struct resolver *self, const struct alias *alias, const char *name,
                        struct slice host) {
-    if (alias->name == name || strcasecmp(alias->name, name) == 0) return alias->of_file ? 3 : 4;
-    if (alias->of_file && set_has(self->named, alias->member)) return 0;
-    if (alias->watcher && !self->by_watchers) return 0;
+    if (alias->name == name || strcasecmp(alias->name, name) == 0)
+        return alias->of_file ? 3 : 4;
+    if (alias->of_file && set_has(self->named, alias->member))
+        return 0;
+    if (alias->watcher && !self->by_watchers)
+        return 0;
+
     for (int i = 0; i < self->shared_count; i++) {
-        if (same_host(self->shared[i], host)) return 0;
+        if (same_host(self->shared[i], host))
+            return 0;
     }
-    if (same_host(alias->host, host)) return alias->watcher ? 1 : 2;
+
+    if (same_host(alias->host, host))
+        return alias->watcher ? 1 : 2;
+
     return is_short_for(alias->host, host) || is_short_for(host, alias->host);
 }
 
@@ -79,23 +87,30 @@ static uint8_t find_member(const struct resolver *self, const char *name) {
     const struct slice host = host_of(name);
     uint8_t found = NODE_NONE;
     int best = 0;
+
     for (int i = 0; i < self->alias_count && name[0] != '\0'; i++) {
         const int score = match_score(self, &self->alias[i], name, host);
-        if (score == 0 || score < best) continue;
+        if (score == 0 || score < best)
+            continue;
         found = score > best || found == self->alias[i].member ? self->alias[i].member : NODE_NONE;
         best = score;
     }
+
     return found;
 }
 
 /* False: nothing was added. */
 static bool add_alias(struct resolver *self, const char *name, uint8_t member, bool watcher) {
-    if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX) return false;
+    if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX)
+        return false;
+
     for (int i = 0; i < self->alias_count; i++) {
-        if (self->alias[i].member != member || !text_equal(self->alias[i].name, name)) continue;
+        if (self->alias[i].member != member || !text_equal(self->alias[i].name, name))
+            continue;
         self->alias[i].of_file = false;
         return false;
     }
+
     self->alias[self->alias_count++] =
         (struct alias){ name, host_of(name), member, watcher, false };
     return true;
@@ -113,11 +128,16 @@ static uint8_t add_member(struct resolver *self, const char *name, bool has_log)
     struct analysis *analysis = self->analysis;
     struct member member = { .has_log = has_log };
     text_copy(member.name, sizeof member.name, name);
+
     for (uint8_t i = 0; i < analysis->members; i++) {
-        if (text_equal(analysis->member[i].name, member.name)) return i;
+        if (text_equal(analysis->member[i].name, member.name))
+            return i;
     }
+
     self->full |= has_log && analysis->members == NODES_MAX;
-    if (analysis->members == NODES_MAX) return NODE_NONE;
+    if (analysis->members == NODES_MAX)
+        return NODE_NONE;
+
     analysis->member[analysis->members] = member;
     if (add_alias(self, name, analysis->members, false))
         self->alias[self->alias_count - 1].of_file = has_log;
@@ -130,7 +150,8 @@ static uint8_t add_member(struct resolver *self, const char *name, bool has_log)
 static const struct fact *first_me(const struct log_info *log, const struct log_rule *rule) {
     for (size_t i = 0; i < log->count; i++) {
         const struct fact *fact = log->entries[i].fact;
-        if (fact->me[0] != '\0' && (rule == NULL || fact->rule == rule)) return fact;
+        if (fact->me[0] != '\0' && (rule == NULL || fact->rule == rule))
+            return fact;
     }
     return NULL;
 }
@@ -141,8 +162,10 @@ static bool writers_differ(const struct log_info *one, const struct log_info *ot
     for (size_t i = 0; i < one->count && i < LINES_MAX; i++) {
         const struct fact *own = one->entries[i].fact;
         const struct fact *its = own->me[0] != '\0' ? first_me(other, own->rule) : NULL;
-        if (its != NULL) return its->me != own->me;
+        if (its != NULL)
+            return its->me != own->me;
     }
+
     return false;
 }
 
@@ -152,12 +175,14 @@ static const char *writer_name(const struct resolver *self, size_t index) {
     const struct log *log = &facts->logs[index];
     const struct log_info *info = &self->logs[index];
     const bool piped = text_equal(log->path, "stdin");
+
     for (size_t i = 0; i < facts->log_count && log->source[0] != '\0'; i++) {
         const struct log *other = &facts->logs[i];
         if (piped || (other->source[0] != '\0' && !text_equal(other->source, log->source) &&
                       text_equal(other->path, log->path)))
             return log->source;
     }
+
     const struct fact *me = first_me(info, NULL);
     const bool joined =
         (log->resumes && writers_differ(info, info - 1)) ||
@@ -173,20 +198,31 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
     const char *name = writer_name(self, index);
     size_t longest = 0; /* common prefix of the paths */
     bool file_has_facts = false;
+
     for (size_t i = 0; i < self->facts->log_count; i++) {
         const char *path = self->facts->logs[i].path;
         size_t common = 0;
-        if (self->logs[i].count == 0) continue;
+        if (self->logs[i].count == 0)
+            continue;
+
         file_has_facts |= text_equal(path, log->path);
-        if (!text_equal(writer_name(self, i), name)) continue;
-        while (path[common] != '\0' && path[common] == log->path[common]) common++;
-        if (++common <= longest) continue;
+        if (!text_equal(writer_name(self, i), name))
+            continue;
+
+        while (path[common] != '\0' && path[common] == log->path[common])
+            common++;
+        if (++common <= longest)
+            continue;
+
         longest = common;
         info->member = self->logs[i].member;
         info->watcher = self->logs[i].watcher;
     }
-    if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0')) return;
-    if (self->facts->log_count <= QUIET_MEMBERS_MAX) info->member = add_member(self, name, true);
+
+    if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0'))
+        return;
+    if (self->facts->log_count <= QUIET_MEMBERS_MAX)
+        info->member = add_member(self, name, true);
 }
 
 /* Does it interleave several members that only {me} tells apart: A, B, and A again? */
@@ -195,10 +231,13 @@ static bool is_mixed(const struct log_info *log) {
     bool other = false;
     for (size_t i = 0; first != NULL && i < log->count; i++) {
         const struct fact *fact = log->entries[i].fact;
-        if (fact->rule != first->rule) continue;
-        if (fact->me == first->me ? other : fact->at.from_us < first->last_us) return true;
+        if (fact->rule != first->rule)
+            continue;
+        if (fact->me == first->me ? other : fact->at.from_us < first->last_us)
+            return true;
         other |= fact->me != first->me;
     }
+
     return false;
 }
 
@@ -211,21 +250,29 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
     const char *name = mixed ? first_me(info, NULL)->me : writer_name(self, index);
     uint8_t member = continues ? info[-1].member : add_member(self, name, true);
     bool watches = false, has_role = false, campaigns = false;
+
     for (const struct entry *e = info->entries; e < end; e++) {
-        if (entry_means(e, MEANS(WATCHER))) watches = true;
-        else has_role |= entry_means(e, MEANS_ROLE);
+        if (entry_means(e, MEANS(WATCHER)))
+            watches = true;
+        else
+            has_role |= entry_means(e, MEANS_ROLE);
     }
+
     info->watcher = watches && !has_role;
     info->member = mixed ? NODE_NONE : member;
     (void)add_alias(self, log->source, info->member, info->watcher);
+
     for (struct entry *e = info->entries; e < end; e++) {
-        if (mixed && e->fact->me[0] != '\0') member = add_member(self, e->fact->me, true);
+        if (mixed && e->fact->me[0] != '\0')
+            member = add_member(self, e->fact->me, true);
         e->member = member;
         e->watcher = info->watcher || entry_means(e, MEANS(WATCHER));
         (void)add_name(self, e->fact->me, member, e->watcher);
+
         /* the first vote of a watcher that is a candidate is for itself */
         const bool votes = e->fact->rule->sends[0] != '\0';
-        if (campaigns && votes) (void)add_name(self, e->fact->who, member, true);
+        if (campaigns && votes)
+            (void)add_name(self, e->fact->who, member, true);
         campaigns = !votes && (campaigns || (e->watcher && entry_means(e, MEANS(CANDIDATE))));
     }
 }
@@ -240,11 +287,16 @@ static void find_shared_hosts(struct resolver *self) {
         const char *name = entry_means(e, MEANS_WHO_LEADS) ? e->fact->who : own;
         const struct slice host = host_of(name);
         int i = 0;
-        while (i < count && seen[i] != name) i++;
-        if (i < count || host.data[host.length] == '\0' || count == 4 * NODES_MAX) continue;
+        while (i < count && seen[i] != name)
+            i++;
+        if (i < count || host.data[host.length] == '\0' || count == 4 * NODES_MAX)
+            continue;
+
         for (i = 0; i < count && self->shared_count < SHARED_HOSTS_MAX; i++) {
-            if (same_host(host_of(seen[i]), host)) self->shared[self->shared_count++] = host;
+            if (same_host(host_of(seen[i]), host))
+                self->shared[self->shared_count++] = host;
         }
+
         seen[count++] = name;
     }
 }
@@ -255,11 +307,14 @@ static void join_names(struct resolver *self) {
         changed = false;
         for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis);
              e++) {
-            if (!entry_means(e, MEANS(SAME))) continue;
+            if (!entry_means(e, MEANS(SAME)))
+                continue;
             const uint8_t who = find_member(self, e->fact->who),
                           as = find_member(self, e->fact->as);
-            if (who == NODE_NONE) changed |= add_name(self, e->fact->who, as, e->watcher);
-            else if (as == NODE_NONE) changed |= add_name(self, e->fact->as, who, e->watcher);
+            if (who == NODE_NONE)
+                changed |= add_name(self, e->fact->who, as, e->watcher);
+            else if (as == NODE_NONE)
+                changed |= add_name(self, e->fact->as, who, e->watcher);
         }
     }
 }
@@ -269,16 +324,25 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
     const uint32_t claims = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
     int64_t nearest_us = 6 * US_PER_S;
     uint8_t found = NODE_NONE;
+
     for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        if (!entry_means(e, claims) || e->member == NODE_NONE) continue;
-        if (set_has(self->named, e->member) || entry_is_of(naming, e->member)) continue;
-        if (e->fact->group != naming->fact->group && e->fact->group[0] != '\0') continue;
-        if (e->term != FACT_NO_TERM && e->term == naming->term) return e->member;
+        if (!entry_means(e, claims) || e->member == NODE_NONE)
+            continue;
+        if (set_has(self->named, e->member) || entry_is_of(naming, e->member))
+            continue;
+        if (e->fact->group != naming->fact->group && e->fact->group[0] != '\0')
+            continue;
+        if (e->term != FACT_NO_TERM && e->term == naming->term)
+            return e->member;
+
         const int64_t apart_us = llabs(e->at.from_us - naming->at.from_us);
-        if (apart_us >= nearest_us) continue;
+        if (apart_us >= nearest_us)
+            continue;
+
         nearest_us = apart_us;
         found = e->member;
     }
+
     return found;
 }
 
@@ -286,10 +350,14 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
 static uint8_t leader_by_elimination(const struct resolver *self, const char *name) {
     struct node_set left = SET_EMPTY, excluded = self->named;
     for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        if (e->member == NODE_NONE || e->watcher) continue;
-        if (e->fact->who == name) excluded = set_with(excluded, e->member);
-        if (entry_means(e, MEANS(LEADS))) left = set_with(left, e->member);
+        if (e->member == NODE_NONE || e->watcher)
+            continue;
+        if (e->fact->who == name)
+            excluded = set_with(excluded, e->member);
+        if (entry_means(e, MEANS(LEADS)))
+            left = set_with(left, e->member);
     }
+
     left = set_minus(left, excluded);
     return set_count(left) == 1 ? set_first(left) : NODE_NONE;
 }
@@ -302,21 +370,32 @@ static void guess_names(struct resolver *self, enum guess guess) {
     int tries = 0;
     self->by_watchers = guess >= NEW_LEADER;
     join_names(self);
+
     for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
         const struct fact *fact = e->fact;
-        if (fact->who[0] == '\0' || find_member(self, fact->who) != NODE_NONE) continue;
+        if (fact->who[0] == '\0' || find_member(self, fact->who) != NODE_NONE)
+            continue;
+
         const bool leads = entry_means(e, MEANS_WHO_LEADS);
         const bool peer = fact->rule->sends[0] != '\0' || fact->rule->receives[0] != '\0' ||
                           (entry_means(e, MEANS(HEARS)) && e->term != FACT_NO_TERM) ||
                           (entry_means(e, MEANS(MISSED)) && fact->long_us >= 0);
-        if (guess == NEW_PEER ? !peer || e->watcher : !leads) continue;
-        if (guess < NEW_LEADER && ++tries > TRIES_MAX) break;
+        if (guess == NEW_PEER ? !peer || e->watcher : !leads)
+            continue;
+        if (guess < NEW_LEADER && ++tries > TRIES_MAX)
+            break;
+
         uint8_t member;
-        if (guess == BY_TIME) member = leader_by_time(self, e);
-        else if (guess == BY_ELIMINATION) member = leader_by_elimination(self, fact->who);
-        else member = add_member(self, fact->who, false);
+        if (guess == BY_TIME)
+            member = leader_by_time(self, e);
+        else if (guess == BY_ELIMINATION)
+            member = leader_by_elimination(self, fact->who);
+        else
+            member = add_member(self, fact->who, false);
+
         (void)add_name(self, fact->who, member, false);
-        if (member != NODE_NONE) join_names(self);
+        if (member != NODE_NONE)
+            join_names(self);
     }
 }
 
@@ -327,28 +406,41 @@ static void resolve_entries(struct resolver *self) {
     struct node_set real = SET_EMPTY;        /* members that are more than a watcher */
     const char *voted[NODES_MAX] = { NULL }; /* the candidate of the last vote that each received */
     const struct entry *candidacies[NODES_MAX] = { NULL };
+
     for (struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (e->member == NODE_NONE) continue;
+        if (e->member == NODE_NONE)
+            continue;
+
         e->who = find_member(self, e->fact->who);
         if (e->fact->rule->receives[0] != '\0' && e->fact->as[0] != '\0')
             voted[e->member] = e->fact->as;
         if (entry_means(e, MEANS(FOLLOWS)) && e->fact->who[0] == '\0' && voted[e->member] != NULL) {
             const uint8_t winner = find_member(self, voted[e->member]);
-            if (winner != NODE_NONE && !analysis->member[winner].has_log) e->who = winner;
+            if (winner != NODE_NONE && !analysis->member[winner].has_log)
+                e->who = winner;
         }
+
         if (entry_means(e, MEANS(RIVAL)) && e->fact->who[0] == '\0' && analysis->members == 2)
             e->who = 1 - e->member;
-        if (entry_is_of(e, e->who) && entry_means(e, MEANS(NAMES))) e->means = MEANS(LEADS);
-        if (entry_is_of(e, e->who)) e->means &= ~MEANS(FOLLOWS);
-        if (entry_means(e, MEANS(CANDIDATE))) candidacies[e->member] = e;
+        if (entry_is_of(e, e->who) && entry_means(e, MEANS(NAMES)))
+            e->means = MEANS(LEADS);
+        if (entry_is_of(e, e->who))
+            e->means &= ~MEANS(FOLLOWS);
+        if (entry_means(e, MEANS(CANDIDATE)))
+            candidacies[e->member] = e;
+
         const struct entry *candidacy = candidacies[e->member];
         if (entry_means(e, MEANS(LEADER)) && e->term == FACT_NO_TERM && candidacy != NULL &&
             candidacy->fact->group == e->fact->group)
             e->term = candidacy->term;
-        if (entry_means(e, MEANS(LEADER) | MEANS(START))) candidacies[e->member] = NULL;
-        if (!e->watcher) real = set_with(real, e->member);
-        if (e->who != NODE_NONE && entry_means(e, MEANS_WHO_LEADS)) real = set_with(real, e->who);
+        if (entry_means(e, MEANS(LEADER) | MEANS(START)))
+            candidacies[e->member] = NULL;
+        if (!e->watcher)
+            real = set_with(real, e->member);
+        if (e->who != NODE_NONE && entry_means(e, MEANS_WHO_LEADS))
+            real = set_with(real, e->who);
     }
+
     for (uint8_t i = 0; i < analysis->members && analysis->system->leading == LEADS_WATCHED; i++)
         analysis->member[i].only_watches = !set_has(real, i);
 }
@@ -358,19 +450,25 @@ enum err members_find(struct analyzer *analyzer, struct err_info *info) {
                              .logs = analyzer->logs };
     for (size_t i = 0; i < self.facts->log_count; i++) {
         const size_t count = self.logs[i].count;
-        if (count > 0) assign_log(&self, i, count == self.analysis->entries.count);
+        if (count > 0)
+            assign_log(&self, i, count == self.analysis->entries.count);
     }
+
     for (size_t i = 0; i < self.facts->log_count; i++) {
-        if (self.logs[i].count == 0) assign_quiet_log(&self, i);
+        if (self.logs[i].count == 0)
+            assign_quiet_log(&self, i);
     }
+
     if (self.full)
         return err_describe(
             info, ERR_TRACE,
             "these are the logs of more than %d members; name those of one cluster, "
             "without its clients and agents",
             NODES_MAX);
+
     find_shared_hosts(&self);
-    for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++) guess_names(&self, guess);
+    for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++)
+        guess_names(&self, guess);
     resolve_entries(&self);
     return ERR_NONE;
 }

@@ -35,7 +35,8 @@ enum {
 /* Do the logs of all members cover this time? */
 static bool all_logs_cover(const struct analysis *analysis, int64_t t_us) {
     for (const struct member *m = analysis->member; m < analysis->member + analysis->members; m++) {
-        if (!m->has_log || t_us < m->logs.from_us || t_us > m->logs.to_us) return false;
+        if (!m->has_log || t_us < m->logs.from_us || t_us > m->logs.to_us)
+            return false;
     }
     return analysis->members >= 3;
 }
@@ -47,10 +48,15 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
     struct node_set seen = SET_EMPTY;
     const int64_t until_us =
         ready->to_us + (watched ? 2 * analysis->system->news_us : FIRST_WRITE_US);
+
     for (const struct entry *e = tenure->began; e < entries_end(analysis); e++) {
-        if (e->at.from_us >= until_us || e == tenure->quit) break;
-        if (entry_means(e, MEANS(LEADER)) && e->member != tenure->member) break;
-        if (e->who != tenure->member || set_has(seen, e->member)) continue;
+        if (e->at.from_us >= until_us || e == tenure->quit)
+            break;
+        if (entry_means(e, MEANS(LEADER)) && e->member != tenure->member)
+            break;
+        if (e->who != tenure->member || set_has(seen, e->member))
+            continue;
+
         if (watched && e->watcher && entry_means(e, MEANS(NAMES))) {
             ready->to_us = time_max(ready->to_us, e->at.to_us);
             seen = set_with(seen, e->member);
@@ -58,11 +64,14 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
             const struct span delay = timing_delay(analysis, &e->fact->rule->delay);
             if (set_is_empty(seen) && all_logs_cover(analysis, e->at.from_us))
                 ready->from_us = time_max(ready->from_us, e->at.from_us + delay.from_us);
+
             ready->to_us = time_max(ready->to_us, e->at.to_us + delay.to_us);
             seen = set_with(seen, e->member);
-            if (set_count(seen) + 1 >= timing_quorum_loss(analysis)) return;
+            if (set_count(seen) + 1 >= timing_quorum_loss(analysis))
+                return;
         }
     }
+
     /* the member that copied first has no log here */
     if (rules_have_meaning(analysis->system, MEANS(COPIES)) &&
         !all_logs_cover(analysis, tenure->from.to_us))
@@ -95,6 +104,7 @@ static void finish(struct tracker *self, enum ending ending, struct span until) 
         t->from.to_us = first ? t->from.from_us : time_min(t->from.to_us, until.to_us);
         t->ready = t->from;
     }
+
     t->ending = ending;
     t->until = span_max(until, span_at(t->from.from_us));
     t->ready.from_us = time_min(t->ready.from_us, t->until.from_us);
@@ -156,12 +166,17 @@ static bool find_stopping(struct tracker *self, const struct entry *from, const 
 static enum ending explain_quit(struct tracker *self) {
     struct tenure *tenure = &self->tenure;
     const struct entry *quit = tenure->quit;
+
     /* with stamps of whole seconds, `stopping` may come after the successor's win */
     enum ending ending = find_stopping(self, self->at, quit) ? ENDING_STOPPED : ENDING_GAVE_WAY;
     tenure->reason = self->stopping;
-    if (entry_means(quit, MEANS(FOLLOWS) | MEANS(NAMES))) tenure->other = quit->who;
-    if (entry_means(quit, MEANS(STOP))) return ENDING_STOPPED;
-    if (entry_means(quit, MEANS(DOWN))) return ENDING_CUT_OFF;
+    if (entry_means(quit, MEANS(FOLLOWS) | MEANS(NAMES)))
+        tenure->other = quit->who;
+    if (entry_means(quit, MEANS(STOP)))
+        return ENDING_STOPPED;
+    if (entry_means(quit, MEANS(DOWN)))
+        return ENDING_CUT_OFF;
+
     const struct entry *e = entries_from(self->analysis, quit->at.from_us - BREAK_US);
     for (; e < entries_end(self->analysis) && e->at.from_us <= quit->at.to_us + BREAK_US; e++) {
         const bool own = entry_is_of(e, tenure->member);
@@ -170,7 +185,9 @@ static enum ending explain_quit(struct tracker *self) {
             tenure->other = e->member;
             return ending == ENDING_STOPPED ? ending : ENDING_RESIGNED;
         }
-        if (!own || ending != ENDING_GAVE_WAY) continue;
+
+        if (!own || ending != ENDING_GAVE_WAY)
+            continue;
         if (entry_means(e, MEANS(RESIGNS)) && e->fact->rule->words[0] != '\0' &&
             tenure->other == NODE_NONE) {
             ending = ENDING_RESIGNED;
@@ -181,6 +198,7 @@ static enum ending explain_quit(struct tracker *self) {
             tenure->reason = e;
         }
     }
+
     return ending;
 }
 
@@ -209,6 +227,7 @@ static void check_beats(struct tracker *self, const struct entry *beat, const st
         return;
     if (activity_next_us(self->member, beat->last_us + BREAK_US) < entry->at.from_us - BREAK_US)
         return;
+
     const struct onset onset = { { beat->last_us, beat->last_us + interval_us }, .evidence = beat };
     interrupt(self, ENDING_FROZEN, onset, entry);
 }
@@ -218,6 +237,7 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
     const struct analysis *analysis = self->analysis;
     struct contact *contact = &self->contact;
     const int needed = timing_quorum_loss(analysis);
+
     for (; self->at < end; self->at++) {
         const struct entry *e = self->at;
         const bool continues = e->at.to_us + BREAK_US < end_us || end == entries_end(analysis);
@@ -228,10 +248,13 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
         if (contact->beat != NULL && entry_is_of(e, contact->leader) &&
             entry_means(e, MEANS(LEADS)))
             check_beats(self, contact->beat, e);
+
         const struct contact before = *contact;
         contact_update(contact, analysis, e);
-        if (!continues || contact->beat != NULL) continue;
-        if (contact_suspicions(&before) < needed || contact_suspicions(contact) >= needed) continue;
+        if (!continues || contact->beat != NULL)
+            continue;
+        if (contact_suspicions(&before) < needed || contact_suspicions(contact) >= needed)
+            continue;
 
         /* the majority had lost it, and hears it again with this line */
         const struct span measured = self->analyzer->measured;
@@ -250,12 +273,17 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
 /* The leader's `woke` about a pause that covers end_us, or NULL. */
 static const struct entry *find_pause(const struct tracker *self, int64_t end_us) {
     int64_t until_us = activity_next_us(self->member, end_us);
-    if (self->tenure.quit != NULL) until_us = time_min(until_us, self->tenure.quit->at.to_us);
-    if (until_us == TIME_NEVER) return NULL;
+    if (self->tenure.quit != NULL)
+        until_us = time_min(until_us, self->tenure.quit->at.to_us);
+    if (until_us == TIME_NEVER)
+        return NULL;
+
     const struct entry *e = entries_from(self->analysis, end_us - BREAK_US);
     for (; e < entries_end(self->analysis) && e->at.from_us <= until_us + BREAK_US; e++) {
-        if (is_long_pause(self, e) && e->at.from_us - e->fact->long_us < end_us) return e;
+        if (is_long_pause(self, e) && e->at.from_us - e->fact->long_us < end_us)
+            return e;
     }
+
     return NULL;
 }
 
@@ -277,25 +305,32 @@ static bool finish_alone(struct tracker *self, struct onset *onset, struct diagn
         return false; /* a manual failover that it knows nothing about */
     if (how.ending == ENDING_CUT_OFF &&
         (alive_us >= won_us || how.line != NULL || tenure->hearsay)) {
-        if (tenure->isolated.to_us == 0) tenure->isolated = onset->at;
+        if (tenure->isolated.to_us == 0)
+            tenure->isolated = onset->at;
         add_absence(self, ENDING_CUT_OFF, onset, time_min(how.back.to_us, quit_us));
         return false;
     }
+
     if (how.ending == ENDING_CUT_OFF) { /* but its lines end before the other has won */
         how.ending = ENDING_SILENT;
         onset->at = (struct span){ time_max(onset->at.from_us, alive_us), won_us };
         onset->noticed_us = 0;
     }
+
     const bool unknown = how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED;
     const bool did_not_run = how.ending == ENDING_FROZEN || how.ending == ENDING_PAUSED ||
                              (unknown && self->contact.suspicion[tenure->member].count > 0);
     const bool resumes = (did_not_run || (unknown && quit != NULL)) &&
                          time_plus(how.back.to_us, quit != NULL ? LEARNS_WITHIN_US : 0) <= alive_us;
-    if (resumes) tenure->quit = NULL;
+    if (resumes)
+        tenure->quit = NULL;
     if (unknown && !did_not_run && quit != NULL)
         tenure->claimed = (struct span){ onset->at.from_us, resumes ? how.back.from_us : quit_us };
+
     finish_failed(self, how.ending, onset, how.back.to_us);
-    if (!resumes) return true;
+    if (!resumes)
+        return true;
+
     resume(self, how.back, how.line);
     self->at = entries_from(self->analysis, how.back.from_us);
     return false;
@@ -309,23 +344,33 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own,
     struct tenure *tenure = &self->tenure;
     const struct entry *quit = step_down(tenure), *start = quit == NULL ? tenure->quit : NULL;
     const struct entry *won = self->next != NULL && end == self->next->tenure.began ? end : NULL;
-    if (self->stopping != NULL) self->contact.since_us = self->stopping->at.from_us;
+    if (self->stopping != NULL)
+        self->contact.since_us = self->stopping->at.from_us;
+
     struct onset onset = failure_onset(self->analyzer, &self->contact, own, won, end_us);
     struct diagnosis how = failure_diagnose(self->analysis, &self->contact, &onset, won, start);
-    if (onset.evidence == NULL) onset.evidence = end;
+    if (onset.evidence == NULL)
+        onset.evidence = end;
     if (self->stopping != NULL)
         how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), NULL };
     else if (own != NULL && entry_means(own, MEANS(WOKE)))
         how = (struct diagnosis){ ENDING_PAUSED, own->at, own };
-    else if (own != NULL && own == end && how.ending != ENDING_FROZEN) how.ending = ENDING_CUT_OFF;
+    else if (own != NULL && own == end && how.ending != ENDING_FROZEN)
+        how.ending = ENDING_CUT_OFF;
+
     tenure->reason = how.ending == ENDING_PAUSED ? own : self->stopping;
-    if (how.ending == ENDING_REPLACED && won != NULL) tenure->other = self->next->tenure.member;
-    if (leads_alone(self->analysis) && won != NULL) return finish_alone(self, &onset, how, end_us);
+    if (how.ending == ENDING_REPLACED && won != NULL)
+        tenure->other = self->next->tenure.member;
+    if (leads_alone(self->analysis) && won != NULL)
+        return finish_alone(self, &onset, how, end_us);
+
     if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_CUT_OFF) {
         finish_open(self);
         return true;
     }
-    if (quit != NULL && how.ending == ENDING_CUT_OFF) tenure->claimed = quit->at;
+
+    if (quit != NULL && how.ending == ENDING_CUT_OFF)
+        tenure->claimed = quit->at;
     if (quit != NULL && (how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED))
         tenure->claimed.to_us = quit->at.to_us;
     finish_failed(self, how.ending, &onset, how.back.to_us);
@@ -335,8 +380,11 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own,
 /* The logs end without a successor.  Have all members that could tell lost the leader? */
 static bool is_lost_at_the_end(const struct tracker *self) {
     const int count = contact_suspicions(&self->contact);
-    if (count == 0) return false;
-    if (count >= timing_quorum_loss(self->analysis) || self->contact.replaced) return true;
+    if (count == 0)
+        return false;
+    if (count >= timing_quorum_loss(self->analysis) || self->contact.replaced)
+        return true;
+
     return count >= contact_witnesses(&self->contact, self->analysis) &&
            self->member->activity.count == 0;
 }
@@ -349,10 +397,12 @@ static bool track_to_successor(struct tracker *self) {
     const struct entry *won = self->next != NULL ? self->next->tenure.began : NULL;
     const struct entry *end = quit != NULL && (won == NULL || quit < won) ? quit : won;
     const int64_t end_us = end != NULL ? end->at.to_us : analysis->logs.to_us;
+
     if (self->claim->unknown_us != TIME_NEVER) {
         finish_open(self);
         return true;
     }
+
     const bool first = tenure->led_before && tenure->from.from_us == tenure->from.to_us;
     self->contact = (struct contact){
         .leader = tenure->member,
@@ -369,11 +419,13 @@ static bool track_to_successor(struct tracker *self) {
         quit->fact->rule->delay.given && !(tenure->resumed && leads_alone(analysis)))
         own = quit;
     bool in_time = quit != NULL && !entry_means(quit, MEANS(START)), assumed = false;
+
     if (in_time && end != quit) {
         const struct span at =
             clocks_convert(self->analyzer, quit->at, quit->member, won->member, &assumed);
         in_time = at.from_us <= won->at.to_us + LEARNS_WITHIN_US;
     }
+
     const bool stops_late =
         in_time && self->stopping == NULL && find_stopping(self, self->at, quit);
     if (end == NULL && !is_lost_at_the_end(self)) {
@@ -387,6 +439,7 @@ static bool track_to_successor(struct tracker *self) {
         self->contact.since_us = end_us;
         return false;
     }
+
     return true;
 }
 
@@ -401,18 +454,23 @@ static void track_claim(const struct claims *claims, const struct claim *claim) 
                             .at = tenure->began + 1,
                             .contact.since_us = TIME_PAST };
     const bool first = tenure->led_before && tenure->from.from_us == tenure->from.to_us;
-    if (first) self.at = entries_from(analysis, tenure->from.from_us);
+    if (first)
+        self.at = entries_from(analysis, tenure->from.from_us);
     else if (tenure->led_before)
         self.at = entries_from(analysis, tenure->began->at.from_us - 2 * BREAK_US);
-    else find_ready(analysis, &self.tenure);
+    else
+        find_ready(analysis, &self.tenure);
 
     const struct claim *end = claims->list.at + claims->list.count;
     for (self.next = first ? claims->list.at : claim + 1; self.next < end; self.next++) {
         const struct tenure *next = &self.next->tenure;
         const bool older = tenure->term != FACT_NO_TERM && next->term < tenure->term;
-        if (self.next == claim || !self.next->elected || older || next->began < self.at) continue;
-        if (track_to_successor(&self)) return;
+        if (self.next == claim || !self.next->elected || older || next->began < self.at)
+            continue;
+        if (track_to_successor(&self))
+            return;
     }
+
     self.next = NULL;
     (void)track_to_successor(&self);
 }
@@ -428,7 +486,8 @@ void tenures_find(struct analyzer *analyzer) {
     struct claims claims = { analyzer, analysis, .term = FACT_NO_TERM };
     claims_find(&claims);
     analyzer->measured = analysis->timeout;
-    for (size_t i = 0; i < claims.list.count; i++) track_claim(&claims, &claims.list.at[i]);
+    for (size_t i = 0; i < claims.list.count; i++)
+        track_claim(&claims, &claims.list.at[i]);
 
     /* Failures whose time is known have narrowed the timeout, which now dates the others better. */
     const struct span measured = analyzer->measured;
@@ -437,8 +496,10 @@ void tenures_find(struct analyzer *analyzer) {
         analysis->timeout = measured;
         analysis->timeout_from = TIMEOUT_MEASURED;
         analysis->tenures.count = analysis->absences.count = 0;
-        for (size_t i = 0; i < claims.list.count; i++) track_claim(&claims, &claims.list.at[i]);
+        for (size_t i = 0; i < claims.list.count; i++)
+            track_claim(&claims, &claims.list.at[i]);
     }
+
     qsort(analysis->tenures.at, analysis->tenures.count, sizeof(struct tenure), by_beginning);
     free(claims.list.at);
 }

@@ -31,6 +31,7 @@ int64_t timing_notices_within_us(const struct analysis *analysis) {
         if ((rule->means & MEANS(DOWN)) != 0 && rule->delay.given)
             within_us = time_max(within_us, timing_delay(analysis, &rule->delay).to_us + US_PER_S);
     }
+
     return within_us > 0 ? within_us : TIME_NEVER;
 }
 

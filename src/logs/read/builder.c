@@ -64,12 +64,15 @@ static bool thin_out(struct segment *self) {
     /* The times of all facts, and of the newest line, which a fact may still follow. */
     const size_t count = 2 * self->facts.count;
     int64_t *times = malloc((count + 1) * sizeof *times);
-    if (times == NULL) return false;
+    if (times == NULL)
+        return false;
+
     struct span *spans = self->spans.at;
     for (size_t i = 0; i < self->facts.count; i++) {
         times[2 * i] = self->facts.at[i].at.from_us;
         times[2 * i + 1] = self->facts.at[i].last_us;
     }
+
     times[count] = spans[self->spans.count - 1].to_us;
     qsort(times, count + 1, sizeof *times, by_value);
 
@@ -78,10 +81,13 @@ static bool thin_out(struct segment *self) {
         const int64_t *next = times;
         size_t kept = 0;
         far = 0;
+
         for (size_t i = 1; i < self->spans.count; i++) {
             const struct span pause = { spans[kept].to_us, spans[i].from_us };
-            while (*next < pause.from_us - NEAR_US) next++;
+            while (*next < pause.from_us - NEAR_US)
+                next++;
             const bool is_far = *next > pause.to_us + NEAR_US;
+
             if (is_far && pause.to_us - pause.from_us < shorter_us) {
                 spans[kept].to_us = spans[i].to_us;
             } else {
@@ -89,8 +95,10 @@ static bool thin_out(struct segment *self) {
                 far += is_far;
             }
         }
+
         self->spans.count = kept + 1;
     }
+
     free(times);
     self->spans_max =
         self->spans.count + self->spans.count / 2 + self->facts.count / 4 + FAR_PAUSES_MAX;
@@ -98,22 +106,33 @@ static bool thin_out(struct segment *self) {
 }
 
 static bool add_span(struct segment *self, struct span at) {
-    if (!list_grow(&self->spans)) return false;
+    if (!list_grow(&self->spans))
+        return false;
+
     struct span *spans = self->spans.at;
+
     /* Find the first span that it touches.  Usually that is the last one. */
     const size_t count = self->spans.count;
     size_t first = count > 1 && spans[count - 2].to_us + PAUSE_US <= at.from_us ? count - 1 : 0;
+
     for (size_t high = count; first < high;) {
         const size_t middle = first + (high - first) / 2;
-        if (spans[middle].to_us + PAUSE_US <= at.from_us) first = middle + 1;
-        else high = middle;
+        if (spans[middle].to_us + PAUSE_US <= at.from_us)
+            first = middle + 1;
+        else
+            high = middle;
     }
+
     size_t end = first; /* of the spans that it touches */
     for (; end < count && spans[end].from_us < at.to_us + PAUSE_US; end++) {
-        if (spans[end].from_us < at.from_us) at.from_us = spans[end].from_us;
-        if (spans[end].to_us > at.to_us) at.to_us = spans[end].to_us;
+        if (spans[end].from_us < at.from_us)
+            at.from_us = spans[end].from_us;
+        if (spans[end].to_us > at.to_us)
+            at.to_us = spans[end].to_us;
     }
-    if (end < count) memmove(spans + first + 1, spans + end, (count - end) * sizeof *spans);
+
+    if (end < count)
+        memmove(spans + first + 1, spans + end, (count - end) * sizeof *spans);
     spans[first] = at;
     self->spans.count = first + 1 + count - end;
     return self->spans.count <= self->spans_max ||
@@ -146,30 +165,42 @@ enum belief { BELIEVES_NOTHING, BELIEVES_ITSELF, BELIEVES_ANOTHER, BELIEVES_NOBO
 
 static enum belief belief_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
-    if ((means & MEANS(LEADS)) != 0) return BELIEVES_ITSELF;
-    if ((means & (MEANS(LOST) | MEANS(PROBES))) != 0) return BELIEVES_NOBODY;
-    if ((means & (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(FOLLOWER))) == 0) return BELIEVES_NOTHING;
+    if ((means & MEANS(LEADS)) != 0)
+        return BELIEVES_ITSELF;
+    if ((means & (MEANS(LOST) | MEANS(PROBES))) != 0)
+        return BELIEVES_NOBODY;
+    if ((means & (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(FOLLOWER))) == 0)
+        return BELIEVES_NOTHING;
+
     return *fact->who != '\0' && fact->who == fact->me ? BELIEVES_ITSELF : BELIEVES_ANOTHER;
 }
 
 static uint32_t contact_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
-    if ((means & (MEANS(HEARS) | MEANS(RIVAL) | MEANS(FOLLOWS))) != 0) return MEANS(HEARS);
+    if ((means & (MEANS(HEARS) | MEANS(RIVAL) | MEANS(FOLLOWS))) != 0)
+        return MEANS(HEARS);
     return means & (MEANS(MISSED) | MEANS(GONE));
 }
 
 /* Does the newer fact contradict the older one, and so end its series? */
 static bool supersedes(const struct fact *newer, const struct fact *older) {
-    if (newer->rule->system != older->rule->system) return false;
-    if (!folds(newer->rule)) return true;
-    if (differ(newer->group, older->group)) return false;
+    if (newer->rule->system != older->rule->system)
+        return false;
+    if (!folds(newer->rule))
+        return true;
+    if (differ(newer->group, older->group))
+        return false;
     if (newer->rule == older->rule && (newer->rule->means & (MEANS(TIMEOUT) | MEANS(TIMES))) != 0)
         return true;
+
     const uint32_t contact = contact_of(newer), earlier = contact_of(older);
     if (contact != 0 && earlier != 0 && contact != earlier && !differ(newer->who, older->who))
         return true;
+
     const enum belief belief = belief_of(newer), former = belief_of(older);
-    if (belief == BELIEVES_NOTHING || former == BELIEVES_NOTHING) return false;
+    if (belief == BELIEVES_NOTHING || former == BELIEVES_NOTHING)
+        return false;
+
     return belief != former || differ(newer->who, older->who) ||
            (newer->term != older->term && newer->term != FACT_NO_TERM &&
             older->term != FACT_NO_TERM);
@@ -181,14 +212,19 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
  * fact, and no pause can hide between the first two. */
 static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const struct fact *newer) {
     const int64_t gap_us = newer->at.from_us - older->last_us;
-    if (older->times == UINT32_MAX || newer->at.to_us < older->last_us) return false;
-    if (rule_only_declares(older->rule)) return true;
+    if (older->times == UINT32_MAX || newer->at.to_us < older->last_us)
+        return false;
+    if (rule_only_declares(older->rule))
+        return true;
+
     const int64_t pace_us = older->times > 1
                                 ? (older->last_us - older->at.from_us) / (older->times - 1)
                                 : gap_before_us;
     const int64_t width_us = newer->at.to_us - newer->at.from_us;
     int64_t slack_us = pace_us / 4 > JITTER_US ? pace_us / 4 : JITTER_US;
-    if (width_us > slack_us && width_us < US_PER_S) slack_us = US_PER_S;
+    if (width_us > slack_us && width_us < US_PER_S)
+        slack_us = US_PER_S;
+
     return pace_us >= 0 && gap_us <= PACE_MAX_US && gap_us <= pace_us + slack_us &&
            (older->times > 1 || gap_us >= pace_us - slack_us);
 }
@@ -198,27 +234,37 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     struct fold fold = { self->facts.count, -1 };
     bool folded = false;
     int open = 0;
+
     for (int i = 0; i < self->fold_count; i++) {
         struct fact *older = &self->facts.at[self->folds[i].fact];
         if (!same_content(older, fact)) {
-            if (!supersedes(fact, older)) self->folds[open++] = self->folds[i];
+            if (!supersedes(fact, older))
+                self->folds[open++] = self->folds[i];
         } else if (keeps_pace(older, self->folds[i].gap_us, fact)) {
             older->times++;
-            if (fact->at.from_us > older->last_us) older->last_us = fact->at.from_us;
+            if (fact->at.from_us > older->last_us)
+                older->last_us = fact->at.from_us;
             fold = self->folds[i];
             folded = true;
         } else {
             fold.gap_us = fact->at.from_us - older->last_us;
         }
     }
+
     if (folds(fact->rule)) {
-        if (open == FOLDS_MAX) memmove(self->folds, self->folds + 1, (size_t)--open * sizeof fold);
+        if (open == FOLDS_MAX)
+            memmove(self->folds, self->folds + 1, (size_t)--open * sizeof fold);
         self->folds[open++] = fold;
     }
+
     self->fold_count = open;
-    if (folded) return true;
+    if (folded)
+        return true;
+
     self->late |= fold.fact > 0 && fact->at.to_us < self->facts.at[fold.fact - 1].at.from_us;
-    if (!list_add(&self->facts, *fact)) return false;
+    if (!list_add(&self->facts, *fact))
+        return false;
+
     const char *text = pool_copy(texts, slice_of(fact->text));
     self->facts.at[fold.fact].text = text;
     return text != NULL;
@@ -235,10 +281,13 @@ static bool is_same_line(const struct fact *known, const struct fact *line) {
 
 /* Is that line in the log?  Call in order of time: *from skips the facts that are too old. */
 static bool has_line(const struct log *log, const struct fact *fact, size_t *from) {
-    while (*from < log->fact_count && log->facts[*from].at.to_us < fact->at.from_us) ++*from;
+    while (*from < log->fact_count && log->facts[*from].at.to_us < fact->at.from_us)
+        ++*from;
     for (size_t i = *from; i < log->fact_count && log->facts[i].at.from_us <= fact->at.to_us; i++) {
-        if (is_same_line(&log->facts[i], fact)) return true;
+        if (is_same_line(&log->facts[i], fact))
+            return true;
     }
+
     return false;
 }
 
@@ -251,23 +300,32 @@ static void insert_sorted(struct fact *facts, size_t count, struct fact fact) {
 
 void builder_cut_overlap(const struct log *earlier, struct log *later) {
     const int64_t end_us = earlier->spans[earlier->span_count - 1].to_us;
-    if (later->spans[0].from_us >= end_us) return;
+    if (later->spans[0].from_us >= end_us)
+        return;
+
     /* Periodic lines prove no overlap: they also recur after a clock has gone back. */
     bool repeats = later->echoes && later == earlier + 1;
     for (size_t i = 0, from = 0; i < later->fact_count; i++) {
         const struct fact *fact = &later->facts[i];
-        if (folds(fact->rule)) continue;
-        if (has_line(earlier, fact, &from)) repeats = true;
-        else if (fact->at.to_us < end_us - US_PER_S) return;
+        if (folds(fact->rule))
+            continue;
+        if (has_line(earlier, fact, &from))
+            repeats = true;
+        else if (fact->at.to_us < end_us - US_PER_S)
+            return;
     }
-    if (!repeats) return;
+
+    if (!repeats)
+        return;
 
     size_t kept = 0;
     for (size_t i = 0, from = 0; i < later->fact_count; i++) {
         struct fact fact = later->facts[i];
         if (fact.at.from_us <= end_us && fact.times > 1) {
             /* Keep the repetitions that come after the overlap. */
-            if (fact.last_us <= end_us) continue;
+            if (fact.last_us <= end_us)
+                continue;
+
             const int64_t pace_us = (fact.last_us - fact.at.from_us) / (fact.times - 1);
             const int64_t left = pace_us > 0 ? (fact.last_us - end_us - 1) / pace_us : 0;
             const int64_t first_us = fact.last_us - left * pace_us;
@@ -277,13 +335,17 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
                    (fact.at.to_us < end_us - US_PER_S || has_line(earlier, &fact, &from))) {
             continue;
         }
+
         insert_sorted(later->facts, kept++, fact);
     }
+
     later->fact_count = kept;
     const int64_t from_us =
         kept > 0 && later->facts[0].at.from_us < end_us ? later->facts[0].at.from_us : end_us + 1;
     size_t gone = 0;
-    while (gone < later->span_count && later->spans[gone].to_us < from_us) gone++;
+    while (gone < later->span_count && later->spans[gone].to_us < from_us)
+        gone++;
+
     later->span_count -= gone;
     memmove(later->spans, later->spans + gone, later->span_count * sizeof *later->spans);
     if (later->span_count > 0 && later->spans[0].from_us < from_us)
@@ -318,18 +380,24 @@ static bool jumps(const struct builder *self, size_t index) {
     if (!self->settled || first.to_us >= self->last.from_us - JUMP_US ||
         self->segments.count == SEGMENTS_MAX)
         return false;
+
     struct span reached = first;
     int following = 1;
     for (size_t i = index + 1; i < self->lines.count && i <= index + AHEAD; i++) {
         const struct queued_line *line = &self->lines.at[i];
-        if (!line->stamped) continue;
-        if (line->at.to_us < reached.from_us - JUMP_US) return following > AHEAD / 4;
+        if (!line->stamped)
+            continue;
+        if (line->at.to_us < reached.from_us - JUMP_US)
+            return following > AHEAD / 4;
         if (line->at.to_us >= self->high_us)
             return following > LATE_LINES_MAX &&
                    reached.to_us - first.from_us > (self->high_us - first.from_us) / 2;
-        if (line->at.from_us > reached.from_us) reached = line->at;
+        if (line->at.from_us > reached.from_us)
+            reached = line->at;
+
         following++;
     }
+
     return following > LATE_LINES_MAX ||
            (following > 1 && self->high_us - first.to_us > LATE_MAX_US);
 }
@@ -342,15 +410,21 @@ static struct span narrowed(const struct queued_line *line, const struct span *b
                             const struct span *after) {
     struct span at = line->at;
     if (!line->stamped) {
-        if (before == NULL) return after != NULL ? *after : at;
-        if (after == NULL || after->to_us < before->from_us) return *before;
+        if (before == NULL)
+            return after != NULL ? *after : at;
+        if (after == NULL || after->to_us < before->from_us)
+            return *before;
         return (struct span){ before->from_us, after->to_us };
     }
+
     if ((before != NULL && before->from_us > at.to_us) ||
         (after != NULL && after->to_us < at.from_us))
         return at;
-    if (before != NULL && before->from_us > at.from_us) at.from_us = before->from_us;
-    if (after != NULL && after->to_us < at.to_us) at.to_us = after->to_us;
+    if (before != NULL && before->from_us > at.from_us)
+        at.from_us = before->from_us;
+    if (after != NULL && after->to_us < at.to_us)
+        at.to_us = after->to_us;
+
     return at.from_us <= at.to_us ? at : line->at;
 }
 
@@ -373,6 +447,7 @@ static bool narrow(struct builder *self, size_t from, size_t to, size_t end,
     size_t fine = from, stamped = from;
     int64_t order_us = TIME_PAST;
     bool sorted = true;
+
     for (size_t i = from; i < to; i++) {
         struct queued_line *line = &lines[i];
         const bool vague = needs_neighbours(line);
@@ -381,12 +456,15 @@ static bool narrow(struct builder *self, size_t from, size_t to, size_t end,
             *next = next_stamped(self, *next > i ? *next : i + 1, end, line->stamped);
             line->at = narrowed(line, before, *next < end ? &lines[*next].at : NULL);
         }
-        if (line->stamped) before = &line->at;
+
+        if (line->stamped)
+            before = &line->at;
         const bool stays = vague && line->at.from_us < order_us && line->at.to_us >= order_us;
         sorted &= stays || line->at.from_us >= order_us;
         line->order_us = order_us = stays ? order_us : line->at.from_us;
         line->number = (uint32_t)i;
     }
+
     return sorted;
 }
 
@@ -405,18 +483,22 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         queued->fact.at = line->at;
         queued->fact.last_us = line->at.from_us;
         queued->fact.text = queued->text;
+
         /* A late line may repeat a recent one, where two joined files overlap a little. */
         const size_t count = segment->facts.count;
         bool known = false;
         for (size_t k = count > RECENT_FACTS ? count - RECENT_FACTS : 0; line->late && k < count;
              k++)
             known |= is_same_line(&segment->facts.at[k], &queued->fact);
-        if (!known && !add_fact(segment, &queued->fact, texts)) return false;
+        if (!known && !add_fact(segment, &queued->fact, texts))
+            return false;
     }
+
     if (line->hash != 0) {
         segment->last_hash = line->hash;
         segment->echoes |= self->segments.count > 1 && segment[-1].last_hash == line->hash;
     }
+
     return !line->stamped || add_span(segment, line->at);
 }
 
@@ -424,6 +506,7 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
 static bool release(struct builder *self, size_t count, struct direction *direction,
                     struct pool *texts) {
     struct queued_line *lines = self->lines.at;
+
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
     if (has_time) {
@@ -433,38 +516,51 @@ static bool release(struct builder *self, size_t count, struct direction *direct
         for (; direction->newest_first && self->negated < self->lines.count; self->negated++)
             lines[self->negated].at = negated(lines[self->negated].at);
     }
+
     for (size_t from = 0, to = 0; has_time && from < count;) {
         const struct span last = self->last;
         const bool continues = self->settled;
-        if (!continues && !list_add(&self->segments, (struct segment){ 0 })) return false;
+        if (!continues && !list_add(&self->segments, (struct segment){ 0 }))
+            return false;
+
         /* The segment runs until the clock jumps back. */
         for (; to < count; to++) {
             struct queued_line *line = &lines[to];
-            if (!line->stamped) continue;
-            if (jumps(self, to)) break;
+            if (!line->stamped)
+                continue;
+            if (jumps(self, to))
+                break;
+
             line->late = self->settled && line->at.to_us < self->high_us;
             if (!self->settled || line->at.from_us > self->high_us)
                 self->high_us = line->at.from_us;
             self->last = line->at;
             self->settled = true;
         }
+
         if (!narrow(self, from, to, to < count ? to : self->lines.count, continues ? &last : NULL))
             qsort(lines + from, to - from, sizeof *lines, by_order);
         for (; from < to; from++) {
-            if (!add_line(self, &lines[from], texts)) return false;
+            if (!add_line(self, &lines[from], texts))
+                return false;
         }
-        if (to < count) self->settled = false;
+
+        if (to < count)
+            self->settled = false;
     }
 
     const size_t facts = count < self->lines.count ? lines[count].first : self->queued.count;
     self->lines.count -= count;
     self->queued.count -= facts;
     self->negated = self->negated > count ? self->negated - count : 0;
+
     for (size_t i = 0; i < self->lines.count; i++) {
         lines[i] = lines[i + count];
         lines[i].first -= (uint32_t)facts;
     }
-    for (size_t i = 0; i < self->queued.count; i++) self->queued.at[i] = self->queued.at[i + facts];
+
+    for (size_t i = 0; i < self->queued.count; i++)
+        self->queued.at[i] = self->queued.at[i + facts];
     return true;
 }
 
@@ -472,7 +568,9 @@ static bool release(struct builder *self, size_t count, struct direction *direct
 
 bool builder_add(struct builder *self, struct slice text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts) {
-    if (at == NULL && facts == 0) return true;
+    if (at == NULL && facts == 0)
+        return true;
+
     struct queued_line line = { .first = (uint32_t)(self->queued.count - facts),
                                 .facts = (uint32_t)facts };
     if (at != NULL) {
@@ -483,7 +581,10 @@ bool builder_add(struct builder *self, struct slice text, const struct span *at,
         if (!is_coarse(*at))
             line.hash = XXH3_64bits_withSeed(text.data, text.length, (uint64_t)at->from_us);
     }
-    if (!list_add(&self->lines, line)) return false;
+
+    if (!list_add(&self->lines, line))
+        return false;
+
     return self->lines.count < QUEUE_MAX || release(self, QUEUE_MAX - AHEAD, direction, texts);
 }
 
@@ -508,9 +609,12 @@ void builder_shift(struct builder *self, int64_t by_us, const struct direction *
     move(&self->newest, by_us);
     move(&self->last, kept_us);
     self->high_us += kept_us;
+
     for (size_t s = 0; s < self->segments.count; s++) {
         struct segment *segment = &self->segments.at[s];
-        for (size_t i = 0; i < segment->spans.count; i++) move(&segment->spans.at[i], kept_us);
+        for (size_t i = 0; i < segment->spans.count; i++)
+            move(&segment->spans.at[i], kept_us);
+
         for (size_t i = 0; i < segment->facts.count; i++) {
             move(&segment->facts.at[i].at, kept_us);
             segment->facts.at[i].last_us += kept_us;
@@ -523,10 +627,12 @@ bool builder_copy(struct builder *out, const struct builder *self) {
     bool good = list_detach(&out->lines);
     good &= list_detach(&out->queued);
     good &= list_detach(&out->segments);
+
     for (size_t i = 0; i < out->segments.count; i++) {
         good &= list_detach(&out->segments.at[i].facts);
         good &= list_detach(&out->segments.at[i].spans);
     }
+
     return good;
 }
 
@@ -534,8 +640,10 @@ bool builder_copy(struct builder *out, const struct builder *self) {
 
 static int by_time(const void *left, const void *right) {
     const struct fact *a = left, *b = right;
-    if (a->at.from_us != b->at.from_us) return compare(a->at.from_us, b->at.from_us);
-    if (a->line_no != b->line_no) return a->line_no > b->line_no ? 1 : -1;
+    if (a->at.from_us != b->at.from_us)
+        return compare(a->at.from_us, b->at.from_us);
+    if (a->line_no != b->line_no)
+        return a->line_no > b->line_no ? 1 : -1;
     return compare(a->rule->line, b->rule->line);
 }
 
@@ -550,20 +658,25 @@ void builder_take(struct builder *self, size_t index, const struct direction *di
     out->fact_count = segment->facts.count;
     out->spans = segment->spans.at;
     out->span_count = segment->spans.count;
-    if (segment->late) qsort(out->facts, out->fact_count, sizeof *out->facts, by_time);
+    if (segment->late)
+        qsort(out->facts, out->fact_count, sizeof *out->facts, by_time);
+
     *segment = (struct segment){ 0 };
-    if (!direction->newest_first) return;
+    if (!direction->newest_first)
+        return;
 
     for (size_t i = 0, j = out->span_count; i < j--; i++) {
         const struct span first = out->spans[i];
         out->spans[i] = negated(out->spans[j]);
         out->spans[j] = negated(first);
     }
+
     for (size_t i = 0, j = out->fact_count; i < j--; i++) {
         const struct fact first = out->facts[i];
         out->facts[i] = out->facts[j];
         out->facts[j] = first;
     }
+
     /* A folded fact now starts with what was its last line, so it may have to move up. */
     for (size_t i = 0; i < out->fact_count; i++) {
         struct fact fact = out->facts[i];
@@ -571,8 +684,10 @@ void builder_take(struct builder *self, size_t index, const struct direction *di
         fact.at = negated(fact.at);
         fact.last_us = fact.at.from_us;
         move(&fact.at, -later_us);
-        if (fact.times > 1) insert_sorted(out->facts, i, fact);
-        else out->facts[i] = fact;
+        if (fact.times > 1)
+            insert_sorted(out->facts, i, fact);
+        else
+            out->facts[i] = fact;
     }
 }
 
@@ -581,6 +696,7 @@ void builder_free(struct builder *self) {
         free(self->segments.at[i].facts.at);
         free(self->segments.at[i].spans.at);
     }
+
     free(self->segments.at);
     free(self->lines.at);
     free(self->queued.at);

@@ -59,7 +59,8 @@ static bool is_among(const char *word, const char *list) {
 
 /* The index of the first word from `from` on that is in the list, or words->count. */
 static int find(const struct command_words *words, int from, const char *list) {
-    while (from < words->count && !is_among(after_last(words->at[from], '/'), list)) from++;
+    while (from < words->count && !is_among(after_last(words->at[from], '/'), list))
+        from++;
     return from;
 }
 
@@ -69,9 +70,11 @@ static const char *operand(const struct command_words *words, int at, const char
                            const char *names) {
     while (++at < words->count) {
         const char *word = words->at[at], *letter = strpbrk(word, letters);
-        if (word[0] != '-') return word;
+        if (word[0] != '-')
+            return word;
         at += word[1] == '-' ? is_among(word + 2, names) : letter != NULL && letter[1] == '\0';
     }
+
     return NULL;
 }
 
@@ -94,17 +97,22 @@ static void name_command(struct feed *self) {
     const char *host =
         operand(&words, find(&words, 0, " ssh autossh "), "BbcDEeFIiJLlMmOoPpQRSWw", "");
     const char *word = logs_operand(&words, " kubectl oc ");
-    if (word == NULL && host != NULL) word = after_last(host, '@');
-    if (word == NULL) word = logs_operand(&words, " docker podman nerdctl crictl docker-compose ");
+    if (word == NULL && host != NULL)
+        word = after_last(host, '@');
+    if (word == NULL)
+        word = logs_operand(&words, " docker podman nerdctl crictl docker-compose ");
+
     /* Else the last word that names a log, or the last that is neither an option nor a sleep. */
     const char *last = "";
     for (int i = 0; i < words.count; i++) {
         const char *each = words.at[i];
-        if (text_equal(each, "sleep") && *last != '\0') i++;
+        if (text_equal(each, "sleep") && *last != '\0')
+            i++;
         else if (each[0] != '-' && !text_equal(each, "2") && /* 2>&1 */
                  (strstr(each, ".log") != NULL || strstr(last, ".log") == NULL))
             last = each;
     }
+
     set_name(self, word != NULL ? word : last);
 }
 
@@ -113,10 +121,14 @@ void feeds_name(struct feeds *self) {
     for (int i = 0; i < self->count; i++) {
         struct feed *feed = &self->feed[i];
         struct text pipe = text_local(16);
-        if (feed->kind == FEED_COMMAND) name_command(feed);
-        else set_name(feed, lines_input_name(feed->path, i + 1, &pipe));
+        if (feed->kind == FEED_COMMAND)
+            name_command(feed);
+        else
+            set_name(feed, lines_input_name(feed->path, i + 1, &pipe));
+
         all_same &= text_equal(feed->name, self->feed[0].name);
     }
+
     for (int i = 0; i < self->count; i++) {
         struct feed *feed = &self->feed[i];
         if (all_same) { /* a/etcd.log, b/etcd.log: use the first word that differs */
@@ -127,9 +139,12 @@ void feeds_name(struct feeds *self) {
             while (same < own.count && same < other.count &&
                    text_equal(own.at[same], other.at[same]))
                 same++;
-            if (same < own.count) set_name(feed, own.at[same]);
+            if (same < own.count)
+                set_name(feed, own.at[same]);
         }
-        if (feed->name[0] == '\0') text_format(feed->name, sizeof feed->name, "log%d", i + 1);
+
+        if (feed->name[0] == '\0')
+            text_format(feed->name, sizeof feed->name, "log%d", i + 1);
     }
 }
 
@@ -145,6 +160,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
                             path, PROGRAM_COMMAND_BYTES - 1);
     if (trace_or_logs_is_trace(path))
         return err_describe(info, ERR_USAGE, "--follow is for logs, and %.200s is a trace", path);
+
     struct feed *feed = &self->feed[self->count++];
     feed->process.out = -1;
     feed->kind = text_equal(path, "-")     ? FEED_PIPE
@@ -152,6 +168,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
                  : S_ISREG(about.st_mode)  ? FEED_FILE
                                            : FEED_PIPE;
     text_copy(feed->path, sizeof feed->path, path);
+
     const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
     if (feed->kind == FEED_COMMAND && is_word && !self->shell->has_command(path))
         return err_describe(info, ERR_USAGE, "--follow: there is no file and no command %.200s",
@@ -173,14 +190,19 @@ static enum err add_folder(struct feeds *self, const char *folder, struct err_in
         err = err_describe(info, ERR_READ, "cannot read %.200s: %s", folder, strerror(errno));
     if (count == 0)
         err = err_describe(info, ERR_USAGE, "--follow: %.200s has no file *.log", folder);
+
     for (int i = 0; i < count; i++) {
         struct text path = text_local(PROGRAM_COMMAND_BYTES + 1);
         text_add(&path, folder);
-        if (path.data[path.length - 1] != '/') text_add_char(&path, '/');
+        if (path.data[path.length - 1] != '/')
+            text_add_char(&path, '/');
+
         text_add(&path, files[i]->d_name);
-        if (err == ERR_NONE) err = add_feed(self, path.data, info);
+        if (err == ERR_NONE)
+            err = add_feed(self, path.data, info);
         free(files[i]);
     }
+
     free(files);
     return err;
 }
@@ -191,7 +213,9 @@ static enum err start_command(struct feed *self, const struct feed_shell *shell,
     text_add(&line, "exec </dev/null 2>&1 ");
     text_add(&line, self->kind == FEED_FILE ? "tail -n +1 -F -- " : "/bin/sh -c ");
     text_add_argument(&line, self->path);
-    if (line.cut) return err_describe(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
+    if (line.cut)
+        return err_describe(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
+
     self->process.no_terminal = true;
     const enum err err = shell->open(info);
     return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.data, info) : err;
@@ -202,10 +226,13 @@ static enum err open_pipe(struct feed *self, struct err_info *info) {
     const bool is_stdin = text_equal(self->path, "-");
     self->process.out = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
                                  : open(self->path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-    if (is_stdin) text_copy(self->path, sizeof self->path, "stdin");
+    if (is_stdin)
+        text_copy(self->path, sizeof self->path, "stdin");
     if (self->process.out < 0)
         return err_describe(info, ERR_READ, "cannot read %.200s: %s", self->path, strerror(errno));
-    if (!isatty(self->process.out)) return ERR_NONE;
+    if (!isatty(self->process.out))
+        return ERR_NONE;
+
     return err_describe(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
 }
 
@@ -218,6 +245,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
         const bool folder = stat(operands[i], &about) == 0 && S_ISDIR(about.st_mode);
         err = (folder ? add_folder : add_feed)(self, operands[i], info);
     }
+
     feeds_name(self);
     for (struct feed *feed = self->feed; err == ERR_NONE && feed < self->feed + self->count;
          feed++) {
@@ -225,8 +253,10 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
         /* files are named as they are without --follow */
         feed->input =
             log_input_open(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
-        if (feed->input == NULL && err == ERR_NONE) err = ERR_NO_MEMORY;
+        if (feed->input == NULL && err == ERR_NONE)
+            err = ERR_NO_MEMORY;
     }
+
     return err;
 }
 
@@ -243,8 +273,11 @@ void feeds_close(struct feeds *self) {
 static enum err read_one(struct feeds *self, struct feed *feed, struct err_info *info) {
     static char bytes[READ_BYTES];
     const ssize_t got = read(feed->process.out, bytes, sizeof bytes);
-    if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) sys_close(&feed->process.out);
-    if (got <= 0) return ERR_NONE;
+    if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR))
+        sys_close(&feed->process.out);
+    if (got <= 0)
+        return ERR_NONE;
+
     const size_t length = (size_t)got;
     self->news = true;
     self->behind |= length >= FULL_BYTES;
@@ -262,18 +295,26 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
     const int64_t until_ns = sys_real_ns() + TURN_NS;
     struct pollfd fds[FEEDS_MAX];
     enum err err = ERR_NONE;
+
     do {
         for (int i = 0; i < self->count; i++)
             fds[i] = (struct pollfd){ self->feed[i].process.out, POLLIN, 0 };
         (void)sys_poll(fds, (unsigned)self->count, self->behind ? REFILL_NS : 0);
         self->behind = false;
+
         for (int i = 0; err == ERR_NONE && i < self->count; i++) {
             struct feed *feed = &self->feed[i];
-            if (fds[i].revents != 0) err = read_one(self, feed, info);
+            if (fds[i].revents != 0)
+                err = read_one(self, feed, info);
+
             /* It has only ended once its output is closed too: a background job may write on. */
-            if (err != ERR_NONE || feed->ended || feed->process.out >= 0) continue;
+            if (err != ERR_NONE || feed->ended || feed->process.out >= 0)
+                continue;
+
             process_reap(&feed->process);
-            if (feed->process.pid != 0) continue;
+            if (feed->process.pid != 0)
+                continue;
+
             feed->ended = self->news = true;
             err = log_input_end(feed->input, info);
         }
@@ -293,8 +334,10 @@ void feeds_describe_end(const struct feed *self, struct text *out) {
     const bool failed = self->process.status != 0;
     stderr_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);
+
     size_t i = 0;
-    while (i < COUNT_OF(remedies) && strstr(words.data, remedies[i][0]) == NULL) i++;
+    while (i < COUNT_OF(remedies) && strstr(words.data, remedies[i][0]) == NULL)
+        i++;
     if (failed && i < COUNT_OF(remedies)) {
         text_addf(out, "no prompts here, so %s", remedies[i][1]);
     } else if (failed) {
@@ -303,5 +346,7 @@ void feeds_describe_end(const struct feed *self, struct text *out) {
     } else {
         text_add(out, self->kind == FEED_COMMAND ? "its command has ended" : "its pipe is closed");
     }
-    if (words.length > 0) text_addf(out, ": %s", words.data);
+
+    if (words.length > 0)
+        text_addf(out, ": %s", words.data);
 }

@@ -41,7 +41,8 @@ struct source {
 static ssize_t read_some(int fd, char *buffer, size_t bytes) {
     for (;;) {
         const ssize_t got = read(fd, buffer, bytes);
-        if (got >= 0 || (errno != EINTR && errno != EAGAIN)) return got;
+        if (got >= 0 || (errno != EINTR && errno != EAGAIN))
+            return got;
         (void)poll(&(struct pollfd){ .fd = fd, .events = POLLIN }, 1, -1);
     }
 }
@@ -49,7 +50,9 @@ static ssize_t read_some(int fd, char *buffer, size_t bytes) {
 /* Reads until `least` bytes are available or the source ends. */
 static enum err fill(struct source *self, size_t least, struct err_info *info) {
     struct slice *head = &self->head;
-    if (self->unused.length == 0) self->unused.data = self->in;
+    if (self->unused.length == 0)
+        self->unused.data = self->in;
+
     while (self->unused.length < least && !self->ended) {
         char *to = self->in + self->unused.length;
         const size_t room = sizeof self->in - self->unused.length;
@@ -61,9 +64,11 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
             return err_describe(info, ERR_READ, "cannot read %s: %s", self->input->path,
                                 strerror(errno));
         }
+
         self->unused.length += (size_t)got;
         self->ended = got == 0;
     }
+
     return ERR_NONE;
 }
 
@@ -75,23 +80,31 @@ static void use(struct source *self, size_t bytes) {
 static enum err deliver(struct source *self, struct slice bytes, struct err_info *info) {
     enum { TAR_MAGIC_AT = 257 };
     struct log_input *input = self->input;
-    if (bytes.length == 0) return ERR_NONE;
+    if (bytes.length == 0)
+        return ERR_NONE;
     if (!self->begun) {
         /* Text has few control characters, and NULs only where a block was lost. */
         const size_t length = bytes.length < SNIFF_BYTES ? bytes.length : SNIFF_BYTES;
         size_t odd = 0;
+
         for (size_t i = 0; i < length; i++) {
             const unsigned char c = (unsigned char)bytes.data[i];
-            if (c == '\0') odd += i > 0 && bytes.data[i - 1] != '\0';
-            else odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
+            if (c == '\0')
+                odd += i > 0 && bytes.data[i - 1] != '\0';
+            else
+                odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
+
         if (bytes.length > TAR_MAGIC_AT + 5 &&
             memcmp(bytes.data + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
             input->refusal = "is a tar archive: unpack it and name the folder";
-        else if (odd > 2 + length / 128) input->refusal = "is not a log: it is not text";
+        else if (odd > 2 + length / 128)
+            input->refusal = "is not a log: it is not text";
     }
+
     if (input->refusal != NULL)
         return err_describe(info, ERR_TRACE, "%s %s", input->path, input->refusal);
+
     self->begun = true;
     return log_input_feed(input, bytes.data, bytes.length, info);
 }
@@ -104,15 +117,20 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
         ZSTD_inBuffer in = { self->unused.data, self->unused.length, 0 };
         ZSTD_outBuffer out = { self->out, sizeof self->out, 0 };
         wanted = ZSTD_decompressStream(context, &out, &in);
+
         if (ZSTD_isError(wanted)) {
-            if (ZSTD_getErrorCode(wanted) == ZSTD_error_memory_allocation) err = ERR_NO_MEMORY;
+            if (ZSTD_getErrorCode(wanted) == ZSTD_error_memory_allocation)
+                err = ERR_NO_MEMORY;
             break;
         }
+
         use(self, in.pos);
         full = out.pos == out.size;
         err = deliver(self, (struct slice){ self->out, out.pos }, info);
-        if (err == ERR_NONE) err = fill(self, 1, info);
+        if (err == ERR_NONE)
+            err = fill(self, 1, info);
     }
+
     ZSTD_freeDCtx(context);
     self->broken = wanted != 0;
     return err == ERR_NO_MEMORY ? logs_no_memory(info) : err;
@@ -127,12 +145,17 @@ static int spawn(const char *program, int socket, pid_t *out) {
     text_copy(name, sizeof name, program);
     posix_spawn_file_actions_t actions;
     int error = posix_spawn_file_actions_init(&actions);
-    if (error != 0) return error;
+    if (error != 0)
+        return error;
+
     error = posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO);
-    if (error == 0) error = posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
+    if (error == 0)
+        error = posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
     if (error == 0)
         error = posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-    if (error == 0) error = posix_spawnp(out, name, &actions, NULL, arguments, environ);
+    if (error == 0)
+        error = posix_spawnp(out, name, &actions, NULL, arguments, environ);
+
     (void)posix_spawn_file_actions_destroy(&actions);
     return error;
 }
@@ -143,28 +166,38 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     int ends[2], status = 0;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
         return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+
     pid_t child;
     const int fd = ends[0], error = spawn(program, ends[1], &child);
     (void)close(ends[1]);
     enum err err = error == 0 ? ERR_NONE : ERR_READ;
+
     for (bool sending = true; err == ERR_NONE;) {
         struct pollfd wait = { .fd = fd, .events = sending ? POLLIN | POLLOUT : POLLIN };
         if (poll(&wait, 1, -1) < 0 && errno != EINTR) {
             err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
             const ssize_t got = read_some(fd, self->out, sizeof self->out);
-            if (got <= 0) break;
+            if (got <= 0)
+                break;
             err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
         }
-        if (err != ERR_NONE || (wait.revents & POLLOUT) == 0) continue;
+
+        if (err != ERR_NONE || (wait.revents & POLLOUT) == 0)
+            continue;
+
         const ssize_t sent =
             send(fd, self->unused.data, self->unused.length, MSG_DONTWAIT | MSG_NOSIGNAL);
         const bool refused = sent < 0 && errno != EAGAIN && errno != EINTR;
-        if (sent > 0) use(self, (size_t)sent);
+        if (sent > 0)
+            use(self, (size_t)sent);
+
         err = fill(self, 1, info);
         sending = !refused && self->unused.length > 0;
-        if (!sending) (void)shutdown(fd, SHUT_WR);
+        if (!sending)
+            (void)shutdown(fd, SHUT_WR);
     }
+
     (void)close(fd);
     if (error == ENOENT)
         return err_describe(info, err, "%s is compressed with %s, which is not installed", path,
@@ -172,7 +205,9 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     if (error != 0)
         return err_describe(info, err, "cannot start %s for %s: %s", program, path,
                             strerror(error));
-    while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+    while (waitpid(child, &status, 0) < 0 && errno == EINTR)
+        continue;
+
     self->broken = status != 0;
     return err;
 }
@@ -180,18 +215,27 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
 /* Reads the source to its end.  The first bytes tell how it is compressed. */
 static enum err unpack(struct source *self, struct err_info *info) {
     enum err err = fill(self, MAGIC_BYTES, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     char magic[MAGIC_BYTES + 1] = "";
     memcpy(magic, self->in, self->unused.length < MAGIC_BYTES ? self->unused.length : MAGIC_BYTES);
-    if (text_starts(magic, "\x28\xB5\x2F\xFD")) return unpack_zstd(self, info);
-    if (text_starts(magic, "\x1F\x8B")) return unpack_by(self, "gzip", info);
-    if (text_starts(magic, "\3757zXZ")) return unpack_by(self, "xz", info);
-    if (text_starts(magic, "BZh") && is_digit(magic[3])) return unpack_by(self, "bzip2", info);
+    if (text_starts(magic, "\x28\xB5\x2F\xFD"))
+        return unpack_zstd(self, info);
+    if (text_starts(magic, "\x1F\x8B"))
+        return unpack_by(self, "gzip", info);
+    if (text_starts(magic, "\3757zXZ"))
+        return unpack_by(self, "xz", info);
+    if (text_starts(magic, "BZh") && is_digit(magic[3]))
+        return unpack_by(self, "bzip2", info);
+
     while (err == ERR_NONE && self->unused.length > 0) {
         err = deliver(self, self->unused, info);
         use(self, self->unused.length);
-        if (err == ERR_NONE) err = fill(self, 1, info);
+        if (err == ERR_NONE)
+            err = fill(self, 1, info);
     }
+
     return err;
 }
 
@@ -211,11 +255,14 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     const bool is_file = fstat(fd, &file) == 0 && S_ISREG(file.st_mode);
     for (size_t i = 0; is_file && i < self->inputs.count; i++) { /* read each file only once */
         const struct log_input *known = self->inputs.at[i];
-        if (known->inode == file.st_ino && known->device == file.st_dev) return ERR_NONE;
+        if (known->inode == file.st_ino && known->device == file.st_dev)
+            return ERR_NONE;
     }
+
     struct log_input *input = log_input_open(self, path, NULL);
     struct source *source = input != NULL ? calloc(1, sizeof *source) : NULL;
-    if (source == NULL) return logs_no_memory(info);
+    if (source == NULL)
+        return logs_no_memory(info);
     if (is_file) {
         /* Some archives date their files to 1970. */
         const bool is_believable =
@@ -224,6 +271,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         input->device = file.st_dev;
         input->inode = file.st_ino;
     }
+
     input->needs_facts = has_other_extension(path);
     source->input = input;
     source->fd = fd;
@@ -231,24 +279,32 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     const enum err err = unpack(source, info);
     const bool broken = source->broken, begun = source->begun;
     free(source);
+
     if (err != ERR_NONE) {
         input->ended = true;
         return err;
     }
-    if (broken && !begun) input->refusal = "is a damaged archive";
-    if (broken && input->partial.count > 0) input->overlong = true;
-    else if (broken) input->damaged++;
+
+    if (broken && !begun)
+        input->refusal = "is a damaged archive";
+    if (broken && input->partial.count > 0)
+        input->overlong = true;
+    else if (broken)
+        input->damaged++;
+
     return log_input_end(input, info);
 }
 
 static enum err cannot_open(const char *path, struct err_info *info) {
-    if (errno == ENOMEM) return logs_no_memory(info);
+    if (errno == ENOMEM)
+        return logs_no_memory(info);
     return err_describe(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
 }
 
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return cannot_open(path, info);
+    if (fd < 0)
+        return cannot_open(path, info);
     const enum err err = log_files_read_descriptor(self, path, fd, NULL, 0, info);
     (void)close(fd);
     return err;
@@ -259,7 +315,8 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
     struct log_input *input = log_input_open(self, path, NULL);
-    if (input == NULL) return logs_no_memory(info);
+    if (input == NULL)
+        return logs_no_memory(info);
     input->refusal = why;
     input->ended = true;
     return ERR_NONE;
@@ -277,15 +334,21 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
                             struct err_info *info) {
     struct dirent **entries;
     const int count = scandir(path, &entries, is_visible, by_name);
-    if (count < 0) return cannot_open(path, info);
+    if (count < 0)
+        return cannot_open(path, info);
+
     enum err err = ERR_NONE;
     for (int i = 0; i < count; i++) {
         struct text inner = text_local(PATH_MAX);
         text_add(&inner, path);
-        if (path[strlen(path) - 1] != '/') text_add_char(&inner, '/');
+        if (path[strlen(path) - 1] != '/')
+            text_add_char(&inner, '/');
+
         text_add(&inner, entries[i]->d_name);
         free(entries[i]);
-        if (err != ERR_NONE) continue;
+        if (err != ERR_NONE)
+            continue;
+
         /* Follow links to files, but not to folders. */
         struct stat file;
         const bool exists = !inner.cut && lstat(inner.data, &file) == 0;
@@ -295,9 +358,12 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         else if (exists && stat(inner.data, &file) == 0 && S_ISREG(file.st_mode) &&
                  !has_other_extension(inner.data))
             err = read_file(self, inner.data, info);
-        if (err == ERR_USAGE) err = skip(self, inner.data, "is not a log", info);
-        if (err == ERR_TRACE) err = ERR_NONE;
+        if (err == ERR_USAGE)
+            err = skip(self, inner.data, "is not a log", info);
+        if (err == ERR_TRACE)
+            err = ERR_NONE;
     }
+
     free(entries);
     return err;
 }
@@ -305,10 +371,15 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info) {
     if (text_equal(path, "-"))
         return log_files_read_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);
+
     struct stat file;
-    if (stat(path, &file) != 0 || !S_ISDIR(file.st_mode)) return read_file(self, path, info);
+    if (stat(path, &file) != 0 || !S_ISDIR(file.st_mode))
+        return read_file(self, path, info);
+
     const size_t before = self->inputs.count;
     const enum err err = read_folder(self, path, 0, info);
-    if (err != ERR_NONE || self->inputs.count > before) return err;
+    if (err != ERR_NONE || self->inputs.count > before)
+        return err;
+
     return skip(self, path, "is a folder without logs", info);
 }

@@ -30,7 +30,8 @@ static int64_t now_us(void) {
 }
 
 static bool prepare(struct log_reader *self) {
-    if (self->buffers == NULL) self->buffers = malloc(sizeof *self->buffers);
+    if (self->buffers == NULL)
+        self->buffers = malloc(sizeof *self->buffers);
     return self->buffers != NULL && matcher_compile(self->matcher);
 }
 
@@ -49,19 +50,26 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     if (count > 0) {
         struct origin *last = &self->origins.at[self->last];
         const bool continues = line->stamp_count == 0 && source.length == 0;
-        if (is_origin(last, part, continues ? slice_of(last->source) : source)) return last;
+        if (is_origin(last, part, continues ? slice_of(last->source) : source))
+            return last;
+
         /* In a log without prefixes, an apparent one is a table row or a file name. */
         if (line->stamp_count == 0 && count == 1 && last->builder.stamped &&
             last->part_length + last->source_length == 0 && *self->tail_file == '\0')
             return last;
     }
+
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last = 0; self->last < count; self->last++) {
             struct origin *origin = &self->origins.at[self->last];
-            if (is_origin(origin, part, source)) return origin;
+            if (is_origin(origin, part, source))
+                return origin;
         }
-        if (tries > 0) part = source = (struct slice){ 0 };
+
+        if (tries > 0)
+            part = source = (struct slice){ 0 };
     }
+
     const struct origin origin = {
         .part = pool_name(&self->reader->pool, part),
         .source = pool_name(&self->reader->pool, source),
@@ -71,31 +79,42 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     };
     if (origin.part == NULL || origin.source == NULL || !list_add(&self->origins, origin))
         return NULL;
+
     return &self->origins.at[count];
 }
 
 static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
-    if (line->kind == LINE_TAIL_HEADER) self->tail_file = pool_name(&reader->pool, line->part);
-    if (line->kind != LINE_MESSAGE) return self->tail_file != NULL;
+    if (line->kind == LINE_TAIL_HEADER)
+        self->tail_file = pool_name(&reader->pool, line->part);
+    if (line->kind != LINE_MESSAGE)
+        return self->tail_file != NULL;
+
     struct origin *origin = origin_of(self, line);
-    if (origin == NULL) return false;
+    if (origin == NULL)
+        return false;
+
     struct span at;
     int64_t moved_us = 0;
     const bool stamped =
         line->stamp_count > 0 &&
         timestamp_resolve(&origin->dates, line->stamps, line->stamp_count, &at, &moved_us);
-    if (moved_us != 0) builder_shift(&origin->builder, moved_us, &self->direction);
+    if (moved_us != 0)
+        builder_shift(&origin->builder, moved_us, &self->direction);
+
     self->lines++;
     self->unstamped += !stamped;
-    if (stamped && self->samples.count == 0) self->first_us = at.from_us;
+    if (stamped && self->samples.count == 0)
+        self->first_us = at.from_us;
     const uint64_t number = self->lines - self->unstamped;
+
     if (stamped && !line->damaged && (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
         const struct stamp *stamp = line->stamps;
         const struct sample sample = { pool_name(&reader->pool, line->text),
                                        (stamp->month * 31 + stamp->day) * US_PER_DAY +
                                            stamp->day_us };
-        if (sample.text == NULL || !list_add(&self->samples, sample)) return false;
+        if (sample.text == NULL || !list_add(&self->samples, sample))
+            return false;
     }
 
     matcher_begin(reader->matcher, line->text);
@@ -105,15 +124,21 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
         line->damaged = true;
     }
+
     struct builder *builder = &origin->builder;
     size_t facts = 0;
     for (; match != NULL && splice == NULL; match = matcher_next(reader->matcher), facts++) {
-        if (!list_grow(&builder->queued)) return false;
+        if (!list_grow(&builder->queued))
+            return false;
+
         struct queued_fact *queued = &builder->queued.at[builder->queued.count++];
-        if (!matcher_fact(reader->matcher, &reader->pool, &queued->fact)) return false;
+        if (!matcher_fact(reader->matcher, &reader->pool, &queued->fact))
+            return false;
+
         queued->fact.line_no = self->line_no;
         line_excerpt(line, *match, queued->text);
     }
+
     self->damaged += line->damaged;
     self->has_facts |= facts > 0;
     return builder_add(builder, line->text, stamped ? &at : NULL, facts, &self->direction,
@@ -128,20 +153,27 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
         struct slice bytes = slice_between(at, nul != NULL ? nul : end);
         const bool too_long = bytes.length > LOG_LINE_BYTES;
         at += bytes.length;
-        if (too_long) bytes.length = LOG_LINE_BYTES;
+        if (too_long)
+            bytes.length = LOG_LINE_BYTES;
+
         /* The last word of a truncated line may be incomplete. */
         const bool truncated = cut || too_long || nul != NULL;
         const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
         line.rest = line_load(self->reader->buffers,
                               blank != NULL ? slice_between(bytes.data, blank) : bytes);
+
         for (int count = 1; line.rest.length > 0 && count <= LINES_IN_ONE_MAX; count++) {
             line_read(self->reader->buffers, line.rest, &line);
             line.damaged |= truncated || (count == LINES_IN_ONE_MAX && line.rest.length > 0);
-            if (!take_line(self, &line)) return false;
+            if (!take_line(self, &line))
+                return false;
         }
-        while (at < end && *at == '\0') at++;
+
+        while (at < end && *at == '\0')
+            at++;
     }
+
     return true;
 }
 
@@ -155,12 +187,18 @@ struct fragment {
 /* `STAMP stderr P text`; the last one has F. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
-    if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T') return false;
+    if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
+        return false;
+
     const char *end = row.data + row.length,
                *tag = memchr(row.data, ' ', row.length - TAG_BYTES + 1);
-    if (tag == NULL || tag - row.data > STAMP_BYTES_MAX) return false;
+    if (tag == NULL || tag - row.data > STAMP_BYTES_MAX)
+        return false;
+
     out->of_stderr = memcmp(tag, " stderr ", 8) == 0;
-    if (!out->of_stderr && memcmp(tag, " stdout ", 8) != 0) return false;
+    if (!out->of_stderr && memcmp(tag, " stdout ", 8) != 0)
+        return false;
+
     out->is_last = tag[8] != 'P';
     out->text = slice_between(tag + TAG_BYTES < end ? tag + TAG_BYTES + 1 : end, end);
     return true;
@@ -176,9 +214,12 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
     if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
         memcmp(row.data, "{\"log\":\"", START_BYTES) != 0)
         return false;
+
     const char *text = row.data + START_BYTES;
     const char *end = slice_find(slice_between(text, row.data + row.length - 1), slice_of(stream));
-    if (end == NULL) return false;
+    if (end == NULL)
+        return false;
+
     out->text = slice_between(text, end);
     out->of_stderr = end[sizeof stream - 1] == 'e';
     out->is_last = out->text.length < SPLIT_BYTES || memcmp(end - 2, "\\n", 2) == 0;
@@ -186,7 +227,9 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
 }
 
 static bool take_joined(struct log_input *self, struct split_line *line, bool cut) {
-    if (line->bytes.count == 0) return true;
+    if (line->bytes.count == 0)
+        return true;
+
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
     const bool good = parse_row(self, (struct slice){ line->bytes.at, line->bytes.count }, cut);
@@ -202,15 +245,21 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
     self->line_no++;
     if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment))
         return parse_row(self, row, cut);
+
     struct split_line *line = &self->split[fragment.of_stderr];
     const bool is_first = line->bytes.count == 0;
-    if (is_first && fragment.is_last) return parse_row(self, row, cut);
-    if (is_first) line->line_no = self->line_no;
+    if (is_first && fragment.is_last)
+        return parse_row(self, row, cut);
+    if (is_first)
+        line->line_no = self->line_no;
+
     const struct slice ending = fragment.is_last ? row : fragment.text;
     for (const char *at = is_first ? row.data : fragment.text.data;
          at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
-        if (!list_add(&line->bytes, *at)) return false;
+        if (!list_add(&line->bytes, *at))
+            return false;
     }
+
     return !fragment.is_last || take_joined(self, line, cut);
 }
 
@@ -220,10 +269,14 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
 static bool keep_partial(struct log_input *self, const char *at, const char *end) {
     for (; at < end && !self->overlong; at++) {
         const size_t count = self->partial.count;
-        if (*at == '\0' && (count == 0 || self->partial.at[count - 1] == '\0')) continue;
-        if (count == LOG_LINE_BYTES) self->overlong = true;
-        else if (!list_add(&self->partial, *at)) return false;
+        if (*at == '\0' && (count == 0 || self->partial.at[count - 1] == '\0'))
+            continue;
+        if (count == LOG_LINE_BYTES)
+            self->overlong = true;
+        else if (!list_add(&self->partial, *at))
+            return false;
     }
+
     return true;
 }
 
@@ -239,19 +292,27 @@ static bool take_partial(struct log_input *self) {
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info) {
     REQUIRE(!self->ended);
-    if (length == 0) return ERR_NONE;
+
+    if (length == 0)
+        return ERR_NONE;
+
     /* A stream is current, unless a 29 February has shown that it is from an earlier year. */
     for (size_t i = 0; self->written_us == 0 && i < self->origins.count; i++) {
         struct date_state *dates = &self->origins.at[i].dates;
-        if (now_us() - dates->written_us < 300 * US_PER_DAY) dates->written_us = now_us();
+        if (now_us() - dates->written_us < 300 * US_PER_DAY)
+            dates->written_us = now_us();
     }
+
     const char *at = bytes, *end = bytes + length;
     bool good = prepare(self->reader);
     for (const char *next; good && (next = memchr(at, '\n', (size_t)(end - at))) != NULL;
          at = next + 1) {
-        if (self->partial.count == 0) good = take_row(self, slice_between(at, next), false);
-        else good = keep_partial(self, at, next) && take_partial(self);
+        if (self->partial.count == 0)
+            good = take_row(self, slice_between(at, next), false);
+        else
+            good = keep_partial(self, at, next) && take_partial(self);
     }
+
     return good && keep_partial(self, at, end) ? ERR_NONE : logs_no_memory(info);
 }
 
@@ -262,6 +323,7 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
     self->ended = true;
     for (size_t i = 0; good && i < self->origins.count; i++)
         good = builder_flush(&self->origins.at[i].builder, &self->direction, &self->reader->pool);
+
     return good ? ERR_NONE : logs_no_memory(info);
 }
 
@@ -269,7 +331,9 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
 
 struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem) {
     struct log_input *input = calloc(1, sizeof *input);
-    if (input == NULL) return NULL;
+    if (input == NULL)
+        return NULL;
+
     input->reader = self;
     input->path = pool_name(&self->pool, slice_of(path));
     input->stem = stem != NULL ? pool_name(&self->pool, slice_of(stem)) : NULL;
@@ -277,6 +341,7 @@ struct log_input *log_input_open(struct log_reader *self, const char *path, cons
     if (input->path != NULL && (stem == NULL || input->stem != NULL) &&
         list_add(&self->inputs, input))
         return input;
+
     free(input);
     return NULL;
 }
@@ -286,11 +351,15 @@ struct log_input *log_input_open(struct log_reader *self, const char *path, cons
 enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
                            struct err_info *info) {
     *out = (struct log_explanation){ .source = "", .text = "" };
-    if (!prepare(self)) return logs_no_memory(info);
+    if (!prepare(self))
+        return logs_no_memory(info);
+
     const size_t length = strcspn(line, "\n");
     const struct slice loaded = line_load(
         self->buffers, (struct slice){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES });
-    if (loaded.length == 0) return ERR_NONE;
+    if (loaded.length == 0)
+        return ERR_NONE;
+
     struct log_line read;
     line_read(self->buffers, loaded, &read);
     struct date_state dates = { .written_us = now_us() };
@@ -303,19 +372,24 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     out->zone_s = dates.zone_s;
     out->source = pool_name(&self->pool, read.source.length > 0 ? read.source : read.part);
     out->text = read.text.data;
-    if (out->source == NULL) return logs_no_memory(info);
+    if (out->source == NULL)
+        return logs_no_memory(info);
+
     matcher_begin(self->matcher, read.text);
     for (const struct slice *match;
          out->fact_count < LOG_FITS_MAX && (match = matcher_next(self->matcher)) != NULL;) {
         struct fact *fact = &out->facts[out->fact_count++];
         char text[FACT_TEXT_BYTES];
         line_excerpt(&read, *match, text);
-        if (!matcher_fact(self->matcher, &self->pool, fact)) return logs_no_memory(info);
+        if (!matcher_fact(self->matcher, &self->pool, fact))
+            return logs_no_memory(info);
         fact->at = out->at;
         fact->last_us = fact->at.from_us;
         fact->line_no = 1;
         fact->text = pool_name(&self->pool, slice_of(text));
-        if (fact->text == NULL) return logs_no_memory(info);
+        if (fact->text == NULL)
+            return logs_no_memory(info);
     }
+
     return ERR_NONE;
 }

@@ -48,7 +48,8 @@ static inline size_t copy_plain(const char *at, char *to) {
         const uint64_t quotes = bytes ^ ones * '"', slashes = bytes ^ ones * '\\';
         const uint64_t special =
             ((quotes - ones) | (slashes - ones) | (bytes - ones)) & ~bytes & ones * 0x80;
-        if (special != 0) return length + (size_t)__builtin_ctzll(special) / 8;
+        if (special != 0)
+            return length + (size_t)__builtin_ctzll(special) / 8;
     }
 }
 
@@ -65,6 +66,7 @@ static char *unescape(struct json_parser *self, char *to) {
         *to = is_lower(at[1]) || at[1] == '\0' ? ' ' : at[1];
         return to + 1;
     }
+
     const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
     const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
     char string[2 * CODE_BYTES + 3] = "\"";
@@ -82,9 +84,13 @@ static inline char *copy_string(struct json_parser *self, char *to) {
         const size_t length = copy_plain(self->at, to);
         self->at += length;
         to += length;
-        if (*self->at == '\\') continue;
+        if (*self->at == '\\')
+            continue;
+
         *to = '\0';
-        if (*self->at == '\0') return NULL;
+        if (*self->at == '\0')
+            return NULL;
+
         self->at++;
         return to;
     }
@@ -93,8 +99,10 @@ static inline char *copy_string(struct json_parser *self, char *to) {
 /* ---- values ---------------------------------------------------------------------------------- */
 
 static bool take(struct json_parser *self, char c) {
-    if (*self->at != c) self->at = skip_blanks(self->at);
-    if (*self->at != c) return false;
+    if (*self->at != c)
+        self->at = skip_blanks(self->at);
+    if (*self->at != c)
+        return false;
     self->at++;
     return true;
 }
@@ -105,14 +113,20 @@ static bool read_value(struct json_parser *self, struct slice key, int depth);
 /* Repeats the key for each item, as long as that leaves room for a whole line. */
 static bool read_list(struct json_parser *self, struct slice key, int depth) {
     char name[64];
-    if (key.length > sizeof name) key.length = sizeof name;
+    if (key.length > sizeof name)
+        key.length = sizeof name;
     memcpy(name, key.data, key.length);
-    if (take(self, ']')) return true;
+    if (take(self, ']'))
+        return true;
+
     do {
-        if (self->to + sizeof name + 2 > self->buffers->pairs + LOG_LINE_BYTES) return false;
+        if (self->to + sizeof name + 2 > self->buffers->pairs + LOG_LINE_BYTES)
+            return false;
         memcpy(self->to + 1, name, key.length);
-        if (!read_value(self, (struct slice){ self->to + 1, key.length }, depth)) return false;
+        if (!read_value(self, (struct slice){ self->to + 1, key.length }, depth))
+            return false;
     } while (take(self, ','));
+
     return take(self, ']');
 }
 
@@ -121,9 +135,11 @@ static bool read_value(struct json_parser *self, struct slice key, int depth) {
     char *to = self->to + 1 + key.length;
     self->at = skip_blanks(self->at);
     if (*self->at == '{' || *self->at == '[') {
-        if (depth == JSON_DEPTH_MAX) return false;
+        if (depth == JSON_DEPTH_MAX)
+            return false;
         return *self->at++ == '{' ? read_members(self, depth + 1) : read_list(self, key, depth + 1);
     }
+
     *self->to = ' ';
     *to++ = '=';
     if (*self->at == '"') {
@@ -131,9 +147,13 @@ static bool read_value(struct json_parser *self, struct slice key, int depth) {
     } else {
         static const bool ends[256] = { [0] = true,   [','] = true, ['}'] = true, [']'] = true,
                                         ['"'] = true, [' '] = true, ['\t'] = true };
-        while (!ends[(unsigned char)*self->at]) *to++ = *self->at++;
+        while (!ends[(unsigned char)*self->at])
+            *to++ = *self->at++;
     }
-    if (to == NULL || *self->at == '\0') return false;
+
+    if (to == NULL || *self->at == '\0')
+        return false;
+
     self->to = to;
     return true;
 }
@@ -149,14 +169,18 @@ static bool read_message(struct json_parser *self) {
             unsigned byte = 0;
             for (self->at = skip_blanks(self->at); is_digit(*self->at); self->at++)
                 byte = byte * 10 + (unsigned)(*self->at - '0');
-            if ((char)byte != '\0') *end++ = (char)byte;
+            if ((char)byte != '\0')
+                *end++ = (char)byte;
         } while (take(self, ','));
+
         whole = take(self, ']');
     } else {
         end = copy_string(self, message);
         whole = end != NULL;
-        if (!whole) end = strrchr(message, ' ');
+        if (!whole)
+            end = strrchr(message, ' ');
     }
+
     self->out->message = slice_between(message, end != NULL ? end : message);
     return whole;
 }
@@ -174,37 +198,52 @@ static bool read_top_value(struct json_parser *self, struct slice key) {
         out->wraps = wraps;
         return read_message(self);
     }
+
     const bool is_time = !out->stamped && (IS(key, "ts") || IS(key, "t") || IS(key, "time") ||
                                            IS(key, "timestamp") || IS(key, "@timestamp") ||
                                            IS(key, "asctime") || IS(key, "__REALTIME_TIMESTAMP"));
     const bool is_string = *self->at == '"';
     char *pair = self->to;
-    if (!read_value(self, key, 1)) return false;
+    if (!read_value(self, key, 1))
+        return false;
     if (is_string) { /* journald's fields */
         const struct slice value = slice_between(key.data + key.length + 1, self->to);
-        if (IS(key, "_HOSTNAME")) out->host = value;
-        else if (IS(key, "SYSLOG_IDENTIFIER")) out->tag = value;
-        else if (IS(key, "_PID") || IS(key, "SYSLOG_PID")) out->pid = value;
+        if (IS(key, "_HOSTNAME"))
+            out->host = value;
+        else if (IS(key, "SYSLOG_IDENTIFIER"))
+            out->tag = value;
+        else if (IS(key, "_PID") || IS(key, "SYSLOG_PID"))
+            out->pid = value;
     }
-    if (!is_time) return true;
+
+    if (!is_time)
+        return true;
+
     /* The pair is " ts=1709622489.25" or " $date=2024-…".  A valid time is removed from the pairs.
      */
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
     out->stamped = equals != NULL && (timestamp_read(equals + 1, &out->stamp) != NULL ||
                                       timestamp_read_epoch(equals + 1, &out->stamp) != NULL);
-    if (out->stamped) self->to = pair;
+    if (out->stamped)
+        self->to = pair;
+
     return true;
 }
 
 static bool read_members(struct json_parser *self, int depth) {
-    if (take(self, '}')) return true;
+    if (take(self, '}'))
+        return true;
+
     do {
         self->at = skip_blanks(self->at);
         const char *end = *self->at == '"' ? copy_string(self, self->to + 1) : NULL;
-        if (end == NULL || !take(self, ':')) return false;
+        if (end == NULL || !take(self, ':'))
+            return false;
+
         const struct slice key = slice_between(self->to + 1, end);
-        if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth))) return false;
+        if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth)))
+            return false;
     } while (take(self, ','));
     return take(self, '}');
 }
@@ -213,7 +252,8 @@ static bool read_members(struct json_parser *self, int depth) {
 static void record_read(const char *at, struct record_buffers *buffers, struct record *out) {
     struct json_parser json_parser = { at + 1, buffers->pairs, buffers, out };
     *out = (struct record){ 0 };
-    if (read_members(&json_parser, 1)) out->end = json_parser.at;
+    if (read_members(&json_parser, 1))
+        out->end = json_parser.at;
     out->pairs = slice_between(buffers->pairs, json_parser.to);
 }
 
@@ -229,12 +269,18 @@ static struct slice clean(char *at, char *end) {
                 *to++ = *from++;
                 continue;
             }
-            for (from += 2; from < end && *from >= '0' && *from <= '?';) from++;
-            if (from < end && is_letter(*from)) from++;
+
+            for (from += 2; from < end && *from >= '0' && *from <= '?';)
+                from++;
+            if (from < end && is_letter(*from))
+                from++;
         }
+
         end = to;
     }
-    while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n')) end--;
+
+    while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
+        end--;
     memset(end, 0, LOG_SLACK_BYTES);
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
@@ -248,28 +294,35 @@ struct slice line_load(struct line_buffers *buffers, struct slice bytes) {
 
 static const char *skip_name(const char *at) {
     const char *first = at;
-    while ((is_word_char(*at) || *at == '.' || *at == '-') && at - first < NAME_BYTES_MAX) at++;
+    while ((is_word_char(*at) || *at == '.' || *at == '-') && at - first < NAME_BYTES_MAX)
+        at++;
     return at;
 }
 
 static const char *skip_path(const char *at) {
     const char *first = at;
-    while (*(at = skip_name(at)) == '/' && at - first < 4 * NAME_BYTES_MAX) at++;
+    while (*(at = skip_name(at)) == '/' && at - first < 4 * NAME_BYTES_MAX)
+        at++;
     return at;
 }
 
 static bool has_digit(struct slice word) {
     for (size_t i = 0; i < word.length; i++) {
-        if (is_digit(word.data[i])) return true;
+        if (is_digit(word.data[i]))
+            return true;
     }
     return false;
 }
 
 static bool is_level(struct slice word) {
     char lower[8];
-    if (word.length == 1) return strchr("IWEF", *word.data) != NULL;
-    if (word.length > sizeof lower) return false;
-    for (size_t i = 0; i < word.length; i++) lower[i] = (char)(word.data[i] | 0x20);
+    if (word.length == 1)
+        return strchr("IWEF", *word.data) != NULL;
+    if (word.length > sizeof lower)
+        return false;
+
+    for (size_t i = 0; i < word.length; i++)
+        lower[i] = (char)(word.data[i] | 0x20);
     return slice_among((struct slice){ lower, word.length },
                        "info warn warning error debug trace notice fatal critical crit err inf wrn "
                        "dbg log panic severe stdout stderr ");
@@ -283,14 +336,18 @@ static bool is_file(struct slice path) {
     if (slash != NULL && !is_blank(end[1]) && end[1] != '/' && !is_digit(*path.data) &&
         memchr(at, '.', (size_t)(end - at)) == NULL)
         return true;
+
     for (bool first = true; at < end; first = false) {
         const char *word = at;
-        while (at < end && *at != '.' && *at != '-') at++;
+        while (at < end && *at != '.' && *at != '-')
+            at++;
         if (first ? slice_among(slice_between(word, at), "syslog messages ")
                   : word[-1] == '.' && slice_among(slice_between(word, at), "log txt json out "))
             return true;
+
         at++;
     }
+
     return false;
 }
 
@@ -298,23 +355,31 @@ static bool is_file(struct slice path) {
 static const char *skip_prefix(const char *at, struct log_line *out) {
     if (*at == '[' && text_starts(at, "[pod/")) {
         const char *name = at + strlen("[pod/"), *end = skip_path(name);
-        if (*end != ']') return at;
+        if (*end != ']')
+            return at;
         out->source = slice_between(name, skip_name(name));
         out->part = slice_between(name, end);
         return end + 1 + (end[1] == ' ');
     }
+
     const bool is_date = skip_digits(at) == at + 4 && at[4] != '\0' &&
                          skip_digits(at + 5) == at + 7 && at[7] == at[4] &&
                          skip_digits(at + 8) == at + 10 && (at[10] == 'T' || at[10] == ' ');
-    if (*at == '{' || is_date) return at;
+    if (*at == '{' || is_date)
+        return at;
+
     const char *end = skip_path(at), *bar = skip_blanks(end);
-    if (end == at) return at;
+    if (end == at)
+        return at;
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') &&
         !is_level(slice_between(at, end))) {
         out->source = slice_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
-    if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end))) return at;
+
+    if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end)))
+        return at;
+
     out->part = slice_between(at, end);
     return end + 1;
 }
@@ -324,10 +389,15 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
 /* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, `raft`? */
 static bool leads_to_stamp(struct slice start) {
     const char last = start.data[start.length - 1];
-    if (last == '"' || last == '\'') start.length--;
-    if (start.length == 0 || last == '[' || last == '(' || last == '>') return true;
-    if (last == ':') return skip_digits(start.data) == start.data + start.length - 1;
-    if (start.data[start.length - 1] == '=') return slice_among(start, "time= ts= t= timestamp= ");
+    if (last == '"' || last == '\'')
+        start.length--;
+    if (start.length == 0 || last == '[' || last == '(' || last == '>')
+        return true;
+    if (last == ':')
+        return skip_digits(start.data) == start.data + start.length - 1;
+    if (start.data[start.length - 1] == '=')
+        return slice_among(start, "time= ts= t= timestamp= ");
+
     return last == 't' && slice_is(start, "raft");
 }
 
@@ -335,10 +405,13 @@ static bool leads_to_stamp(struct slice start) {
 static struct slice name_in(struct slice word) {
     const bool bracketed =
         word.length > 2 && *word.data == '[' && word.data[word.length - 1] == ']';
-    if (bracketed) word = (struct slice){ word.data + 1, word.length - 2 };
-    else if (word.length > 1 && word.data[word.length - 1] == ':' && has_digit(word)) word.length--;
+    if (bracketed)
+        word = (struct slice){ word.data + 1, word.length - 2 };
+    else if (word.length > 1 && word.data[word.length - 1] == ':' && has_digit(word))
+        word.length--;
     if (skip_name(word.data) != word.data + word.length || is_level(word))
         return (struct slice){ 0 };
+
     const bool is_address =
         is_digit(*word.data) && memchr(word.data, '.', word.length) != NULL &&
         memchr(word.data, '.', word.length) != memrchr(word.data, '.', word.length);
@@ -358,15 +431,18 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
                           struct found_stamp *out) {
     const char *at = word;
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
-        if (!is_digit(*at) && !is_upper(*at)) continue;
+        if (!is_digit(*at) && !is_upper(*at))
+            continue;
         if (at > word &&
             ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(slice_between(word, at))))
             continue;
+
         out->start = at;
         out->end = timestamp_read(at, stamp);
         if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
             return true;
     }
+
     out->end = at;
     return false;
 }
@@ -377,22 +453,32 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
     out->start = at;
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
         out->end = timestamp_read_epoch(at, stamp);
-        if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S) return true;
+        if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S)
+            return true;
     }
+
     for (int labels = 0;; labels++) {
         const char *start = skip_blanks(at);
-        if (*start == '\0') return false;
-        if (stamp_in_word(start, labels == 0, stamp, out)) return true;
+        if (*start == '\0')
+            return false;
+        if (stamp_in_word(start, labels == 0, stamp, out))
+            return true;
+
         const struct slice word = slice_between(start, out->end);
-        if (labels == (outermost ? OUTER_LABELS : INNER_LABELS)) return false;
+        if (labels == (outermost ? OUTER_LABELS : INNER_LABELS))
+            return false;
+
         const bool may_be_name = outermost && labels == 0 && start == at;
-        if (may_be_name) out->name = name_in(word);
+        if (may_be_name)
+            out->name = name_in(word);
+
         /* Only names and labels may precede a stamp, not the words of a sentence. */
         const char last = word.data[word.length - 1];
         const struct slice label = { word.data, word.length - (last == ':' && word.length > 1) };
         if (!(may_be_name && out->name.length > 0) && *label.data != '[' && last != ']' &&
             !has_digit(label) && memchr(label.data, '=', label.length) == NULL && !is_level(label))
             return false;
+
         at = out->end;
     }
 }
@@ -411,31 +497,38 @@ struct parser {
 };
 
 static void name_source(struct log_line *out, struct slice name) {
-    if (out->source.length == 0) out->source = name;
+    if (out->source.length == 0)
+        out->source = name;
 }
 
 /* ` HOST TAG[PID]: `, perhaps with `daemon.info` before the tag. */
 static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     const char *host = self->at + 1, *host_end = skip_name(host);
-    if (*self->at != ' ' || host_end == host || *host_end != ' ') return;
+    if (*self->at != ' ' || host_end == host || *host_end != ' ')
+        return;
+
     const char *tag = host_end + 1, *end = skip_path(tag);
     if (*end == ' ' && stamp->form == STAMP_SYSLOG &&
         memchr(tag, '.', (size_t)(end - tag)) != NULL) {
         tag = end + 1;
         end = skip_path(tag);
     }
+
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
-    if (has_pid) end = skip_digits(end + 1) + 1;
+    if (has_pid)
+        end = skip_digits(end + 1) + 1;
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
         (!has_pid && stamp->form != STAMP_SYSLOG) || is_level(slice_between(host, host_end)))
         return;
+
     name_source(self->out, slice_between(host, host_end));
     self->at = end + 1;
 }
 
 static char *put(char *to, struct slice text, size_t most) {
     const size_t length = text.length < most ? text.length : most;
-    if (length > 0) memcpy(to, text.data, length);
+    if (length > 0)
+        memcpy(to, text.data, length);
     return to + length;
 }
 
@@ -447,13 +540,16 @@ static void unwrap(struct parser *self, const struct record *record) {
     if (record->tag.length > 0) {
         *to++ = ' ';
         to = put(to, record->tag, NAME_BYTES_MAX);
+
         if (record->pid.length > 0) {
             *to++ = '[';
             to = put(to, record->pid, NAME_BYTES_MAX);
             *to++ = ']';
         }
     }
-    if (to > start) to = put(to, slice_of(": "), 2);
+
+    if (to > start)
+        to = put(to, slice_of(": "), 2);
     const struct slice line =
         clean(to, put(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)));
     self->before = (struct slice){ 0 };
@@ -475,6 +571,7 @@ static bool pass_rfc5424(struct parser *self) {
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
         !text_starts(skip_digits(before.data + 1), ">1 "))
         return false;
+
     const char *at = self->at;
     struct record record = { 0 };
     record.host = take_word(&at);
@@ -482,8 +579,11 @@ static bool pass_rfc5424(struct parser *self) {
     record.pid = take_word(&at);
     (void)take_word(&at);
     at = skip_blanks(at);
-    if (*at == '-') at++;
-    while (*at == '[' && strchr(at, ']') != NULL) at = strchr(at, ']') + 1;
+    if (*at == '-')
+        at++;
+    while (*at == '[' && strchr(at, ']') != NULL)
+        at = strchr(at, ']') + 1;
+
     record.message = slice_between(skip_blanks(at), self->end);
     unwrap(self, &record);
     return true;
@@ -493,7 +593,9 @@ static bool pass_stamp(struct parser *self) {
     struct log_line *out = self->out;
     struct stamp *stamp = &out->stamps[out->stamp_count];
     struct found_stamp found;
-    if (out->stamp_count == STAMPS_MAX) return false;
+    if (out->stamp_count == STAMPS_MAX)
+        return false;
+
     /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on. */
     if (out->stamp_count > 0 && !self->unwrapped && self->at == self->after_stamp &&
         stamp[-1].form != STAMP_SYSLOG && !(stamp[-1].zoned && stamp[-1].grain_us == 1)) {
@@ -502,7 +604,10 @@ static bool pass_stamp(struct parser *self) {
             !text_starts(next, "raft"))
             return false;
     }
-    if (!find_stamp(self->at, out->stamp_count == 0, stamp, &found)) return false;
+
+    if (!find_stamp(self->at, out->stamp_count == 0, stamp, &found))
+        return false;
+
     out->stamp_count++;
     name_source(out, found.name);
     self->before = slice_between(self->after_stamp, found.start);
@@ -512,7 +617,9 @@ static bool pass_stamp(struct parser *self) {
         (text_starts(at, " stdout ") || text_starts(at, " stderr ")) &&
         (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9]))
         self->at = self->after_stamp = at + 9; /* the kubelet's container log format */
-    else if (!pass_rfc5424(self)) pass_syslog(self, stamp);
+    else if (!pass_rfc5424(self))
+        pass_syslog(self, stamp);
+
     return true;
 }
 
@@ -521,7 +628,8 @@ static bool pass_stamp(struct parser *self) {
 /* The record that starts here, possibly after a line number from `grep -n`; or NULL. */
 static const char *record_at(const char *at) {
     at = skip_blanks(at);
-    if (is_digit(*at) && *skip_digits(at) == ':') at = skip_digits(at) + 1;
+    if (is_digit(*at) && *skip_digits(at) == ':')
+        at = skip_digits(at) + 1;
     return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
 }
 
@@ -530,6 +638,7 @@ static bool read_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
     record_read(start, &self->buffers->record, &record);
+
     /* Another record may follow on the same line.  After a truncated one, it is recognised by
      * starting with the same key. */
     const bool truncated = record.end == NULL;
@@ -537,6 +646,7 @@ static bool read_record(struct parser *self, const char *start) {
     const char *colon = truncated ? strchr(start, ':') : NULL;
     if (colon != NULL)
         next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
+
     out->damaged |= truncated;
     if (next != NULL && !self->unwrapped) {
         out->rest = slice_between(next, self->end);
@@ -547,6 +657,7 @@ static bool read_record(struct parser *self, const char *start) {
             *cut = '{';
         }
     }
+
     if (record.stamped && out->stamp_count < STAMPS_MAX)
         out->stamps[out->stamp_count++] = record.stamp;
     out->plain = (struct slice){ 0 };
@@ -554,13 +665,16 @@ static bool read_record(struct parser *self, const char *start) {
         unwrap(self, &record);
         return false;
     }
+
     const char *sender = skip_blanks(self->after_stamp);
     char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
                    LOG_LINE_BYTES / 2);
     to = put(to, record.message, SIZE_MAX);
-    while (to > self->buffers->text && is_blank(to[-1])) to--;
+    while (to > self->buffers->text && is_blank(to[-1]))
+        to--;
     if (to == self->buffers->text && record.pairs.length > 0)
         record.pairs = (struct slice){ record.pairs.data + 1, record.pairs.length - 1 };
+
     to = put(to, record.pairs, SIZE_MAX);
     memset(to, 0, LOG_SLACK_BYTES);
     out->text = slice_between(self->buffers->text, to);
@@ -574,6 +688,7 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     out->bar = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;
+
     const char *end = line.data + line.length;
     if (*line.data == '-' && text_starts(line.data, "--") &&
         (line.length == 2 || (line.data[2] == ' ' && text_equal(end - 3, " --")))) {
@@ -587,16 +702,21 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     /* Peel off the wrappers, from the outside in. */
     const char *start = skip_prefix(line.data, out);
     struct parser parser = { buffers, out, { 0 }, start, start, end, false };
+
     while (out->kind == LINE_MESSAGE) {
         const char *record = record_at(parser.at);
-        if (record != NULL && read_record(&parser, record)) return;
-        if (record == NULL && !pass_stamp(&parser)) break;
+        if (record != NULL && read_record(&parser, record))
+            return;
+        if (record == NULL && !pass_stamp(&parser))
+            break;
     }
+
     char *to = put(buffers->text, parser.before, SIZE_MAX);
     if (out->stamp_count > 0) {
         out->bar = parser.before.length;
         *to++ = '|';
     }
+
     /* zap's console format ends the message with a tab and a record. */
     const struct slice message = slice_between(parser.after_stamp, parser.end);
     const char *tab = message.length > 0 && parser.end[-1] == '}'
@@ -604,26 +724,35 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
                           : NULL;
     struct record record;
     record.end = NULL;
-    if (tab != NULL && record_at(tab) == tab + 1) record_read(tab + 1, &buffers->record, &record);
-    if (record.end != parser.end) to = put(to, message, SIZE_MAX);
-    else to = put(put(to, slice_between(message.data, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+    if (tab != NULL && record_at(tab) == tab + 1)
+        record_read(tab + 1, &buffers->record, &record);
+    if (record.end != parser.end)
+        to = put(to, message, SIZE_MAX);
+    else
+        to = put(put(to, slice_between(message.data, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+
     memset(to, 0, LOG_SLACK_BYTES);
     out->text = slice_between(buffers->text, to);
 }
 
 const char *line_splice(const struct log_line *self) {
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
-    if (self->plain.length == 0) return NULL;
+    if (self->plain.length == 0)
+        return NULL;
+
     const char *start = skip_blanks(self->plain.data);
     struct stamp own, other;
     const char *at = timestamp_read(start, &own), *end = self->plain.data + self->plain.length;
-    if (at == NULL || own.form == STAMP_CLOCK) return NULL;
+    if (at == NULL || own.form == STAMP_CLOCK)
+        return NULL;
+
     const struct slice prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
     for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
         if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
             timestamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
             return at;
     }
+
     return NULL;
 }
 
@@ -638,14 +767,17 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
              SIZE_MAX) = '\0';
         return;
     }
+
     const char *text = self->text.data, *end = text + self->text.length;
     const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
     if (match.data + match.length - from > ROOM && match.data > from) {
         from = match.data;
         out = put(out, slice_of(dots), SIZE_MAX);
     }
+
     const char *to = end - from > ROOM ? from + ROOM : end;
-    while (to > from && (*to & 0xC0) == 0x80) to--;
+    while (to > from && (*to & 0xC0) == 0x80)
+        to--;
     out = put(out, slice_between(from, to), SIZE_MAX);
     *put(out, slice_of(to < end ? dots : ""), SIZE_MAX) = '\0';
 }

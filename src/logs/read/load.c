@@ -20,15 +20,20 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     char *text = malloc(RULES_BYTES_MAX);
     size_t length = 0;
     enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
-    if (text == NULL) err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    if (text == NULL)
+        err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
     for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
         const char *line;
         err = lines_next(&lines, &line, &bytes, info);
         if (err == ERR_NONE && bytes > RULES_BYTES_MAX - length)
             err = err_describe(info, ERR_USAGE, "%s is too long for a file of rules", lines.path);
-        if (err == ERR_NONE && bytes > 0) memcpy(text + length, line, bytes);
+        if (err == ERR_NONE && bytes > 0)
+            memcpy(text + length, line, bytes);
     }
-    if (err == ERR_NONE) err = log_reader_rules(reader, lines.path, text, length, info);
+
+    if (err == ERR_NONE)
+        err = log_reader_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);
     return err == ERR_TRACE ? ERR_USAGE : err;
@@ -38,20 +43,30 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
                    struct err_info *info) {
     struct log_reader *reader = log_reader_open();
     *out = NULL;
-    if (reader == NULL) return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    if (reader == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
     enum err err = ERR_NONE;
     for (const struct builtin *row = log_rules; err == ERR_NONE && row->name != NULL; row++)
         err = log_reader_rules(reader, row->name, row->bytes, row->length, info);
+
     while (err == ERR_NONE && rules != NULL && *rules != '\0') {
         const size_t length = strcspn(rules, ",");
         struct text path = text_local(PATH_MAX);
         text_add_n(&path, rules, length);
-        if (length > 0) err = add_rules_file(reader, path.data, info);
+        if (length > 0)
+            err = add_rules_file(reader, path.data, info);
         rules += length + (rules[length] == ',');
     }
-    for (int i = 0; err == ERR_NONE && i < count; i++) err = log_files_read(reader, paths[i], info);
-    if (err == ERR_NONE && count > 0) err = log_reader_check(reader, info);
-    if (err != ERR_NONE) log_reader_close(reader);
-    else *out = reader;
+
+    for (int i = 0; err == ERR_NONE && i < count; i++)
+        err = log_files_read(reader, paths[i], info);
+    if (err == ERR_NONE && count > 0)
+        err = log_reader_check(reader, info);
+    if (err != ERR_NONE)
+        log_reader_close(reader);
+    else
+        *out = reader;
+
     return err;
 }

@@ -40,8 +40,11 @@ struct matcher *matcher_open(void) {
 }
 
 void matcher_close(struct matcher *self) {
-    if (self == NULL) return;
-    for (size_t i = 0; i < self->files.count; i++) rules_free(self->files.at[i]);
+    if (self == NULL)
+        return;
+
+    for (size_t i = 0; i < self->files.count; i++)
+        rules_free(self->files.at[i]);
     free(self->files.at);
     free(self->rules.at);
     prefilter_free(&self->prefilter);
@@ -51,37 +54,50 @@ void matcher_close(struct matcher *self) {
 enum err matcher_add_rules(struct matcher *matcher, const char *path, const char *text,
                            size_t length, struct err_info *info) {
     REQUIRE(matcher->prefilter.candidates == NULL);
+
     struct rule_file *file = list_grow(&matcher->files) ? calloc(1, sizeof *file) : NULL;
-    if (file == NULL) return logs_no_memory(info);
+    if (file == NULL)
+        return logs_no_memory(info);
+
     const enum err err = rules_read(file, slice_of(path), (struct slice){ text, length }, info);
     if (err != ERR_NONE) {
         rules_free(file);
         return err;
     }
+
     size_t i = 0;
     while (i < matcher->files.count &&
            !text_equal(matcher->files.at[i]->system.name, file->system.name))
         i++;
-    if (i < matcher->files.count) rules_free(matcher->files.at[i]);
-    else matcher->files.count++;
+    if (i < matcher->files.count)
+        rules_free(matcher->files.at[i]);
+    else
+        matcher->files.count++;
+
     matcher->files.at[i] = file;
     return ERR_NONE;
 }
 
 bool matcher_compile(struct matcher *self) {
-    if (self->prefilter.candidates != NULL) return true;
+    if (self->prefilter.candidates != NULL)
+        return true;
+
     for (size_t f = 0; f < self->files.count; f++) {
         const struct rule_file *file = self->files.at[f];
         for (size_t i = 0; i < file->rules.count; i++) {
             const struct compiled_rule rule = { &file->rules.at[i], &file->patterns.at[i] };
             struct slice literals[CHOICES_MAX];
+
             for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
                 if (!prefilter_add(&self->prefilter, literals[count], (uint32_t)self->rules.count))
                     return false;
             }
-            if (!list_add(&self->rules, rule)) return false;
+
+            if (!list_add(&self->rules, rule))
+                return false;
         }
     }
+
     return prefilter_finish(&self->prefilter, self->rules.count);
 }
 
@@ -98,18 +114,25 @@ const struct slice *matcher_next(struct matcher *self) {
         const struct slice rest =
             slice_between(whole->data + whole->length, self->line.data + self->line.length);
         self->repeats_left--;
-        if (pattern_find(self->matched->pattern, rest, &self->match)) return whole;
+        if (pattern_find(self->matched->pattern, rest, &self->match))
+            return whole;
     }
+
     for (size_t number; prefilter_next(&self->prefilter, &number);) {
         self->matched = &self->rules.at[number];
         const struct log_rule *rule = self->matched->rule;
         const bool declares = rule_only_declares(rule);
-        if (!declares && rule->system == self->decided) continue;
-        if (!pattern_find(self->matched->pattern, self->line, &self->match)) continue;
-        if (!declares) self->decided = rule->system;
+        if (!declares && rule->system == self->decided)
+            continue;
+        if (!pattern_find(self->matched->pattern, self->line, &self->match))
+            continue;
+        if (!declares)
+            self->decided = rule->system;
+
         self->repeats_left = declares && (rule->means & MEANS(SAME)) != 0 ? SAME_MAX - 1 : 0;
         return whole;
     }
+
     return NULL;
 }
 
@@ -137,10 +160,13 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
         char both[2 * PATTERN_FIELD_BYTES_MAX + 1];
         memcpy(both, ip.data, ip.length);
         both[ip.length] = ':';
-        if (port.length > 0) memcpy(both + ip.length + 1, port.data, port.length);
+        if (port.length > 0)
+            memcpy(both + ip.length + 1, port.data, port.length);
+
         *name =
             pool_name(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
+
     return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
            out->key != NULL;
 }

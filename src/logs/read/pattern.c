@@ -58,45 +58,63 @@ static bool is_captured(unsigned field) {
 
 /* The text in the braces that open at `at`, if they are properly closed. */
 static struct slice in_braces(struct slice text, size_t at) {
-    if (text.data[at] != '{') return (struct slice){ 0 };
+    if (text.data[at] != '{')
+        return (struct slice){ 0 };
+
     size_t end = at + 1;
-    while (end < text.length && text.data[end] != '{' && text.data[end] != '}') end++;
-    if (end == text.length || text.data[end] != '}') return (struct slice){ 0 };
+    while (end < text.length && text.data[end] != '{' && text.data[end] != '}')
+        end++;
+    if (end == text.length || text.data[end] != '}')
+        return (struct slice){ 0 };
+
     return (struct slice){ text.data + at + 1, end - at - 1 };
 }
 
 /* Parses the token at `at` and returns its length; 0 if it is plain text. */
 static size_t special_at(struct slice text, size_t at, struct pattern_token *out) {
     *out = (struct pattern_token){ .shape = CAPTURE_END };
-    if (text.data[at] == '$') return at + 1 == text.length ? 1 : 0;
+    if (text.data[at] == '$')
+        return at + 1 == text.length ? 1 : 0;
+
     out->shape = CAPTURE_GAP;
     if (text.data[at] == '.')
         return text.length - at >= 3 && text_starts(text.data + at, "...") ? 3 : 0;
+
     const struct slice inner = in_braces(text, at);
-    if (inner.length == 0) return 0;
+    if (inner.length == 0)
+        return 0;
+
     *out = (struct pattern_token){ CAPTURE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
-    if (memchr(inner.data, '|', inner.length) != NULL) return inner.length + 2;
+    if (memchr(inner.data, '|', inner.length) != NULL)
+        return inner.length + 2;
+
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
-        if (!slice_is(inner, field_names[field])) continue;
+        if (!slice_is(inner, field_names[field]))
+            continue;
         out->shape = field_shapes[field];
         out->field = (uint8_t)field;
         return inner.length + 2;
     }
+
     return 0;
 }
 
 static bool add_token(struct pattern *self, struct pattern_token token) {
     struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
-    if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP)) return true;
+    if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP))
+        return true;
     if (token.shape == CAPTURE_TEXT && last != NULL && last->shape == CAPTURE_TEXT) {
         last->length++;
         return true;
     }
-    if (self->count == PATTERN_TOKENS_MAX) return false;
+
+    if (self->count == PATTERN_TOKENS_MAX)
+        return false;
     if (token.shape >= CAPTURE_WORD) {
         self->repeats |= is_captured(token.field) && (self->fields >> token.field & 1u) != 0;
         self->fields |= 1u << token.field;
     }
+
     self->tokens[self->count++] = token;
     return true;
 }
@@ -108,19 +126,23 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
     int best_count = 0;
     for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
          token++) {
-        if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE) continue;
+        if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
+            continue;
         struct slice rest = text_of(self, token), literals[CHOICES_MAX];
         size_t shortest = rest.length;
         int count = 0;
         for (; rest.data != NULL && count < CHOICES_MAX; count++) {
             literals[count] = next_choice(token, &rest);
-            if (literals[count].length < shortest) shortest = literals[count].length;
+            if (literals[count].length < shortest)
+                shortest = literals[count].length;
         }
-        if (rest.data != NULL || shortest <= longest) continue;
+        if (rest.data != NULL || shortest <= longest)
+            continue;
         longest = shortest;
         best_count = count;
         memcpy(out, literals, (size_t)count * sizeof *out);
     }
+
     return best_count;
 }
 
@@ -132,36 +154,45 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
         text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
         return false;
     }
+
     for (size_t at = 0; at < text.length;) {
         struct pattern_token token;
         const size_t bytes = special_at(text, at, &token);
         *wrong = at;
         const struct slice inner = in_braces(text, at);
+
         if (bytes == 0 && inner.length >= 3) {
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
             text_add_n(&word, inner.data, inner.length);
             const char *meant = text_nearest(word.data, field_names, PATTERN_FIELD_COUNT);
+
             if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.data[0]) {
                 text_addf(message, "there is no field {%s}; did you mean {%s}?", word.data, meant);
                 return false;
             }
         }
-        if (bytes == 0) token = (struct pattern_token){ CAPTURE_TEXT, 0, (uint16_t)at, 1 };
+
+        if (bytes == 0)
+            token = (struct pattern_token){ CAPTURE_TEXT, 0, (uint16_t)at, 1 };
         if (!add_token(self, token)) {
             text_addf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
             return false;
         }
+
         at += bytes > 0 ? bytes : 1;
     }
+
     struct slice literals[CHOICES_MAX];
     *wrong = 0;
     if (pattern_required_literals(self, literals) == 0) {
         text_add(message, "a pattern needs some plain text besides its fields");
         return false;
     }
+
     struct pattern_token *last = &self->tokens[self->count - 1];
-    if (last->shape == CAPTURE_PHRASE) last->shape = CAPTURE_WORD;
+    if (last->shape == CAPTURE_PHRASE)
+        last->shape = CAPTURE_WORD;
     return true;
 }
 
@@ -175,10 +206,14 @@ static bool in_shape(unsigned shape, char c) {
     switch (shape) {
     case CAPTURE_WORD:
         return is_word_char(c) || c == '.' || c == ':' || c == '@' || c == '/' || c == '-';
-    case CAPTURE_KEY: return is_word_char(c) || c == '.';
-    case CAPTURE_HEX: return is_hex(c);
-    case CAPTURE_PHRASE: return c != '\0' && c != '|' && c != '(';
-    default: return is_digit(c);
+    case CAPTURE_KEY:
+        return is_word_char(c) || c == '.';
+    case CAPTURE_HEX:
+        return is_hex(c);
+    case CAPTURE_PHRASE:
+        return c != '\0' && c != '|' && c != '(';
+    default:
+        return is_digit(c);
     }
 }
 
@@ -188,11 +223,14 @@ static const char *read_number(const char *at, double *out) {
     const char *first = at;
     for (*out = 0; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++)
         *out = *out * 10 + (*at - '0');
-    if (at == first || *at != '.' || !is_digit(at[1])) return at;
+    if (at == first || *at != '.' || !is_digit(at[1]))
+        return at;
+
     for (at++; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++) {
         unit /= 10;
         *out += unit * (*at - '0');
     }
+
     return at;
 }
 
@@ -205,38 +243,51 @@ static const char *read_duration(const char *at, double *out_us) {
                   { "ns", 1e-3 }, { "s", 1e6 }, { "m", 6e7 }, { "h", 3.6e9 } };
     enum { UNITS = COUNT_OF(units) };
     *out_us = 0;
+
     for (int parts = 0; parts < UNITS; parts++) {
         double amount;
         const char *unit = read_number(at, &amount);
         int i = 0;
-        while (i < UNITS && !text_starts(unit, units[i].name)) i++;
-        if (unit == at || i == UNITS) break;
+        while (i < UNITS && !text_starts(unit, units[i].name))
+            i++;
+        if (unit == at || i == UNITS)
+            break;
+
         *out_us += amount * units[i].us;
         at = unit + strlen(units[i].name);
     }
+
     return at;
 }
 
 /* The most bytes that a field can match here. */
 static size_t field_length(unsigned shape, const char *at) {
     double value;
-    if (shape == CAPTURE_NUMBER) return (size_t)(read_number(at, &value) - at);
-    if (shape == CAPTURE_DURATION) return (size_t)(read_duration(at, &value) - at);
+    if (shape == CAPTURE_NUMBER)
+        return (size_t)(read_number(at, &value) - at);
+    if (shape == CAPTURE_DURATION)
+        return (size_t)(read_duration(at, &value) - at);
     if (shape == CAPTURE_WORD && *at == '[') { /* "[::1]:2380" or "[::1]" */
         int colons = 0;
         const char *end = at + 1;
         for (; end - at < 64 && (is_word_char(*end) || *end == ':' || *end == '.' || *end == '%');
              end++)
             colons += *end == ':';
-        if (*end++ != ']' || colons < 2) return 0;
+        if (*end++ != ']' || colons < 2)
+            return 0;
         if (*end == ':' && is_digit(end[1])) {
-            for (end++; is_digit(*end) && end - at < 72;) end++;
+            for (end++; is_digit(*end) && end - at < 72;)
+                end++;
         }
         return (size_t)(end - at);
     }
-    if (shape == CAPTURE_PHRASE && is_blank(*at)) return 0;
+
+    if (shape == CAPTURE_PHRASE && is_blank(*at))
+        return 0;
+
     size_t length = shape == CAPTURE_HEX && at[0] == '0' && at[1] == 'x' && is_hex(at[2]) ? 2 : 0;
-    while (length < PATTERN_FIELD_BYTES_MAX && in_shape(shape, at[length])) length++;
+    while (length < PATTERN_FIELD_BYTES_MAX && in_shape(shape, at[length]))
+        length++;
     return length;
 }
 
@@ -266,10 +317,14 @@ static const char *find_texts(const struct pattern *pattern, int index, struct s
     for (struct slice rest = text_of(pattern, token); rest.data != NULL;) {
         const struct slice text = next_choice(token, &rest);
         const char *at = text.length > 0 ? slice_find(line, text) : line.data;
-        if (at == NULL) continue;
-        if (first == NULL || at + text.length < *end) *end = at + text.length;
-        if (first == NULL || at < first) first = at;
+        if (at == NULL)
+            continue;
+        if (first == NULL || at + text.length < *end)
+            *end = at + text.length;
+        if (first == NULL || at < first)
+            first = at;
     }
+
     return first;
 }
 
@@ -282,15 +337,20 @@ static const char *find_match(struct backtracker *self, int index, const char *f
                 *next = find_texts(self->pattern, index, slice_between(at, self->end), &end);
             self->steps -=
                 ((shape == CAPTURE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
-            if (next == NULL) return NULL;
+            if (next == NULL)
+                return NULL;
+
             at = next;
         } else if (shape >= CAPTURE_WORD && at > from && in_shape(shape, at[-1]) &&
                    in_shape(shape, *at) && (shape != CAPTURE_PHRASE || at[-1] != ' ')) {
             self->steps--;
             continue; /* a field never starts in the middle of a word */
         }
-        if (matches(self, index, at)) return at;
+
+        if (matches(self, index, at))
+            return at;
     }
+
     return NULL;
 }
 
@@ -300,8 +360,10 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
     const struct slice before = *field;
     const size_t most = field_length(token->shape, at);
     self->steps -= (long)most / 4;
+
     for (size_t i = 0; i < most && self->steps > 0; i++) {
         const struct slice taken = { at, token->shape == CAPTURE_PHRASE ? i + 1 : most - i };
+
         /* A shorter word must end at a word character or a `]`.  Numbers are never shortened. */
         const char last = at[taken.length - 1];
         const bool is_all = taken.length == most;
@@ -312,9 +374,12 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
             continue;
         if (before.data != NULL && is_captured(token->field) && !slice_equal(before, taken))
             continue;
+
         *field = taken;
-        if (matches(self, index + 1, at + taken.length)) return true;
+        if (matches(self, index + 1, at + taken.length))
+            return true;
     }
+
     *field = before;
     return false;
 }
@@ -324,24 +389,35 @@ static bool matches(struct backtracker *self, int index, const char *at) {
         self->match->whole.data = at;
         return true;
     }
-    if (--self->steps < 0) return false;
+
+    if (--self->steps < 0)
+        return false;
+
     const struct pattern_token *token = &self->pattern->tokens[index];
     struct slice text = text_of(self->pattern, token);
     switch (token->shape) {
-    case CAPTURE_TEXT: return *at == *text.data && matches_text(self, index, at, text);
+    case CAPTURE_TEXT:
+        return *at == *text.data && matches_text(self, index, at, text);
     case CAPTURE_GAP:
-        if (index + 1 == self->pattern->count) return matches(self, index + 1, at);
-        if (self->fails_from[index] != NULL && at >= self->fails_from[index]) return false;
-        if (find_match(self, index + 1, at) != NULL) return true;
-        if (!self->pattern->repeats) self->fails_from[index] = at;
+        if (index + 1 == self->pattern->count)
+            return matches(self, index + 1, at);
+        if (self->fails_from[index] != NULL && at >= self->fails_from[index])
+            return false;
+        if (find_match(self, index + 1, at) != NULL)
+            return true;
+        if (!self->pattern->repeats)
+            self->fails_from[index] = at;
         return false;
-    case CAPTURE_END: return at == self->end && matches(self, index + 1, at);
+    case CAPTURE_END:
+        return at == self->end && matches(self, index + 1, at);
     case CAPTURE_CHOICE:
         while (text.data != NULL) {
-            if (matches_text(self, index, at, next_choice(token, &text))) return true;
+            if (matches_text(self, index, at, next_choice(token, &text)))
+                return true;
         }
         return false;
-    default: return matches_field(self, index, at);
+    default:
+        return matches_field(self, index, at);
     }
 }
 
@@ -356,14 +432,17 @@ bool pattern_find(const struct pattern *self, struct slice line, struct match *o
             find_texts(self, i, slice_between(from, end), &from) == NULL)
             return false;
     }
+
     struct backtracker backtracker = { .pattern = self,
                                        .end = end,
                                        .match = out,
                                        .steps =
                                            STEPS_AT_LEAST + STEPS_PER_BYTE * (long)line.length };
     *out = (struct match){ 0 };
+
     const char *start = find_match(&backtracker, 0, line.data);
-    if (start != NULL) out->whole = slice_between(start, out->whole.data);
+    if (start != NULL)
+        out->whole = slice_between(start, out->whole.data);
     return start != NULL;
 }
 
@@ -372,12 +451,15 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
     uint64_t value = 0;
+
     for (size_t i = 0; i < digits.length; i++) {
         const char c = digits.data[i];
         if (c != 'x')
             value = value * base + (unsigned)(is_digit(c) ? c - '0' : (c | 0x20) - 'a' + 10);
-        if (value > UINT32_MAX) return none;
+        if (value > UINT32_MAX)
+            return none;
     }
+
     return digits.length > 0 ? (uint32_t)value : none;
 }
 
@@ -388,11 +470,15 @@ int64_t pattern_duration_us(const struct match *match) {
         double us;
     } units[] = { { PATTERN_NS, 1e-3 }, { PATTERN_MS, 1e3 }, { PATTERN_S, 1e6 } };
     double us = -1;
-    if (field[PATTERN_LONG].data != NULL) (void)read_duration(field[PATTERN_LONG].data, &us);
+    if (field[PATTERN_LONG].data != NULL)
+        (void)read_duration(field[PATTERN_LONG].data, &us);
+
     for (size_t i = 0; i < COUNT_OF(units) && us < 0; i++) {
-        if (field[units[i].field].data == NULL) continue;
+        if (field[units[i].field].data == NULL)
+            continue;
         (void)read_number(field[units[i].field].data, &us);
         us *= units[i].us;
     }
+
     return us >= 0 && us <= LONG_MAX_US ? (int64_t)(us + 0.5) : -1;
 }

@@ -40,22 +40,29 @@ static uint32_t hash_in(struct slice text, size_t offset) {
 bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     if (text.length < GRAM + STRIDE - 1 || self->literals.count + STRIDE > LITERALS_MAX)
         return list_add(&self->short_literals, (struct literal){ .text = text, .rule = rule });
+
     /* Prefer rare grams: those that no other literal has and that span two words. */
     size_t best = 0;
     int least = INT32_MAX;
+
     for (size_t at = 0; at + GRAM + STRIDE - 1 <= text.length && least > 0; at++) {
         int cost = is_lower(text.data[at + STRIDE]) ? 1 : 0;
-        for (size_t i = 0; i < STRIDE; i++) cost += self->first[hash_in(text, at + i)] != 0 ? 2 : 0;
-        if (cost >= least) continue;
+        for (size_t i = 0; i < STRIDE; i++)
+            cost += self->first[hash_in(text, at + i)] != 0 ? 2 : 0;
+        if (cost >= least)
+            continue;
+
         least = cost;
         best = at;
     }
+
     for (size_t at = best; at < best + STRIDE; at++) {
         uint16_t *first = &self->first[hash_in(text, at)];
         if (!list_add(&self->literals, (struct literal){ text, rule, (uint16_t)at, *first }))
             return false;
         *first = (uint16_t)self->literals.count;
     }
+
     return true;
 }
 
@@ -71,7 +78,8 @@ static void add_candidate(struct prefilter *self, uint32_t rule) {
 }
 
 void prefilter_scan(struct prefilter *self, struct slice line) {
-    while (self->word < self->word_count) self->candidates[self->word++] = 0;
+    while (self->word < self->word_count)
+        self->candidates[self->word++] = 0;
 
     for (size_t at = 0; at + GRAM <= line.length; at += STRIDE) {
         for (unsigned next = self->first[hash_at(line.data + at)]; next != 0;) {
@@ -82,25 +90,29 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
                 line.length - start < literal->text.length ||
                 memcmp(line.data + start, literal->text.data, literal->text.length) != 0)
                 continue;
+
             add_candidate(self, literal->rule);
         }
     }
 
     for (size_t i = 0; i < self->short_literals.count; i++) {
         const struct literal *literal = &self->short_literals.at[i];
-        if (slice_find(line, literal->text) != NULL) add_candidate(self, literal->rule);
+        if (slice_find(line, literal->text) != NULL)
+            add_candidate(self, literal->rule);
     }
 }
 
 bool prefilter_next(struct prefilter *self, size_t *rule) {
     for (; self->word < self->word_count; self->word++) {
         uint64_t *bits = &self->candidates[self->word];
-        if (*bits == 0) continue;
+        if (*bits == 0)
+            continue;
 
         *rule = self->word * 64 + (size_t)__builtin_ctzll(*bits);
         *bits &= *bits - 1;
         return true;
     }
+
     return false;
 }
 

@@ -22,8 +22,11 @@
 
 struct log_reader *log_reader_open(void) {
     struct log_reader *self = calloc(1, sizeof *self);
-    if (self != NULL) self->matcher = matcher_open();
-    if (self != NULL && self->matcher != NULL) return self;
+    if (self != NULL)
+        self->matcher = matcher_open();
+    if (self != NULL && self->matcher != NULL)
+        return self;
+
     free(self);
     return NULL;
 }
@@ -38,18 +41,22 @@ static void free_result(struct log_reader *self) {
         free(self->logs.at[i].facts);
         free(self->logs.at[i].spans);
     }
+
     self->logs.count = self->skipped.count = 0;
     self->facts = (struct facts){ 0 };
     pool_free(&self->texts);
 }
 
 void log_reader_close(struct log_reader *self) {
-    if (self == NULL) return;
+    if (self == NULL)
+        return;
+
     free_result(self);
     for (size_t i = 0; i < self->inputs.count; i++) {
         struct log_input *input = self->inputs.at[i];
         for (size_t a = 0; a < input->origins.count; a++)
             builder_free(&input->origins.at[a].builder);
+
         free(input->origins.at);
         free(input->partial.at);
         free(input->samples.at);
@@ -57,6 +64,7 @@ void log_reader_close(struct log_reader *self) {
         free(input->split[1].bytes.at);
         free(input);
     }
+
     matcher_close(self->matcher);
     pool_free(&self->pool);
     free(self->inputs.at);
@@ -68,18 +76,26 @@ void log_reader_close(struct log_reader *self) {
 
 /* Why the input is not a log, to follow its name in a message; NULL if it is one. */
 static const char *why_no_log(const struct log_input *self) {
-    if (self->refusal != NULL) return self->refusal;
-    if (self->lines == 0) return "is empty";
-    if (self->lines == self->unstamped) return "has no line with a time stamp";
+    if (self->refusal != NULL)
+        return self->refusal;
+    if (self->lines == 0)
+        return "is empty";
+    if (self->lines == self->unstamped)
+        return "has no line with a time stamp";
+
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }
 
 enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {
-        if (why_no_log(self->inputs.at[i]) == NULL) return ERR_NONE;
+        if (why_no_log(self->inputs.at[i]) == NULL)
+            return ERR_NONE;
     }
-    if (count == 0) return err_describe(info, ERR_TRACE, "there is no log");
+
+    if (count == 0)
+        return err_describe(info, ERR_TRACE, "there is no log");
+
     return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.at[0]->path,
                         why_no_log(self->inputs.at[0]),
                         count > 1 ? ", and no other file is a log" : "");
@@ -91,11 +107,14 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool good = stems != NULL;
-    if (good) stems_find(paths, count, stems);
+    if (good)
+        stems_find(paths, count, stems);
+
     for (size_t i = 0; good && i < count; i++) {
         paths[i] = pool_name(&self->pool, stems[i]);
         good = paths[i] != NULL;
     }
+
     free(stems);
     return good;
 }
@@ -105,14 +124,17 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     const struct origin *origins = input->origins.at;
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
     size_t parts = 0;
+
     for (size_t i = 0; names != NULL && i < input->origins.count; i++) {
         if (origins[i].builder.stamped && *origins[i].part != '\0')
             names[parts++] = origins[i].part;
     }
+
     if (names == NULL || !to_stems(self, names, parts)) {
         free(names);
         return NULL;
     }
+
     for (size_t i = input->origins.count; i-- > 0;) {
         const char *source = origins[i].source;
         const char *part =
@@ -120,6 +142,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
         names[i] =
             part != NULL && (*source == '\0' || text_equal(source, "localhost")) ? part : source;
     }
+
     return names;
 }
 
@@ -129,8 +152,11 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 static bool is_older(const struct log_input *a, const struct log_input *b) {
     const int64_t a_us = a->origins.count > 0 ? a->origins.at[a->last].dates.last_us : TIME_PAST;
     const int64_t b_us = b->origins.count > 0 ? b->origins.at[b->last].dates.last_us : TIME_PAST;
-    if (a_us / US_PER_S != b_us / US_PER_S) return a_us < b_us;
-    if (a->first_us / US_PER_S != b->first_us / US_PER_S) return a->first_us < b->first_us;
+    if (a_us / US_PER_S != b_us / US_PER_S)
+        return a_us < b_us;
+    if (a->first_us / US_PER_S != b->first_us / US_PER_S)
+        return a->first_us < b->first_us;
+
     return stems_older_by_name(a->path, b->path);
 }
 
@@ -140,12 +166,17 @@ static void order_parts(struct log_reader *self) {
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         size_t to = i;
-        while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path)) to--;
-        if (to == 0 || input->stem != NULL) continue;
+        while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path))
+            to--;
+        if (to == 0 || input->stem != NULL)
+            continue;
+
         while (to > 0 && stems_same_rotation(input->path, inputs[to - 1]->path) &&
                is_older(input, inputs[to - 1]))
             to--;
-        for (size_t k = i; k > to; k--) inputs[k] = inputs[k - 1];
+        for (size_t k = i; k > to; k--)
+            inputs[k] = inputs[k - 1];
+
         inputs[to] = input;
     }
 }
@@ -155,22 +186,28 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
     const struct log_input *input = self->inputs.at[index];
     const struct sample *samples = input->samples.at;
     const size_t count = input->samples.count;
+
     for (size_t i = 0; i < self->inputs.count; i++) {
         const struct log_input *other = self->inputs.at[i];
         const bool has_more =
             other->lines != input->lines ? other->lines > input->lines : i < index;
         if (!has_more || stems[i] != stems[index] || count == 0 || count > other->samples.count)
             continue;
+
         size_t same = 0;
         while (same < count && samples[same].text == other->samples.at[same].text &&
                samples[same].stamp_us == other->samples.at[same].stamp_us)
             same++;
-        if (same < count) continue;
+        if (same < count)
+            continue;
+
         /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
         const bool rotated = stems_older_by_name(input->path, other->path) ||
                              stems_older_by_name(other->path, input->path);
-        if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us) return true;
+        if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us)
+            return true;
     }
+
     return false;
 }
 
@@ -181,20 +218,27 @@ static void cut_overlaps(struct log_reader *self) {
     for (size_t i = 0; i < self->logs.count; i++) {
         for (size_t j = 0; j < i && logs[i].span_count > 0; j++) {
             struct log *a = &logs[j], *b = &logs[i];
-            if (a->stem != b->stem || a->source != b->source || a->span_count == 0) continue;
-            if (a->spans[0].from_us <= b->spans[0].from_us) builder_cut_overlap(a, b);
-            else builder_cut_overlap(b, a);
+            if (a->stem != b->stem || a->source != b->source || a->span_count == 0)
+                continue;
+            if (a->spans[0].from_us <= b->spans[0].from_us)
+                builder_cut_overlap(a, b);
+            else
+                builder_cut_overlap(b, a);
         }
     }
+
     for (size_t i = 0; i < self->logs.count; i++) {
         if (logs[i].span_count > 0) {
             logs[kept++] = logs[i];
             continue;
         }
-        if (i + 1 < self->logs.count) logs[i + 1].resumes = false;
+
+        if (i + 1 < self->logs.count)
+            logs[i + 1].resumes = false;
         free(logs[i].facts);
         free(logs[i].spans);
     }
+
     self->logs.count = kept;
 }
 
@@ -203,16 +247,23 @@ static void join_parts(struct log *older, struct log *newer) {
     if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
         !stems_same_rotation(older->path, newer->path))
         return;
+
     const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
-    if (last.from_us > first.to_us) return;
+    if (last.from_us > first.to_us)
+        return;
+
     for (size_t i = 0; i < newer->fact_count && newer->facts[i].at.from_us < last.from_us; i++) {
         struct fact *fact = &newer->facts[i];
-        if (fact->at.to_us < last.from_us) continue;
+        if (fact->at.to_us < last.from_us)
+            continue;
         fact->at.from_us = last.from_us;
-        if (fact->last_us < last.from_us) fact->last_us = last.from_us;
+        if (fact->last_us < last.from_us)
+            fact->last_us = last.from_us;
     }
+
     for (size_t i = older->fact_count; i-- > 0 && older->facts[i].at.to_us > first.to_us;) {
-        if (older->facts[i].at.from_us <= first.to_us) older->facts[i].at.to_us = first.to_us;
+        if (older->facts[i].at.from_us <= first.to_us)
+            older->facts[i].at.to_us = first.to_us;
     }
 }
 
@@ -224,12 +275,14 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
         const struct log_input *input = self->inputs.at[i];
         for (size_t a = 0; why_no_log(input) == NULL && a < input->origins.count; a++) {
             const struct date_state *known = &input->origins.at[a].dates;
-            if (!known->dated) continue;
+            if (!known->dated)
+                continue;
             const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
             if (llabs(guessed->last_us + years_us - known->last_us) < 31 * US_PER_DAY)
                 return years_us;
         }
     }
+
     return 0;
 }
 
@@ -239,11 +292,14 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
     struct builder copy;
     bool good =
         builder_copy(&copy, &origin->builder) && builder_flush(&copy, &direction, &self->texts);
-    if (good) builder_shift(&copy, better_year_us(self, &origin->dates), &direction);
+    if (good)
+        builder_shift(&copy, better_year_us(self, &origin->dates), &direction);
+
     /* A rotated part may lack the lines that show the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
     for (size_t i = 0; !origin->dates.zoned && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];
+
         for (size_t a = 0; sibling == NULL && a < input->origins.count; a++) {
             const struct origin *other = &input->origins.at[a];
             if (other->dates.knows_local && other->source == origin->source &&
@@ -251,17 +307,23 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
                 sibling = &other->dates;
         }
     }
+
     if (good && sibling != NULL)
         builder_shift(&copy, -sibling->local_zone_s * US_PER_S, &direction);
     log.zoned = origin->dates.zoned || sibling != NULL;
     log.dated = origin->dates.dated;
+
     /* the zone in which most of its stamps are written */
     log.zone_s = origin->dates.unzoned_lead > 0 ? origin->dates.local_zone_s : origin->dates.zone_s;
-    if (sibling != NULL) log.zone_s = sibling->local_zone_s;
+    if (sibling != NULL)
+        log.zone_s = sibling->local_zone_s;
+
     for (size_t i = 0; good && i < copy.segments.count; i++) {
         good = list_add(&self->logs, log);
-        if (good) builder_take(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);
+        if (good)
+            builder_take(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);
     }
+
     builder_free(&copy);
     return good;
 }
@@ -270,21 +332,28 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
 static const char **stems_of(struct log_reader *self) {
     const size_t inputs = self->inputs.count;
     const char **stems = calloc(2 * inputs + 1, sizeof *stems);
-    if (stems == NULL) return NULL;
+    if (stems == NULL)
+        return NULL;
+
     const char **found = stems + inputs;
     size_t count = 0;
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.at[i];
-        if (why_no_log(input) == NULL && input->stem == NULL) found[count++] = input->path;
+        if (why_no_log(input) == NULL && input->stem == NULL)
+            found[count++] = input->path;
     }
+
     if (!to_stems(self, found, count)) {
         free(stems);
         return NULL;
     }
+
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.at[i];
-        if (why_no_log(input) == NULL) stems[i] = input->stem != NULL ? input->stem : *found++;
+        if (why_no_log(input) == NULL)
+            stems[i] = input->stem != NULL ? input->stem : *found++;
     }
+
     return stems;
 }
 
@@ -293,25 +362,33 @@ const struct facts *log_reader_facts(struct log_reader *self) {
     order_parts(self);
     const char **stems = stems_of(self);
     bool good = stems != NULL;
+
     for (size_t i = 0; good && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];
-        if (stems[i] == NULL && input->ended) good = list_add(&self->skipped, input->path);
-        if (stems[i] == NULL || is_copy(self, stems, i)) continue;
+        if (stems[i] == NULL && input->ended)
+            good = list_add(&self->skipped, input->path);
+        if (stems[i] == NULL || is_copy(self, stems, i))
+            continue;
+
         const char **sources = sources_of(self, input);
         good = sources != NULL;
         for (size_t a = 0; good && a < input->origins.count; a++) {
             const struct log log = { .path = input->path, .stem = stems[i], .source = sources[a] };
             good = add_logs(self, &input->origins.at[a], input->direction, log);
         }
+
         free(sources);
         self->facts.lines += input->lines;
         self->facts.unstamped += input->unstamped;
         self->facts.damaged += input->damaged;
     }
+
     free(stems);
-    if (good) cut_overlaps(self);
+    if (good)
+        cut_overlaps(self);
     for (size_t i = 1; good && i < self->logs.count; i++)
         join_parts(&self->logs.at[i - 1], &self->logs.at[i]);
+
     self->facts.logs = self->logs.at;
     self->facts.log_count = self->logs.count;
     self->facts.skipped = self->skipped.at;

@@ -34,7 +34,9 @@ static bool parse_duration(struct slice text, int64_t *out_us) {
 static bool parse_end(struct slice text, struct delay_end *out) {
     const char *t = memchr(text.data, 'T', text.length), *end = text.data + text.length;
     *out = (struct delay_end){ 0 };
-    if (t == NULL) return parse_duration(text, &out->plus_us);
+    if (t == NULL)
+        return parse_duration(text, &out->plus_us);
+
     int64_t permille = 1000;
     if (t > text.data) {
         struct text factor = text_local(24); /* read as ms, the µs are thousandths */
@@ -44,11 +46,15 @@ static bool parse_end(struct slice text, struct delay_end *out) {
             permille > INT64_C(1000) * TIMEOUTS_MAX)
             return false;
     }
+
     out->permille = (int32_t)permille;
-    if (t + 1 == end) return true;
+    if (t + 1 == end)
+        return true;
     if ((t[1] != '+' && t[1] != '-') || !parse_duration(slice_between(t + 2, end), &out->plus_us))
         return false;
-    if (t[1] == '-') out->plus_us = -out->plus_us;
+    if (t[1] == '-')
+        out->plus_us = -out->plus_us;
+
     return true;
 }
 
@@ -64,6 +70,7 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
     if (out->least.permille >= out->most.permille && out->least.plus_us >= out->most.plus_us &&
         (out->least.permille > out->most.permille || out->least.plus_us > out->most.plus_us))
         return reader_fail_with(words, "the shorter time comes first");
+
     out->given = true;
     return reader_any(words, &from) > 0;
 }
@@ -71,30 +78,46 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
 /* ---- settings -------------------------------------------------------------------------------- */
 
 static bool read_setting(struct reader *words, struct log_system *out) {
-    if (!reader_word(words, "=")) return false;
+    if (!reader_word(words, "="))
+        return false;
     if (reader_word(words, "leads")) {
-        if (reader_word(words, "alone")) out->leading = LEADS_ALONE;
-        else if (reader_word(words, "unattended")) out->leading = LEADS_UNATTENDED;
-        else if (reader_word(words, "watched")) out->leading = LEADS_WATCHED;
+        if (reader_word(words, "alone"))
+            out->leading = LEADS_ALONE;
+        else if (reader_word(words, "unattended"))
+            out->leading = LEADS_UNATTENDED;
+        else if (reader_word(words, "watched"))
+            out->leading = LEADS_WATCHED;
         else if (reader_word(words, "with") && reader_word(words, "a") &&
                  reader_word(words, "majority"))
             out->leading = LEADS_BY_MAJORITY;
-        else return false;
+        else
+            return false;
+
         return true;
     }
+
     if (reader_word(words, "timeout")) {
         struct delay range;
-        if (!read_delay(words, true, &range)) return false;
+        if (!read_delay(words, true, &range))
+            return false;
+
         out->timeout_least_us = range.least.plus_us;
         out->timeout_most_us = range.most.plus_us;
         return !reader_more(words) ||
                reader_text(words, out->timeout_name, sizeof out->timeout_name);
     }
-    if (reader_word(words, "silence")) return read_delay(words, false, &out->silence);
-    if (reader_word(words, "beat")) return reader_duration(words, &out->heartbeat_us);
-    if (reader_word(words, "news")) return reader_duration(words, &out->news_us);
-    if (reader_word(words, "term")) return reader_text(words, out->term, sizeof out->term);
-    if (reader_word(words, "minor")) return reader_text(words, out->minor, sizeof out->minor);
+
+    if (reader_word(words, "silence"))
+        return read_delay(words, false, &out->silence);
+    if (reader_word(words, "beat"))
+        return reader_duration(words, &out->heartbeat_us);
+    if (reader_word(words, "news"))
+        return reader_duration(words, &out->news_us);
+    if (reader_word(words, "term"))
+        return reader_text(words, out->term, sizeof out->term);
+    if (reader_word(words, "minor"))
+        return reader_text(words, out->minor, sizeof out->minor);
+
     return false;
 }
 
@@ -107,9 +130,11 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
     while (words->at + length < words->length &&
            (is_word_char(word[length]) || word[length] == '-'))
         length++;
-    if (out[0] != '\0') return reader_fail_with(words, "a rule has one `>` and one `<` at most");
+    if (out[0] != '\0')
+        return reader_fail_with(words, "a rule has one `>` and one `<` at most");
     if (length < 2 || length > LOG_WORD_BYTES)
         return reader_fail_with(words, "expected a short name for the message, as in `>ask`");
+
     text_copy(out, length, word + 1);
     words->end = words->at + length;
     return reader_any(words, &word) > 0;
@@ -118,7 +143,8 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
 static bool fail_at(struct reader *words, struct slice line, const char *at, const char *message) {
     words->failed = true;
     words->error.column = 1;
-    for (const char *c = line.data; c < at; c++) words->error.column += (*c & 0xC0) != 0x80;
+    for (const char *c = line.data; c < at; c++)
+        words->error.column += (*c & 0xC0) != 0x80;
     text_copy(words->error.message, sizeof words->error.message, message);
     return false;
 }
@@ -128,17 +154,23 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
     /* The meanings end at two blanks or a tab outside quotes. */
     const char *end = line.data + line.length, *gap = skip_blanks(line.data);
     for (bool quoted = false; gap < end; gap++) {
-        if (quoted && *gap == '\\' && gap + 1 < end) gap++;
-        else if (*gap == '"') quoted = !quoted;
-        else if (!quoted && (*gap == '\t' || (*gap == ' ' && is_blank(gap[1])))) break;
+        if (quoted && *gap == '\\' && gap + 1 < end)
+            gap++;
+        else if (*gap == '"')
+            quoted = !quoted;
+        else if (!quoted && (*gap == '\t' || (*gap == ' ' && is_blank(gap[1]))))
+            break;
     }
+
     if (gap == end)
         return fail_at(words, line, end, "expected two blanks between the meaning and its pattern");
+
     reader_init(words, line.data, (size_t)(gap - line.data), NODES_MAX);
     while (reader_more(words)) {
         const bool has_meaning =
             rule->means != 0 || rule->sends[0] != '\0' || rule->receives[0] != '\0';
         bool good;
+
         if (reader_starts(words, "<>")) {
             good = read_message(words, reader_starts(words, ">") ? rule->sends : rule->receives);
         } else if (has_meaning && !rule->delay.given && reader_starts(words, "0123456789T")) {
@@ -148,15 +180,20 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         } else {
             const int meaning = reader_choice(words, meaning_words, MEANING_COUNT);
             good = meaning >= 0;
-            if (good) rule->means |= UINT32_C(1) << meaning;
+            if (good)
+                rule->means |= UINT32_C(1) << meaning;
         }
-        if (!good) return reader_fail(words);
+
+        if (!good)
+            return reader_fail(words);
     }
+
     const struct slice text = slice_between(skip_blanks(gap), end);
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
     size_t wrong;
     if (!pattern_read(pattern, text, &wrong, &message))
         return fail_at(words, line, text.data + wrong, message.data);
+
     rule->pattern = text.data;
 
     const unsigned fields = pattern->fields;
@@ -170,6 +207,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         missing = "`times` needs {count} in its pattern";
     else if ((rule->means & MEANS(SAME)) != 0 && (names & (names - 1)) == 0)
         missing = "`same` needs two names in its pattern, such as {who} and {as}";
+
     return missing == NULL || fail_at(words, line, text.data, missing);
 }
 
@@ -181,19 +219,26 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     static const char title[] = "# logs:";
     const char *first = skip_blanks(line.data);
     reader_init(words, line.data, line.length, NODES_MAX);
-    if (words->failed) return ERR_USAGE;
+    if (words->failed)
+        return ERR_USAGE;
     if (text_starts(first, title))
         text_copy(self->system.title, LOG_WORDS_BYTES, skip_blanks(first + sizeof title - 1));
-    if (*first == '#' || *first == '\0') return ERR_NONE;
+    if (*first == '#' || *first == '\0')
+        return ERR_NONE;
+
     if (*first == '=') {
         const bool good =
             read_setting(words, &self->system) ? reader_end(words) : reader_fail(words);
         return good ? ERR_NONE : ERR_USAGE;
     }
+
     struct log_rule rule = { .system = &self->system, .line = number };
     struct pattern pattern;
-    if (self->rules.count == RULES_MAX) (void)reader_fail_with(words, "too many rules");
-    if (words->failed || !read_rule(words, line, &rule, &pattern)) return ERR_USAGE;
+    if (self->rules.count == RULES_MAX)
+        (void)reader_fail_with(words, "too many rules");
+    if (words->failed || !read_rule(words, line, &rule, &pattern))
+        return ERR_USAGE;
+
     return list_add(&self->rules, rule) && list_add(&self->patterns, pattern) ? ERR_NONE
                                                                               : ERR_NO_MEMORY;
 }
@@ -202,13 +247,16 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
                     struct err_info *info) {
     const char *name = pool_copy(&self->pool, path);
     char *at = pool_copy(&self->pool, text);
-    if (name == NULL || at == NULL) return logs_no_memory(info);
+    if (name == NULL || at == NULL)
+        return logs_no_memory(info);
+
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name,
                                    .timeout_least_us = US_PER_S,
                                    .timeout_most_us = 30 * US_PER_S,
                                    .silence = { .given = true, .most.permille = 2000 },
                                    .term = "term" };
+
     const char *slash = strrchr(name, '/'), *base = slash != NULL ? slash + 1 : name;
     const char *dot = strrchr(base, '.');
     const bool has_suffix = dot != NULL && dot > base && text_equal(dot, ".logs");
@@ -217,20 +265,27 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;
-    if (text_starts(at, "\xEF\xBB\xBF")) at += 3;
+    if (text_starts(at, "\xEF\xBB\xBF"))
+        at += 3;
+
     for (int number = 1; at < end; number++) {
         char *next = memchr(at, '\n', (size_t)(end - at));
         char *last = next != NULL ? next : end;
-        while (last > at && (is_blank(last[-1]) || last[-1] == '\r')) last--;
+        while (last > at && (is_blank(last[-1]) || last[-1] == '\r'))
+            last--;
+
         *last = '\0';
         struct reader words;
         const enum err err = read_line(self, slice_between(at, last), number, &words);
-        if (err == ERR_NO_MEMORY) return logs_no_memory(info);
+        if (err == ERR_NO_MEMORY)
+            return logs_no_memory(info);
         if (err != ERR_NONE)
             return err_describe(info, err, "%s:%d:%u: %s", name, number,
                                 (unsigned)words.error.column, words.error.message);
+
         at = next != NULL ? next + 1 : end;
     }
+
     if (self->rules.count == 0)
         return err_describe(info, ERR_USAGE,
                             "%s:1:1: there is no rule, such as `leader  I lead now`", name);
@@ -248,7 +303,8 @@ void rules_free(struct rule_file *self) {
 
 bool rules_have_meaning(const struct log_system *system, uint32_t meanings) {
     for (int i = 0; i < system->rule_count; i++) {
-        if ((system->rules[i].means & meanings) != 0) return true;
+        if ((system->rules[i].means & meanings) != 0)
+            return true;
     }
     return false;
 }

@@ -59,11 +59,13 @@ static inline bool is_blank(char c) {
 }
 
 static inline const char *skip_blanks(const char *at) {
-    while (is_blank(*at)) at++;
+    while (is_blank(*at))
+        at++;
     return at;
 }
 
 static inline const char *skip_digits(const char *at) {
-    while (is_digit(*at)) at++;
+    while (is_digit(*at))
+        at++;
     return at;
 }

@@ -17,7 +17,8 @@ static const char *base_of(const char *path) {
 /* Includes the final slash. */
 static struct slice folder_of(const char *path) {
     const char *base = base_of(path);
-    while (text_starts(path, "./") && path < base) path += 2;
+    while (text_starts(path, "./") && path < base)
+        path += 2;
     return slice_between(path, base);
 }
 
@@ -29,7 +30,8 @@ static struct slice first_of(struct slice text, char separator) {
 
 /* The last component, ignoring a trailing separator. */
 static struct slice last_of(struct slice text, char separator) {
-    if (text.length > 0 && text.data[text.length - 1] == separator) text.length--;
+    if (text.length > 0 && text.data[text.length - 1] == separator)
+        text.length--;
     const char *before = memrchr(text.data, separator, text.length);
     return before != NULL ? slice_between(before + 1, text.data + text.length) : text;
 }
@@ -44,9 +46,11 @@ static bool is_date(const char *at) {
 static struct slice address_in(const char *name) {
     const char *at = name;
     for (int i = 0; i < 4; i++) {
-        if ((i > 0 && *at++ != '.') || !is_digit(*at)) return (struct slice){ 0 };
+        if ((i > 0 && *at++ != '.') || !is_digit(*at))
+            return (struct slice){ 0 };
         at = skip_digits(at);
     }
+
     return slice_between(name, at);
 }
 
@@ -54,16 +58,20 @@ static struct slice address_in(const char *name) {
 static struct slice name_of(const char *path) {
     const char *base = base_of(path), *at = base + address_in(base).length;
     for (; *at != '\0'; at++) {
-        if (at == base || (*at != '.' && *at != '-' && *at != '_')) continue;
+        if (at == base || (*at != '.' && *at != '-' && *at != '_'))
+            continue;
+
         const struct slice word = { at + 1, strcspn(at + 1, ".-_") };
         if (is_date(word.data) ||
             (*at == '.' && slice_among(word, "log txt json jsonl out err gz zst xz bz2 ")))
             break;
+
         const char *end = skip_digits(word.data);
         if (*at == '.' && end > word.data &&
             (*end == '\0' || slice_among(slice_of(end), ".gz .zst .xz .bz2 ")))
             break;
     }
+
     return slice_between(base, at);
 }
 
@@ -80,6 +88,7 @@ static struct slice pod_of(const char *path) {
                *last = memrchr(pod.data, '_', pod.length);
     if (skip_digits(name.data) != name.data + name.length || first == NULL || last - first < 2)
         return (struct slice){ 0 };
+
     return slice_between(first + 1, last);
 }
 
@@ -87,11 +96,16 @@ static struct slice pod_of(const char *path) {
 
 /* Do they differ only in a final letter or number, like A and B or db1 and db2? */
 static bool of_a_series(struct slice a, struct slice b) {
-    if (slice_equal(a, b) || a.length == 0 || b.length == 0) return false;
-    do a.length--;
+    if (slice_equal(a, b) || a.length == 0 || b.length == 0)
+        return false;
+
+    do
+        a.length--;
     while (a.length > 0 && is_digit(a.data[a.length]) && is_digit(a.data[a.length - 1]));
-    do b.length--;
+    do
+        b.length--;
     while (b.length > 0 && is_digit(b.data[b.length]) && is_digit(b.data[b.length - 1]));
+
     return slice_equal(a, b);
 }
 
@@ -102,19 +116,25 @@ static bool named_by_folder(const char *const *paths, size_t count, const struct
     bool twice = false, numbers = true, folders = false, names_count = false, folders_count = false;
     for (size_t i = 0; i < count; i++) {
         numbers &= skip_digits(stems[i].data) == stems[i].data + stems[i].length;
+
         for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
             const struct slice a = folder_of(paths[i]), b = folder_of(paths[j]);
             names_count |= of_a_series(stems[i], stems[j]);
-            if (slice_equal(a, b)) continue;
+            if (slice_equal(a, b))
+                continue;
+
             folders = true;
             twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
             folders_count |= of_a_series(last_of(a, '/'), last_of(b, '/'));
         }
     }
+
     bool one_name = true;
     for (size_t i = 1; i < count; i++)
         one_name &= slice_equal(name_of(paths[i]), name_of(paths[0]));
-    if (folders && (numbers || (one_name && folders_count))) return true;
+    if (folders && (numbers || (one_name && folders_count)))
+        return true;
+
     return twice && (folders_count || !names_count);
 }
 
@@ -128,7 +148,9 @@ static void strip_common_start(struct slice *texts, size_t count, char separator
             same++;
         length = same;
     }
-    while (length > 0 && texts[0].data[length - 1] != separator) length--;
+
+    while (length > 0 && texts[0].data[length - 1] != separator)
+        length--;
     for (size_t i = 0; i < count; i++)
         texts[i] = (struct slice){ texts[i].data + length, texts[i].length - length };
 }
@@ -139,34 +161,47 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
         out[i] = plain_stem(paths[i]);
         one &= slice_equal(out[i], out[0]);
     }
+
     if (named_by_folder(paths, count, out)) {
         /* Use the folders, without the components that all start or end with. */
-        for (size_t i = 0; i < count; i++) out[i] = folder_of(paths[i]);
+        for (size_t i = 0; i < count; i++)
+            out[i] = folder_of(paths[i]);
         strip_common_start(out, count, '/');
+
         for (bool same = true; same;) {
             const struct slice last = last_of(out[0], '/');
             for (size_t i = 0; i < count; i++)
                 same &= out[i].length > last.length + 1 && slice_equal(last_of(out[i], '/'), last);
-            for (size_t i = 0; same && i < count; i++) out[i].length -= last.length + 1;
+            for (size_t i = 0; same && i < count; i++)
+                out[i].length -= last.length + 1;
         }
+
         for (size_t i = 0; i < count; i++) {
-            if (out[i].length > 1) out[i].length--;
-            else out[i] = plain_stem(paths[i]);
+            if (out[i].length > 1)
+                out[i].length--;
+            else
+                out[i] = plain_stem(paths[i]);
         }
     } else if (one && count > 1) {
         /* etcd.a.log and etcd.b.log are a and b, but etcd.log and etcd.a.log belong together. */
-        for (size_t i = 0; i < count; i++) out[i] = name_of(paths[i]);
+        for (size_t i = 0; i < count; i++)
+            out[i] = name_of(paths[i]);
+
         strip_common_start(out, count, '.');
         for (size_t i = 0; i < count; i++) {
             out[i] = first_of(out[i], '.');
             one &= slice_equal(out[i], out[0]);
         }
+
         for (size_t i = 0; i < count; i++) {
-            if (one || out[i].length == 0) out[i] = plain_stem(paths[i]);
+            if (one || out[i].length == 0)
+                out[i] = plain_stem(paths[i]);
         }
     }
+
     for (size_t i = 0; i < count; i++) {
-        if (pod_of(paths[i]).length > 0) out[i] = pod_of(paths[i]);
+        if (pod_of(paths[i]).length > 0)
+            out[i] = pod_of(paths[i]);
     }
 }
 
@@ -180,7 +215,8 @@ bool stems_same_rotation(const char *a, const char *b) {
 static const char *rotation_of(const char *path) {
     const struct slice name = name_of(path);
     const char *at = name.data + name.length;
-    while (*at != '\0' && !(is_digit(*at) && !is_letter(at[-1]))) at++;
+    while (*at != '\0' && !(is_digit(*at) && !is_letter(at[-1])))
+        at++;
     return at;
 }
 
@@ -188,7 +224,10 @@ static const char *rotation_of(const char *path) {
 bool stems_older_by_name(const char *a, const char *b) {
     a = rotation_of(a);
     b = rotation_of(b);
-    if (*a == '\0' || *b == '\0') return *a != '\0';
-    if (is_date(a) && is_date(b)) return strcmp(a, b) < 0;
+    if (*a == '\0' || *b == '\0')
+        return *a != '\0';
+    if (is_date(a) && is_date(b))
+        return strcmp(a, b) < 0;
+
     return strtoull(a, NULL, 10) > strtoull(b, NULL, 10);
 }

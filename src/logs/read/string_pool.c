@@ -20,12 +20,15 @@ char *pool_copy(struct pool *self, struct slice text) {
     if (block == NULL || block->capacity - block->used <= text.length) {
         const size_t capacity = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
         block = malloc(sizeof *block + capacity);
-        if (block == NULL) return NULL;
+        if (block == NULL)
+            return NULL;
         *block = (struct pool_block){ .older = self->block, .capacity = capacity };
         self->block = block;
     }
+
     char *copy = block->bytes + block->used;
-    if (text.length > 0) memcpy(copy, text.data, text.length);
+    if (text.length > 0)
+        memcpy(copy, text.data, text.length);
     copy[text.length] = '\0';
     block->used += text.length + 1;
     return copy;
@@ -37,30 +40,39 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
     for (size_t i = 0; i < text.length; i++)
         hash = (hash ^ (unsigned char)text.data[i]) * 16777619u;
     size_t i = hash & (capacity - 1);
-    while (names[i] != NULL && !slice_is(text, names[i])) i = (i + 1) & (capacity - 1);
+    while (names[i] != NULL && !slice_is(text, names[i]))
+        i = (i + 1) & (capacity - 1);
+
     return &names[i];
 }
 
 const char *pool_name(struct pool *self, struct slice text) {
     static const char none[] = "";
-    if (text.length == 0) return none;
+    if (text.length == 0)
+        return none;
     if (2 * self->name_count >= self->name_capacity) {
         const size_t capacity = self->name_capacity > 0 ? 2 * self->name_capacity : FIRST_NAMES;
         const char **names = calloc(capacity, sizeof *names);
-        if (names == NULL) return NULL;
+        if (names == NULL)
+            return NULL;
+
         for (size_t i = 0; i < self->name_capacity; i++) {
             const char *name = self->names[i];
-            if (name != NULL) *slot_of(names, capacity, slice_of(name)) = name;
+            if (name != NULL)
+                *slot_of(names, capacity, slice_of(name)) = name;
         }
+
         free(self->names);
         self->names = names;
         self->name_capacity = capacity;
     }
+
     const char **slot = slot_of(self->names, self->name_capacity, text);
     if (*slot == NULL) {
         *slot = pool_copy(self, text);
         self->name_count++;
     }
+
     return *slot;
 }
 
@@ -70,6 +82,7 @@ void pool_free(struct pool *self) {
         free(self->block);
         self->block = older;
     }
+
     free(self->names);
     *self = (struct pool){ 0 };
 }

@@ -17,7 +17,8 @@ enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
 /* The take functions advance *at past what they read, and leave it unchanged on failure. */
 
 static bool take(const char **at, char c) {
-    if (**at != c) return false;
+    if (**at != c)
+        return false;
     ++*at;
     return true;
 }
@@ -25,10 +26,14 @@ static bool take(const char **at, char c) {
 static bool take_number(const char **at, int digits, int least, int most, int *out) {
     int value = 0;
     for (int i = 0; i < digits; i++) {
-        if (!is_digit((*at)[i])) return false;
+        if (!is_digit((*at)[i]))
+            return false;
         value = value * 10 + ((*at)[i] - '0');
     }
-    if (value < least || value > most) return false;
+
+    if (value < least || value > most)
+        return false;
+
     *at += digits;
     *out = value;
     return true;
@@ -45,12 +50,16 @@ static bool take_day(const char **at, struct stamp *out) {
 /* A three-letter name followed by a blank.  Returns its position in `names` from 1, or 0. */
 static int take_name(const char **at, const char *names) {
     const char *word = *at;
-    if (!is_upper(word[0]) || !is_lower(word[1]) || !is_lower(word[2]) || word[3] != ' ') return 0;
+    if (!is_upper(word[0]) || !is_lower(word[1]) || !is_lower(word[2]) || word[3] != ' ')
+        return 0;
+
     for (int i = 1; *names != '\0'; i++, names += 3) {
-        if (memcmp(names, word, 3) != 0) continue;
+        if (memcmp(names, word, 3) != 0)
+            continue;
         *at += 4;
         return i;
     }
+
     return 0;
 }
 
@@ -62,12 +71,16 @@ static const char *read_clock(const char *at, struct stamp *out) {
         !take_number(&at, 2, 0, 59, &minute) || !take(&at, ':') ||
         !take_number(&at, 2, 0, 60, &second) || is_digit(*at))
         return NULL;
+
     out->day_us = ((hour * 60 + minute) * 60 + second) * US_PER_S;
     out->grain_us = (int32_t)US_PER_S;
-    if ((*at != '.' && *at != ',') || !is_digit(at[1])) return at;
+    if ((*at != '.' && *at != ',') || !is_digit(at[1]))
+        return at;
+
     int32_t part = 0;
     int digits = 0;
-    for (at++; digits < 6 && is_digit(*at); at++, digits++) part = part * 10 + (*at - '0');
+    for (at++; digits < 6 && is_digit(*at); at++, digits++)
+        part = part * 10 + (*at - '0');
     static const int32_t grains[] = { 1000000, 100000, 10000, 1000, 100, 10, 1 };
     out->grain_us = grains[digits];
     out->day_us += (int64_t)part * out->grain_us;
@@ -78,10 +91,15 @@ static const char *read_clock(const char *at, struct stamp *out) {
 static const char *read_offset(const char *at, struct stamp *out) {
     const int sign = *at++ == '-' ? -1 : 1;
     int hours, minutes = 0;
-    if (!take_number(&at, 2, 0, ZONE_MAX_H, &hours)) return NULL;
+    if (!take_number(&at, 2, 0, ZONE_MAX_H, &hours))
+        return NULL;
+
     const char *after_colon = at + (*at == ':');
-    if (take_number(&after_colon, 2, 0, 45, &minutes)) at = after_colon;
-    if (is_word_char(*at) || minutes % 15 != 0) return NULL;
+    if (take_number(&after_colon, 2, 0, 45, &minutes))
+        at = after_colon;
+    if (is_word_char(*at) || minutes % 15 != 0)
+        return NULL;
+
     out->zoned = true;
     out->zone_s = sign * (hours * 60 + minutes) * 60;
     return at;
@@ -101,15 +119,22 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
                   { "MST", -7 },      { "PDT", -7 },     { "PST", -8 },  { "CST", SEVERAL },
                   { "IST", SEVERAL }, { "BST", SEVERAL } };
     const char *end = at;
-    while (is_upper(*end) && end - at < 4) end++;
-    if (end - at < 3 || is_word_char(*end) || (end[-1] != 'T' && end - at > 3)) return NULL;
+    while (is_upper(*end) && end - at < 4)
+        end++;
+    if (end - at < 3 || is_word_char(*end) || (end[-1] != 'T' && end - at > 3))
+        return NULL;
+
     for (size_t i = 0; i < COUNT_OF(zones); i++) {
-        if (*at != *zones[i].name || !slice_is(slice_between(at, end), zones[i].name)) continue;
-        if (out->zoned || zones[i].hours == SEVERAL) return end;
+        if (*at != *zones[i].name || !slice_is(slice_between(at, end), zones[i].name))
+            continue;
+        if (out->zoned || zones[i].hours == SEVERAL)
+            return end;
+
         out->zoned = true;
         out->zone_s = zones[i].hours * 3600;
         return end;
     }
+
     return NULL;
 }
 
@@ -119,9 +144,11 @@ static const char *read_zone(const char *at, struct stamp *out) {
         out->zoned = true;
         return at + 1;
     }
+
     const char *sign = at + (*at == ' ');
     const char *end = *sign == '+' || *sign == '-' ? read_offset(sign, out) : NULL;
-    if (end != NULL) at = end;
+    if (end != NULL)
+        at = end;
     end = read_zone_name(at + (*at == ' '), out);
     return end != NULL ? end : at;
 }
@@ -130,47 +157,69 @@ static const char *read_zone(const char *at, struct stamp *out) {
 
 /* "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09", "2024-03-05 @ 07:08:09.250" */
 static const char *read_year_first(const char *at, struct stamp *out) {
-    if (!take_year(&at, out)) return NULL;
+    if (!take_year(&at, out))
+        return NULL;
+
     const char between = *at++;
     if ((between != '-' && between != '/') || !take_number(&at, 2, 1, 12, &out->month) ||
         !take(&at, between) || !take_number(&at, 2, 1, 31, &out->day))
         return NULL;
+
     const bool has_t = take(&at, 'T');
-    if (!has_t && !take(&at, ' ')) return NULL;
-    if (at[0] == '@' && at[1] == ' ') at += 2;
+    if (!has_t && !take(&at, ' '))
+        return NULL;
+    if (at[0] == '@' && at[1] == ' ')
+        at += 2;
+
     at = read_clock(at, out);
-    if (at == NULL) return NULL;
-    if (has_t && (*at == '+' || *at == '-')) out->form = STAMP_SYSLOG;
+    if (at == NULL)
+        return NULL;
+    if (has_t && (*at == '+' || *at == '-'))
+        out->form = STAMP_SYSLOG;
+
     return read_zone(at, out);
 }
 
 /* "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024", "Mar 5, 2024 @ 07:08:09.250" */
 static const char *read_month_first(const char *at, struct stamp *out) {
     out->month = take_name(&at, MONTHS);
-    if (out->month == 0) return NULL;
+    if (out->month == 0)
+        return NULL;
+
     (void)take(&at, ' ');
-    if (!take_day(&at, out)) return NULL;
+    if (!take_day(&at, out))
+        return NULL;
+
     (void)take(&at, ',');
-    if (!take(&at, ' ') || (take_year(&at, out) && !take(&at, ' '))) return NULL;
-    if (at[0] == '@' && at[1] == ' ') at += 2;
+    if (!take(&at, ' ') || (take_year(&at, out) && !take(&at, ' ')))
+        return NULL;
+    if (at[0] == '@' && at[1] == ' ')
+        at += 2;
+
     at = read_clock(at, out);
-    if (at == NULL) return NULL;
+    if (at == NULL)
+        return NULL;
+
     out->form = STAMP_SYSLOG;
     at = read_zone(at, out);
     const char *year = at;
     struct stamp dated = *out;
     if (out->year != 0 || !take(&year, ' ') || !take_year(&year, &dated) || is_word_char(*year))
         return at;
+
     *out = dated;
     out->form = STAMP_PLAIN;
     return year;
 }
 
 const char *timestamp_read(const char *at, struct stamp *out) {
-    if (!is_digit(*at) && !is_upper(*at)) return NULL;
+    if (!is_digit(*at) && !is_upper(*at))
+        return NULL;
+
     *out = (struct stamp){ 0 };
     const bool weekday = take_name(&at, "MonTueWedThuFriSatSun") != 0;
-    if (is_upper(*at) && !is_digit(at[1])) return read_month_first(at, out);
+    if (is_upper(*at) && !is_digit(at[1]))
+        return read_month_first(at, out);
     if (is_upper(*at)) { /* klog: "I0305 07:08:09.250000" */
         const char level = *at++;
         if ((level != 'I' && level != 'W' && level != 'E' && level != 'F') ||
@@ -179,18 +228,24 @@ const char *timestamp_read(const char *at, struct stamp *out) {
             return NULL;
         return read_clock(at, out);
     }
+
     const size_t digits = (size_t)(skip_digits(at) - at);
     if (digits == 4) {
         at = read_year_first(at, out);
-        if (weekday) out->form = STAMP_SYSLOG;
+        if (weekday)
+            out->form = STAMP_SYSLOG;
         return at;
     }
+
     if (at[digits] != ':') { /* Redis: "05 Mar 2024 07:08:09.250", "05 Mar 07:08:09.250" */
-        if (!take_day(&at, out) || !take(&at, ' ')) return NULL;
+        if (!take_day(&at, out) || !take(&at, ' '))
+            return NULL;
         out->month = take_name(&at, MONTHS);
-        if (out->month == 0 || (take_year(&at, out) && !take(&at, ' '))) return NULL;
+        if (out->month == 0 || (take_year(&at, out) && !take(&at, ' ')))
+            return NULL;
         return read_clock(at, out);
     }
+
     out->form = STAMP_CLOCK;
     at = read_clock(at, out);
     return at != NULL && *at != ':' ? at : NULL;
@@ -202,6 +257,7 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     const char *end = *point == '.' && is_digit(point[1]) ? skip_digits(point + 1) : point;
     const char *after = end;
     ptrdiff_t whole = point - at;
+
     if (*end == 'e' || *end == 'E') {
         int exponent;
         after += end[1] == '+' ? 2 : 1;
@@ -210,15 +266,21 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
             return NULL;
         whole += exponent;
     }
+
     if (*at < '1' || *at > '4' || whole < SECOND_DIGITS || whole > NS_DIGITS || whole % 3 != 1)
         return NULL;
+
     *out = (struct stamp){ .year = YEAR_FIRST, .month = 1, .day = 1, .grain_us = 1, .zoned = true };
     for (int digits = 0; digits < US_DIGITS; digits++) {
-        if (at == point && at < end) at++;
+        if (at == point && at < end)
+            at++;
         out->day_us *= 10;
-        if (at < end) out->day_us += *at++ - '0';
-        else if (after == point) out->grain_us *= 10; /* fractions omit trailing zeros */
+        if (at < end)
+            out->day_us += *at++ - '0';
+        else if (after == point)
+            out->grain_us *= 10; /* fractions omit trailing zeros */
     }
+
     return after;
 }
 
@@ -258,11 +320,15 @@ static int64_t wall_in(const struct stamp *stamp, int year) {
 
 /* Takes a missing year or date from a nearby time. */
 static int64_t wall_near(const struct stamp *stamp, int64_t near_us) {
-    if (stamp->year != 0) return wall_in(stamp, stamp->year);
-    if (stamp->month == 0) return stamp->day_us + rounded(near_us - stamp->day_us, US_PER_DAY);
+    if (stamp->year != 0)
+        return wall_in(stamp, stamp->year);
+    if (stamp->month == 0)
+        return stamp->day_us + rounded(near_us - stamp->day_us, US_PER_DAY);
+
     const int year = year_of(near_us);
     const int64_t wall_us = wall_in(stamp, year);
-    if (llabs(wall_us - near_us) <= HALF_YEAR_US) return wall_us;
+    if (llabs(wall_us - near_us) <= HALF_YEAR_US)
+        return wall_us;
     return wall_in(stamp, wall_us > near_us ? year - 1 : year + 1);
 }
 
@@ -276,18 +342,25 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
     const int64_t latest_us = self->written_us + (stamp->month != 0 ? 2 * US_PER_DAY : ZONE_MAX_US);
     if (stamp->month == 0)
         return wall_near(stamp, self->begun ? self->last_us : latest_us - US_PER_DAY / 2);
+
     int64_t wall_us = wall_near(stamp, self->begun ? self->last_us : latest_us);
-    if (self->dated) return wall_us;
+    if (self->dated)
+        return wall_us;
     if (!self->begun || llabs(wall_us - self->last_us) > 14 * US_PER_DAY) {
         const int year = year_of(latest_us);
         wall_us = wall_in(stamp, wall_in(stamp, year) > latest_us ? year - 1 : year);
     }
-    if (stamp->month != 2 || stamp->day != 29) return wall_us;
+
+    if (stamp->month != 2 || stamp->day != 29)
+        return wall_us;
+
     int year = year_of(wall_us);
-    while (midnight_us(year, 2, 29) == midnight_us(year, 3, 1)) year--; /* back to a leap year */
+    while (midnight_us(year, 2, 29) == midnight_us(year, 3, 1))
+        year--; /* back to a leap year */
     const int64_t years_us = timestamp_year_shift_us(wall_us, wall_in(stamp, year));
     if (self->begun)
         move(self, timestamp_year_shift_us(self->last_us, self->last_us + years_us), moved_us);
+
     self->written_us += years_us;
     return wall_in(stamp, year);
 }
@@ -313,11 +386,15 @@ static void infer_zone(struct moment *to, struct moment from) {
 
 /* The inner stamp is closer to the event, but the outer one may be more precise. */
 static struct moment joined(struct moment outer, struct moment inner) {
-    if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2) return outer;
-    if (outer.zoned && !inner.zoned) infer_zone(&inner, outer);
-    else if (inner.zoned && !outer.zoned) infer_zone(&outer, inner);
+    if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2)
+        return outer;
+    if (outer.zoned && !inner.zoned)
+        infer_zone(&inner, outer);
+    else if (inner.zoned && !outer.zoned)
+        infer_zone(&outer, inner);
     else if (!outer.zoned && llabs(outer.wall_us - inner.wall_us) > HOUR_US - QUARTER_US / 2)
         inner.wall_us += rounded(outer.wall_us - inner.wall_us, QUARTER_US);
+
     const int64_t later_us = time_of(outer) - time_of(inner);
     const bool refines = inner.grain_us == US_PER_S && later_us >= 0 && later_us < US_PER_S;
     return refines ? outer : inner;
@@ -338,13 +415,16 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
 bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;
-    if (count == 1 && stamps->month == 0 && self->has_days) return false;
+    if (count == 1 && stamps->month == 0 && self->has_days)
+        return false;
+
     /* The stamp with the most complete date supplies what the others lack. */
     const struct stamp *anchor = stamps;
     for (int i = 1; i < count; i++) {
         if (stamps[i].year != 0 ? anchor->year == 0 : stamps[i].month != 0 && anchor->month == 0)
             anchor = &stamps[i];
     }
+
     const int64_t near_us =
         anchor->year != 0 ? wall_in(anchor, anchor->year) : wall_guessed(self, anchor, moved_us);
     if (anchor->year != 0) {
@@ -354,27 +434,37 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
             move(self, timestamp_year_shift_us(self->last_us, near_us), moved_us);
         self->dated = true;
     }
+
     struct moment moment = { 0 }, outermost = { 0 };
     for (int i = 0; i < count; i++) {
         const struct stamp *stamp = &stamps[i];
         const struct moment one = { stamp == anchor ? near_us : wall_near(stamp, near_us),
                                     stamp->grain_us, stamp->zoned, stamp->zone_s };
-        if (i == 0) outermost = one;
+        if (i == 0)
+            outermost = one;
         moment = i == 0 ? one : joined(moment, one);
     }
+
     if (!moment.zoned) {
-        if (self->last_zoned) learn_local_zone(self, moment.wall_us, self->last_us);
+        if (self->last_zoned)
+            learn_local_zone(self, moment.wall_us, self->last_us);
         self->last_us = moment.wall_us - self->local_zone_s * US_PER_S;
     } else {
         const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
-        if (!self->knows_local) self->local_zone_s = moment.zone_s;
-        if (!outermost.zoned) learn_local_zone(self, outermost.wall_us, time_of(moment));
-        if (self->begun && !self->last_zoned) learn_local_zone(self, last_wall_us, time_of(moment));
-        if (self->begun && !self->zoned) *moved_us -= self->local_zone_s * US_PER_S;
+        if (!self->knows_local)
+            self->local_zone_s = moment.zone_s;
+        if (!outermost.zoned)
+            learn_local_zone(self, outermost.wall_us, time_of(moment));
+        if (self->begun && !self->last_zoned)
+            learn_local_zone(self, last_wall_us, time_of(moment));
+        if (self->begun && !self->zoned)
+            *moved_us -= self->local_zone_s * US_PER_S;
+
         self->zoned = true;
         self->zone_s = moment.zone_s;
         self->last_us = time_of(moment);
     }
+
     self->last_zoned = moment.zoned;
     self->unzoned_lead += moment.zoned ? -1 : 1;
     self->has_days |= anchor->month != 0;

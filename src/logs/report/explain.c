@@ -16,7 +16,8 @@
 #include "logs/read/rules.h"
 
 static void print_row(const char *name, const char *value) {
-    if (*value != '\0') print(stdout, "%-8s %s\n", name, value);
+    if (*value != '\0')
+        print(stdout, "%-8s %s\n", name, value);
 }
 
 static void print_time(const struct log_explanation *line) {
@@ -24,17 +25,24 @@ static void print_time(const struct log_explanation *line) {
         print_row("time", "none: the line lies between those around it");
         return;
     }
+
     struct text words = text_local(120);
     const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
     int digits = 6;
     for (int64_t width_us = line->at.to_us - line->at.from_us; width_us > 0; width_us /= 10)
         digits--;
-    if (line->has_day) calendar_add_date(&words, wall_us, line->dated);
-    if (line->has_day) text_add_char(&words, ' ');
+    if (line->has_day)
+        calendar_add_date(&words, wall_us, line->dated);
+    if (line->has_day)
+        text_add_char(&words, ' ');
+
     calendar_add_time(&words, wall_us, digits);
     text_add(&words, line->zoned ? " " : ", no zone");
-    if (line->zoned) calendar_add_zone(&words, line->zone_s);
-    if (!line->dated) text_add(&words, line->has_day ? ", no year" : ", no date");
+    if (line->zoned)
+        calendar_add_zone(&words, line->zone_s);
+    if (!line->dated)
+        text_add(&words, line->has_day ? ", no year" : ", no date");
+
     print_row("time", words.data);
 }
 
@@ -50,7 +58,8 @@ static void print_fact(const struct fact *fact) {
 #undef X
     };
     for (int i = 0; i < MEANING_COUNT; i++) {
-        if ((rule->means >> i & 1u) != 0) print_row("means", meanings[i]);
+        if ((rule->means >> i & 1u) != 0)
+            print_row("means", meanings[i]);
     }
     if (rule->receives[0] != '\0')
         print(stdout, "%-8s a message `%s` has come from {who}\n", "means", rule->receives);
@@ -62,20 +71,28 @@ static void print_fact(const struct fact *fact) {
     print_row("{as}", fact->as);
     print_row("{group}", fact->group);
     print_row("{key}", fact->key);
-    if (fact->term != FACT_NO_TERM) print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
-    if (fact->count != 0) print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
-    if (fact->long_us >= 0) text_add(&length, short_duration(fact->long_us).data);
+    if (fact->term != FACT_NO_TERM)
+        print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
+    if (fact->count != 0)
+        print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
+    if (fact->long_us >= 0)
+        text_add(&length, short_duration(fact->long_us).data);
     print_row("{long}", length.data);
 }
 
 enum err explain_log_line(struct log_reader *reader, const char *line, struct err_info *info) {
     struct log_explanation result;
     const enum err err = log_input_explain(reader, line, &result, info);
-    if (err != ERR_NONE) return err;
+    if (err != ERR_NONE)
+        return err;
+
     print_time(&result);
     print_row("writer", result.source);
     print_row("text", result.text + strspn(result.text, " \t"));
-    for (int i = 0; i < result.fact_count; i++) print_fact(&result.facts[i]);
-    if (result.fact_count == 0) print(stdout, "\nNo rule fits this text.\n");
+    for (int i = 0; i < result.fact_count; i++)
+        print_fact(&result.facts[i]);
+    if (result.fact_count == 0)
+        print(stdout, "\nNo rule fits this text.\n");
+
     return ERR_NONE;
 }

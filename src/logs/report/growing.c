@@ -63,13 +63,15 @@ int64_t growing_now_us(const struct growing *self) {
 
 static uint8_t find_member(const struct analysis *analysis, const char *name) {
     for (uint8_t i = 0; i < analysis->members; i++) {
-        if (text_equal(analysis->member[i].name, name)) return i;
+        if (text_equal(analysis->member[i].name, name))
+            return i;
     }
     return NODE_NONE;
 }
 
 static void add_member(struct analysis *analysis, const char *name, bool has_log) {
-    if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE) return;
+    if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE)
+        return;
     struct member *member = &analysis->member[analysis->members++];
     *member = (struct member){ .has_log = has_log };
     text_copy(member->name, sizeof member->name, name);
@@ -86,12 +88,16 @@ static void wait_for_election(struct growing *self, const struct facts *facts) {
                                 .zoned = true,
                                 .dated = true,
                                 .logs = { day_us, day_us } };
+
     for (size_t i = 0; i < facts->log_count; i++) {
         const struct log *log = &facts->logs[i];
         const int64_t from_us = log->spans[0].from_us,
                       to_us = log->spans[log->span_count - 1].to_us;
-        if (i == 0 || from_us < shown->logs.from_us) shown->logs.from_us = from_us;
-        if (i == 0 || to_us > shown->logs.to_us) shown->logs.to_us = to_us;
+        if (i == 0 || from_us < shown->logs.from_us)
+            shown->logs.from_us = from_us;
+        if (i == 0 || to_us > shown->logs.to_us)
+            shown->logs.to_us = to_us;
+
         shown->zoned = log->zoned;
         shown->dated = log->dated;
         shown->zone_s = log->zone_s;
@@ -103,29 +109,39 @@ static void wait_for_election(struct growing *self, const struct facts *facts) {
 static void add_silent(struct growing *self, const struct facts *facts,
                        const struct log_source *sources, int count) {
     int unlogged = 0;
-    for (uint8_t i = 0; i < self->shown.members; i++) unlogged += !self->shown.member[i].has_log;
+    for (uint8_t i = 0; i < self->shown.members; i++)
+        unlogged += !self->shown.member[i].has_log;
+
     for (int i = 0; i < count; i++) {
         const struct log_source *source = &sources[i];
         size_t log = 0;
-        while (log < facts->log_count && !text_equal(facts->logs[log].path, source->path)) log++;
-        if (log < facts->log_count) continue;
+        while (log < facts->log_count && !text_equal(facts->logs[log].path, source->path))
+            log++;
+        if (log < facts->log_count)
+            continue;
+
         const uint8_t member = find_member(&self->shown, source->name);
-        if (member != NODE_NONE) unlogged -= !self->shown.member[member].has_log;
-        else if (unlogged-- <= 0) add_member(&self->shown, source->name, false);
+        if (member != NODE_NONE)
+            unlogged -= !self->shown.member[member].has_log;
+        else if (unlogged-- <= 0)
+            add_member(&self->shown, source->name, false);
     }
 }
 
 /* A member's log ends when the last of its sources does. */
 static void find_ends(struct growing *self, const struct log_source *sources, int count) {
     bool any = false;
-    for (int i = 0; i < count; i++) any |= sources[i].ended;
+    for (int i = 0; i < count; i++)
+        any |= sources[i].ended;
     memset(self->member, 0, sizeof self->member);
+
     for (int i = 0; any && i < count; i++) {
         const struct log_source *source = &sources[i];
 
         if (source->ended && self->ended_us[i] <= self->shown.logs.from_us)
             self->ended_us[i] = now_us(self);
         const int64_t ends_us = source->ended ? self->ended_us[i] : TIME_NEVER;
+
         for (size_t k = 0; k < self->shown.entries.count; k++) {
             const struct entry *entry = &self->shown.entries.at[k];
             int64_t *member_us = &self->member[entry->member].ends_us;
@@ -133,8 +149,10 @@ static void find_ends(struct growing *self, const struct log_source *sources, in
                 *member_us = time_max(*member_us, ends_us);
         }
     }
+
     for (uint8_t k = 0; k < NODES_MAX; k++) {
-        if (self->member[k].ends_us == 0) self->member[k].ends_us = TIME_NEVER;
+        if (self->member[k].ends_us == 0)
+            self->member[k].ends_us = TIME_NEVER;
     }
 }
 
@@ -148,15 +166,23 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     to_events_close(&self->recording);
     analysis_close(&self->analysis);
     memset(&self->analysis, 0, sizeof self->analysis);
+
     const struct facts *facts = log_reader_facts(self->reader);
-    if (facts == NULL) return ERR_NO_MEMORY;
+    if (facts == NULL)
+        return ERR_NO_MEMORY;
+
     enum err err = ERR_TRACE;
     if (facts->log_count > 0)
         err = analysis_open(&self->analysis, facts, &self->options, &self->why);
-    if (err == ERR_NO_MEMORY) return err;
+    if (err == ERR_NO_MEMORY)
+        return err;
+
     self->waits = err != ERR_NONE;
-    if (self->waits) wait_for_election(self, facts);
-    else self->shown = self->analysis;
+    if (self->waits)
+        wait_for_election(self, facts);
+    else
+        self->shown = self->analysis;
+
     add_silent(self, facts, sources, count);
 
     /* The clock runs on from the newest line.  If stamps have zone and year, it is never behind the
@@ -166,10 +192,13 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
         self->ahead_us = newest_us - real_us;
     if (self->shown.zoned && self->shown.dated && sys_day_us() > now_us(self))
         self->ahead_us = sys_day_us() - real_us;
+
     self->newest_us = newest_us;
 
     find_ends(self, sources, count);
-    if (to_events_open(&self->recording, &self->shown, true) != ERR_NONE) return ERR_NO_MEMORY;
+    if (to_events_open(&self->recording, &self->shown, true) != ERR_NONE)
+        return ERR_NO_MEMORY;
+
     *header = self->recording.header;
     text_copy(header->program, sizeof header->program, program_version);
     return ERR_NONE;
@@ -179,7 +208,9 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
 
 /* When a log stops because its command ended, that says nothing about the member. */
 static void soften_ending(struct growing *self, struct event *event) {
-    if (event->kind != EVENT_LOG || event->node >= self->shown.members) return;
+    if (event->kind != EVENT_LOG || event->node >= self->shown.members)
+        return;
+
     struct logged *logged = &event->logged;
     const int64_t at_us = event->latest_us + self->recording.header.logs.began_us;
     const bool last = self->member[event->node].ends_us != TIME_NEVER &&
@@ -190,6 +221,7 @@ static void soften_ending(struct growing *self, struct event *event) {
         logged->what = LOGGED_VANISHES;
     if ((last && down) || (self->member[event->node].reported && !sure))
         logged->status = MEMBER_UNKNOWN;
+
     self->member[event->node].status = logged->status;
 }
 
@@ -198,16 +230,22 @@ bool growing_next(struct growing *self, struct event *out) {
         self->has_event = to_events_next(&self->recording, &self->event);
         self->over = !self->has_event;
     }
+
     const int64_t began_us = self->recording.header.logs.began_us;
+
     /* The end of a member's log comes first if it is earlier than the next event. */
     int64_t before_us = self->has_event ? began_us + self->event.t_us : TIME_NEVER;
     uint8_t ended = NODE_NONE;
+
     for (uint8_t i = 0; i < self->shown.members; i++) {
-        if (self->member[i].reported || self->member[i].ends_us >= before_us) continue;
+        if (self->member[i].reported || self->member[i].ends_us >= before_us)
+            continue;
         before_us = self->member[i].ends_us;
         ended = i;
     }
-    if (ended == NODE_NONE && !self->has_event) return false;
+
+    if (ended == NODE_NONE && !self->has_event)
+        return false;
     if (ended != NODE_NONE) {
         /* Insert an event for the end of the log. */
         memset(out, 0, sizeof *out);
@@ -227,8 +265,10 @@ bool growing_next(struct growing *self, struct event *out) {
         *out = self->event;
         self->has_event = false;
         out->seq += self->added;
-        if (out->kind == EVENT_VIOLATION) out->cause_seq += (uint32_t)self->added;
+        if (out->kind == EVENT_VIOLATION)
+            out->cause_seq += (uint32_t)self->added;
     }
+
     self->seq = out->seq;
     soften_ending(self, out);
     return true;
@@ -245,25 +285,30 @@ uint8_t growing_member(const struct growing *self, const char *name) {
 bool growing_describe_waiting(const struct growing *self, struct text *out) {
     const uint64_t lines = self->shown.facts->lines;
     const bool chosen = self->options.system != NULL || self->options.group != NULL;
-    if (!self->waits) return false;
+    if (!self->waits)
+        return false;
     if (chosen && self->shown.facts->log_count > 0) {
         text_addf(out, "waiting: %s", self->why.text);
         return true;
     }
+
     text_addf(out, "waiting for a line about an election; %s so far",
               lines > 0 ? short_count(lines).data : "none");
-    if (lines > 0) text_addf(out, " other%s", plural(lines));
+    if (lines > 0)
+        text_addf(out, " other%s", plural(lines));
     return true;
 }
 
 struct growing *growing_open(struct log_reader *reader, const struct analysis_options *options) {
     struct growing *self = malloc(sizeof *self);
-    if (self != NULL) *self = (struct growing){ reader, *options, .waits = true };
+    if (self != NULL)
+        *self = (struct growing){ reader, *options, .waits = true };
     return self;
 }
 
 void growing_close(struct growing *self) {
-    if (self == NULL) return;
+    if (self == NULL)
+        return;
     to_events_close(&self->recording);
     analysis_close(&self->analysis);
     free(self);

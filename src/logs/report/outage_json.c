@@ -47,7 +47,8 @@ static void put_from_until(struct writer *out, struct span from, struct span unt
 static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const int64_t ms = us / US_PER_MS;
     struct text digits = text_local(32);
-    if (ms < 0) text_add_char(&digits, '-');
+    if (ms < 0)
+        text_add_char(&digits, '-');
     text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).data);
     writer_literal(out, key, digits.data, NULL);
 }
@@ -59,7 +60,9 @@ static void put_length(struct writer *out, struct duration_range length) {
 }
 
 static void put_line(struct writer *out, const char *key, const struct entry *entry) {
-    if (entry == NULL) return;
+    if (entry == NULL)
+        return;
+
     writer_begin(out, key, '{');
     writer_put(out, "file", entry->log->path);
     writer_put(out, "line", entry->fact->line_no);
@@ -73,7 +76,9 @@ static void put_leaders(struct writer *out, const struct analysis *analysis) {
         const struct tenure *tenure = &analysis->tenures.at[i];
         writer_begin(out, NULL, '{');
         writer_put(out, "node", analysis->member[tenure->member].name);
-        if (tenure->term != FACT_NO_TERM) writer_put(out, "term", tenure->term);
+        if (tenure->term != FACT_NO_TERM)
+            writer_put(out, "term", tenure->term);
+
         put_from_until(out, tenure->from, tenure->until);
         put_time(out, "said_until", tenure->claimed.to_us);
         writer_put(out, "ended", ending_table[tenure->ending].name);
@@ -85,6 +90,7 @@ static void put_leaders(struct writer *out, const struct analysis *analysis) {
         put_line(out, "last_line", tenure->ended);
         writer_end(out);
     }
+
     writer_end(out);
 }
 
@@ -99,6 +105,7 @@ static void put_outages(struct writer *out, const struct analysis *analysis) {
         writer_bool(out, "open", gap->before == NULL || gap->after == NULL, NULL);
         writer_end(out);
     }
+
     writer_end(out);
 }
 
@@ -117,6 +124,7 @@ static void put_two_leaders(struct writer *out, const struct analysis *analysis)
         writer_bool(out, "proven", overlap->proven, NULL);
         writer_end(out);
     }
+
     writer_end(out);
 }
 
@@ -125,17 +133,21 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks", '[');
     for (const struct member *member = analysis->member;
          member < analysis->member + analysis->members; member++) {
-        if (!member->has_log || clocks_error_us(member) == TIME_NEVER) continue;
+        if (!member->has_log || clocks_error_us(member) == TIME_NEVER)
+            continue;
         writer_begin(out, NULL, '{');
         writer_put(out, "node", member->name);
         put_seconds(out, "ahead_s", member->ahead_us);
         put_seconds(out, "within_s",
                     clocks_error_us(member) +
                         (clocks_error_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
-        if (member->jump_us != 0) put_seconds(out, "jumped_s", member->jump_us);
-        if (member->jump_us != 0) put_time(out, "jumped_near", member->jumped_us);
+        if (member->jump_us != 0)
+            put_seconds(out, "jumped_s", member->jump_us);
+        if (member->jump_us != 0)
+            put_time(out, "jumped_near", member->jumped_us);
         writer_end(out);
     }
+
     writer_end(out);
     writer_begin(out, "clocks_unknown", '[');
     for (const struct member *member = analysis->member;
@@ -143,6 +155,7 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
         if (member->has_log && clocks_error_us(member) == TIME_NEVER)
             writer_put(out, NULL, member->name);
     }
+
     writer_end(out);
     writer_bool(out, "assumes_clocks_agree", analysis_assumes_clocks(analysis), NULL);
 }

@@ -66,6 +66,7 @@ static void describe_instant(struct report *self, const char *prefix, int64_t ut
         calendar_add_date(&self->line, t_us, year && self->analysis->dated);
         SAY(self, " ");
     }
+
     calendar_add_time(&self->line, t_us, digits);
     self->last_us = utc_us;
 }
@@ -88,7 +89,8 @@ static void describe_time(struct report *self, const char *prefix, struct span a
 static void describe_length(struct report *self, const char *prefix, struct duration_range length) {
     SAY(self, "%s", prefix);
     duration_range_describe(length, &self->line);
-    if (length.assumed) SAY(self, "*");
+    if (length.assumed)
+        SAY(self, "*");
 }
 
 static void describe_duration(struct report *self, const char *prefix, int64_t us) {
@@ -103,14 +105,17 @@ static bool has_just_returned(const struct analysis *analysis, uint8_t member,
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *absence = &analysis->absences.at[i];
         const int64_t apart_us = time_min(absence->until_us, TIME_NEVER / 2) - line->at.to_us;
-        if (absence->member == member && llabs(apart_us) < MINUTE_US / 2) return true;
+        if (absence->member == member && llabs(apart_us) < MINUTE_US / 2)
+            return true;
     }
+
     for (const struct entry *e = entries_from(analysis, line->at.to_us - MINUTE_US / 2); e < line;
          e++) {
         if (entry_means(e, MEANS(START)) ? e->member == member
                                          : entry_means(e, MEANS(SAME)) && e->who == member)
             return true;
     }
+
     return false;
 }
 
@@ -125,6 +130,7 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
     const struct entry *reason = logged_down(tenure) ? tenure->quit : tenure->reason;
     const char *words = reason != NULL ? reason->fact->rule->words : "";
     const char *other = tenure->other != NODE_NONE ? name_of(self, tenure->other) : NULL;
+
     if (ending == ENDING_GAVE_WAY && other == NULL) {
         SAY(self, tenure->hearsay ? "was made to follow" : "stepped down");
     } else if (ending == ENDING_GAVE_WAY && reason != NULL && entry_means(reason, MEANS(HEARS))) {
@@ -134,8 +140,10 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
     } else if (ending == ENDING_GAVE_WAY) {
         SAY(self, "gave way to %s", other);
     } else if (ending == ENDING_RESIGNED) {
-        if (other != NULL) SAY(self, "handed over to %s", other);
-        else SAY(self, "stepped down (%s)", words);
+        if (other != NULL)
+            SAY(self, "handed over to %s", other);
+        else
+            SAY(self, "stepped down (%s)", words);
     } else if (ending == ENDING_REPLACED && system->leading == LEADS_WATCHED &&
                tenure->ended->watcher) {
         SAY(self, "was replaced, probably on request");
@@ -144,7 +152,9 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
     } else {
         SAY(self, "%s", ending_table[ending].words);
     }
-    if (ending == ENDING_STOPPED && other != NULL) SAY(self, ", handing over");
+
+    if (ending == ENDING_STOPPED && other != NULL)
+        SAY(self, ", handing over");
     if (ending == ENDING_PAUSED && reason != NULL)
         describe_duration(self, " for ", reason->fact->long_us);
 }
@@ -157,8 +167,10 @@ static const struct gap *gap_of(const struct analysis *analysis, const struct te
     for (; i < analysis->gaps.count && analysis->gaps.at[i].from.to_us <= tenure->until.to_us;
          i++) {
         const struct gap *gap = &analysis->gaps.at[i];
-        if (gap->before == tenure && (gap->from.to_us != tenure->until.to_us) == during) return gap;
+        if (gap->before == tenure && (gap->from.to_us != tenure->until.to_us) == during)
+            return gap;
     }
+
     return NULL;
 }
 
@@ -168,9 +180,11 @@ static void describe_gap(struct report *self, const char *prefix, const struct g
         SAY(self, "the logs name no other");
         return;
     }
+
     const char *nobody = gap->unsure ? "no known leader for " : "no leader for ";
     describe_length(self, gap->one_side ? "the others had no leader for " : nobody, gap->length);
-    if (gap->after == NULL) SAY(self, ", until the logs end");
+    if (gap->after == NULL)
+        SAY(self, ", until the logs end");
 }
 
 static void describe_tenure(struct report *self, const struct tenure *tenure) {
@@ -179,14 +193,19 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
     const bool start_unknown =
         tenure->led_before && (tenure->began->at.to_us >= tenure->until.from_us ||
                                tenure->from.from_us <= self->analysis->logs.from_us);
+
     if (tenure->ending == ENDING_NONE || !start_unknown) {
-        if (tenure->led_before) describe_time(self, " from before ", tenure->began->at);
-        else describe_time(self, " from ", tenure->from);
+        if (tenure->led_before)
+            describe_time(self, " from before ", tenure->began->at);
+        else
+            describe_time(self, " from ", tenure->from);
+
         if (tenure->ready.from_us - tenure->from.to_us >= US_PER_S) {
             describe_time(self, " (writes from ", tenure->ready);
             SAY(self, ")");
         }
     }
+
     if (tenure->ending == ENDING_NONE) {
         SAY(self, " until the logs end");
     } else if (tenure->ending == ENDING_UNKNOWN) {
@@ -197,6 +216,7 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
         SAY(self, ": it ");
         describe_ending(self, tenure);
     }
+
     const struct gap *gap = gap_of(self->analysis, tenure, false);
     if (gap != NULL &&
         (gap->length.least_us > 0 || gap->length.most_us > US_PER_S || gap->after == NULL)) {
@@ -217,9 +237,12 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
             (other->ending == ENDING_NONE || other->until.from_us > tenure->until.to_us))
             return -1;
     }
-    if (index == 0) return TIME_NEVER;
+
+    if (index == 0)
+        return TIME_NEVER;
     if (tenure->ending == ENDING_NONE || index + 1 == analysis->tenures.count)
         return TIME_NEVER - 1;
+
     const struct gap *gap = gap_of(analysis, tenure, false);
     return gap != NULL ? gap->length.least_us + time_min(gap->length.most_us, MINUTE_US) : 0;
 }
@@ -231,9 +254,12 @@ static void describe_main_tenures(struct report *self, size_t lines) {
         int64_t weight;
     } kept[STORY_LINES_MAX];
     size_t total = 0, count = 0;
+
     for (size_t i = 0; i < self->analysis->tenures.count; i++) {
         const int64_t weight = weight_of(self->analysis, i);
-        if (weight < 0) continue;
+        if (weight < 0)
+            continue;
+
         kept[count].index = i;
         kept[count++].weight = weight;
         total++;
@@ -244,20 +270,27 @@ static void describe_main_tenures(struct report *self, size_t lines) {
             memmove(&kept[least], &kept[least + 1], (--count - least) * sizeof *kept);
         }
     }
+
     for (size_t i = 0; i < count; i++) {
         describe_tenure(self, &self->analysis->tenures.at[kept[i].index]);
-        if (i + 1 < total) end_line(self);
+        if (i + 1 < total)
+            end_line(self);
     }
-    if (total > count) SAY(self, "%zu more led in between (--all lists them)", total - count);
+
+    if (total > count)
+        SAY(self, "%zu more led in between (--all lists them)", total - count);
 }
 
 static void report_tenures(struct report *self, bool all, size_t lines) {
     const struct analysis *analysis = self->analysis;
     for (size_t i = 0; all && i < analysis->tenures.count; i++) {
-        if (i > 0) end_line(self);
+        if (i > 0)
+            end_line(self);
         describe_tenure(self, &analysis->tenures.at[i]);
     }
-    if (!all) describe_main_tenures(self, lines);
+
+    if (!all)
+        describe_main_tenures(self, lines);
 
     struct duration_range sum = { 0 };
     for (size_t i = 0; i < analysis->gaps.count; i++) {
@@ -265,6 +298,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
         sum.most_us += analysis->gaps.at[i].length.most_us;
         sum.assumed |= analysis->gaps.at[i].length.assumed;
     }
+
     /* an outage that is not over has no total */
     if (analysis->gaps.count > 1 && analysis->gaps.at[analysis->gaps.count - 1].after != NULL)
         describe_length(self, "; in total nobody could act for ", sum);
@@ -277,15 +311,19 @@ static void report_heading(struct report *self) {
     const struct analysis *analysis = self->analysis;
     const char *title = analysis->system->title;
     uint8_t logs = 0;
-    while (logs < analysis->members && analysis->member[logs].has_log) logs++;
+    while (logs < analysis->members && analysis->member[logs].has_log)
+        logs++;
     if (!text_starts(analysis->group, title))
         SAY(self, "%s%s", title, analysis->group[0] != '\0' ? ", " : "");
+
     SAY(self, "%.80s: the log%s of ", analysis->group, plural(logs));
     describe_names(self, set_all(logs));
     SAY(self, ", ");
     calendar_add_date(&self->line, local_us(analysis, analysis->logs.from_us), analysis->dated);
     SAY(self, analysis->zoned ? ", times in " : ", times as logged (no zone)");
-    if (analysis->zoned) calendar_add_zone(&self->line, analysis->zone_s);
+    if (analysis->zoned)
+        calendar_add_zone(&self->line, analysis->zone_s);
+
     end_line(self);
 }
 
@@ -295,18 +333,22 @@ static void describe_precursor(struct report *self, uint8_t leader, int64_t inci
     const struct entry *e = entries_from(analysis, incident_us - MINUTE_US);
     for (; e < entries_end(analysis) && e->at.from_us <= incident_us; e++) {
         const char *words = e->fact->rule->words;
-        if (!entry_means(e, MEANS(TROUBLE))) continue;
+        if (!entry_means(e, MEANS(TROUBLE)))
+            continue;
+
         SAY(self, "%s warned of %s", name_of(self, e->member),
             words[0] != '\0' ? words : "trouble");
         describe_time(self, " at ", e->at);
         SAY(self, "; ");
         return;
     }
+
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *a = &analysis->absences.at[i];
         if (a->member == leader || span_middle(a->from) > incident_us ||
             a->until_us < incident_us - MINUTE_US / 2)
             continue;
+
         SAY(self, "%s %s", name_of(self, a->member), ending_table[a->kind].words);
         describe_time(self, " at ", a->from);
         SAY(self, "; ");
@@ -322,28 +364,39 @@ static void report_incident(struct report *self) {
     while (t < end && span_middle(t->isolated) != incident_us &&
            span_middle(t->until) != incident_us)
         t++;
-    if (t == end) return;
+    if (t == end)
+        return;
+
     const bool isolated = span_middle(t->isolated) == incident_us;
-    if (!isolated && t->ending == ENDING_UNKNOWN) return;
+    if (!isolated && t->ending == ENDING_UNKNOWN)
+        return;
+
     const struct entry *line = t->reason != NULL ? t->reason : t->ended;
-    if (logged_down(t)) line = t->quit;
+    if (logged_down(t))
+        line = t->quit;
+
     for (size_t i = analysis->absences.count; isolated && i-- > 0;) {
         const struct absence *a = &analysis->absences.at[i];
-        if (a->member == t->member && span_middle(a->from) == incident_us) line = a->evidence;
+        if (a->member == t->member && span_middle(a->from) == incident_us)
+            line = a->evidence;
     }
 
     SAY(self, "First: ");
     describe_precursor(self, t->member, incident_us);
     describe_time(self, "at ", isolated ? t->isolated : t->until);
     SAY(self, " the leader, %s, ", name_of(self, t->member));
-    if (isolated) SAY(self, "%s", ending_table[ENDING_CUT_OFF].words);
-    else describe_ending(self, t);
+    if (isolated)
+        SAY(self, "%s", ending_table[ENDING_CUT_OFF].words);
+    else
+        describe_ending(self, t);
+
     if (line != NULL) {
         const char *slash = strrchr(line->log->path, '/');
         const bool unique = slash != NULL && text_starts(slash + 1, line->log->stem);
         SAY(self, " (see %s:%lu)", unique ? slash + 1 : line->log->path,
             (unsigned long)line->fact->line_no);
     }
+
     end_line(self);
 }
 
@@ -352,24 +405,32 @@ static const struct entry *last_attempt(const struct analysis *analysis) {
     const struct gap *gap =
         analysis->gaps.count > 0 ? &analysis->gaps.at[analysis->gaps.count - 1] : NULL;
     const struct entry *found = NULL;
-    if (gap == NULL || gap->after != NULL) return NULL;
+    if (gap == NULL || gap->after != NULL)
+        return NULL;
+
     for (const struct entry *e = entries_from(analysis, gap->from.from_us);
          e < entries_end(analysis); e++) {
         const bool elected = found != NULL && entry_means(found, MEANS(ELECTED));
-        if (entry_means(e, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN))) found = e;
+        if (entry_means(e, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN)))
+            found = e;
     }
+
     return found;
 }
 
 static void report_attempt(struct report *self, const struct entry *attempt) {
     uint32_t term = attempt->term;
     for (const struct entry *e = attempt; term == FACT_NO_TERM && e > self->analysis->entries.at;) {
-        if ((--e)->member == attempt->member) term = e->term;
+        if ((--e)->member == attempt->member)
+            term = e->term;
     }
+
     SAY(self, "Last: %s %s", name_of(self, attempt->member),
         entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
                                              : "started an election");
-    if (term != FACT_NO_TERM) SAY(self, " in %s %u", self->analysis->system->term, term);
+    if (term != FACT_NO_TERM)
+        SAY(self, " in %s %u", self->analysis->system->term, term);
+
     describe_instant(self, " at ", attempt->last_us, 0);
     SAY(self, "; the outcome is not in these logs");
     end_line(self);
@@ -380,12 +441,17 @@ static void describe_worst_overlap(struct report *self) {
     const struct overlap *first = self->analysis->overlaps.at, *worst = first;
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
+
     for (const struct overlap *o = first; o < end; o++) {
         int order = compare(o->can_have_acted, worst->can_have_acted);
-        if (order == 0) order = compare(o->length.least_us, worst->length.least_us);
-        if (order == 0) order = compare(o->length.most_us, worst->length.most_us);
-        if (order > 0) worst = o;
+        if (order == 0)
+            order = compare(o->length.least_us, worst->length.least_us);
+        if (order == 0)
+            order = compare(o->length.most_us, worst->length.most_us);
+        if (order > 0)
+            worst = o;
     }
+
     for (const struct overlap *o = first; o < end; o++) {
         /* a leader that resumes may have led all along: that is the same overlap */
         const bool same = o > first && o->newer->resumed && o->older == o[-1].newer &&
@@ -393,6 +459,7 @@ static void describe_worst_overlap(struct report *self) {
                           o->can_have_acted == o[-1].can_have_acted;
         similar += o->can_have_acted == worst->can_have_acted && !same;
     }
+
     const char *older = name_of(self, worst->older->member),
                *newer = name_of(self, worst->newer->member);
     const bool sure = worst->length.least_us > 0;
@@ -402,10 +469,13 @@ static void describe_worst_overlap(struct report *self) {
     else
         SAY(self, "%s %s claimed to lead alongside %s", older, sure ? "still" : "possibly still",
             newer);
+
     describe_time(self, " from ", worst->from);
     describe_length(self, " for ", worst->length);
-    if (!worst->can_have_acted) SAY(self, ", but could not act");
-    if (similar > 1) SAY(self, "; the longest of %zu such times", similar);
+    if (!worst->can_have_acted)
+        SAY(self, ", but could not act");
+    if (similar > 1)
+        SAY(self, "; the longest of %zu such times", similar);
 }
 
 static void report_clocks(struct report *self, struct node_set jumped, struct node_set off) {
@@ -420,7 +490,10 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
             describe_instant(self, " near ", member->jumped_us, 0);
             separator = "; ";
         }
-        if (!set_has(off, i)) continue;
+
+        if (!set_has(off, i))
+            continue;
+
         const int64_t off_us = llabs(member->ahead_us), within_us = clocks_error_us(member);
         SAY(self, "%s%s is ", separator, member->name);
         separator = "; ";
@@ -428,11 +501,14 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
         SAY(self, member->ahead_us > 0 ? " fast" : " slow");
         if (off_us > HOUR_US / 4 && (off_us + MINUTE_US) % (HOUR_US / 2) < 2 * MINUTE_US)
             SAY(self, ", as in another zone");
-        if (within_us == TIME_NEVER) continue;
+        if (within_us == TIME_NEVER)
+            continue;
+
         describe_duration(self, " (to within ",
                           time_max(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
         SAY(self, ")");
     }
+
     end_line(self);
 }
 
@@ -440,10 +516,14 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct entry *attempt = last_attempt(analysis);
     struct node_set jumped = SET_EMPTY, off = SET_EMPTY;
+
     for (uint8_t i = 0; i < analysis->members; i++) {
-        if (llabs(analysis->member[i].jump_us) >= TENTH_US) jumped = set_with(jumped, i);
-        if (llabs(analysis->member[i].ahead_us) >= TENTH_US / 2) off = set_with(off, i);
+        if (llabs(analysis->member[i].jump_us) >= TENTH_US)
+            jumped = set_with(jumped, i);
+        if (llabs(analysis->member[i].ahead_us) >= TENTH_US / 2)
+            off = set_with(off, i);
     }
+
     const bool clocks = !set_is_empty(set_or(jumped, off));
 
     report_heading(&self);
@@ -451,19 +531,27 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     if (analysis->gaps.count > 0 && gap->before == NULL) {
         describe_time(&self, "An election has been running since ", gap->from);
         describe_gap(&self, " at the latest: ", gap);
-        if (gap->after != NULL) SAY(&self, " or more");
+        if (gap->after != NULL)
+            SAY(&self, " or more");
         end_line(&self);
     } else {
         report_incident(&self);
     }
+
     if (analysis->tenures.count > 0)
         report_tenures(&self, all, (size_t)(STORY_LINES_MAX - 3 - clocks - (attempt != NULL)));
-    if (attempt != NULL) report_attempt(&self, attempt);
-    if (analysis->tenures.count == 0) SAY(&self, "No line says who leads");
-    else if (analysis->overlaps.count == 0) SAY(&self, "These logs show no two leaders at once");
-    else describe_worst_overlap(&self);
+    if (attempt != NULL)
+        report_attempt(&self, attempt);
+    if (analysis->tenures.count == 0)
+        SAY(&self, "No line says who leads");
+    else if (analysis->overlaps.count == 0)
+        SAY(&self, "These logs show no two leaders at once");
+    else
+        describe_worst_overlap(&self);
+
     end_line(&self);
-    if (clocks) report_clocks(&self, jumped, off);
+    if (clocks)
+        report_clocks(&self, jumped, off);
 }
 
 /* ---- what the logs cannot tell --------------------------------------------------------------- */
@@ -471,7 +559,8 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
 /* One item about these members, unless there are none. */
 static void report_limit(struct report *self, const char *before, struct node_set who,
                          const char *after) {
-    if (set_is_empty(who)) return;
+    if (set_is_empty(who))
+        return;
     SAY(self, "- %s", before);
     describe_names(self, who);
     SAY(self, "%s", after);
@@ -483,12 +572,15 @@ static void report_open_questions(struct report *self) {
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
-        if (member->activity.count == 0 && !member->only_watches) unlogged = set_with(unlogged, i);
+        if (member->activity.count == 0 && !member->only_watches)
+            unlogged = set_with(unlogged, i);
     }
+
     for (size_t i = 0; i < analysis->tenures.count; i++) {
         const struct tenure *tenure = &analysis->tenures.at[i];
         ended[tenure->ending] = set_with(ended[tenure->ending], tenure->member);
     }
+
     bool acted = false, unsure = !set_is_empty(ended[ENDING_UNKNOWN]);
     for (size_t i = 0; i < analysis->overlaps.count; i++)
         acted |= analysis->overlaps.at[i].can_have_acted;
@@ -510,6 +602,7 @@ static void report_open_questions(struct report *self) {
     if (analysis->system->leading == LEADS_UNATTENDED)
         report_limit(self, "whether what ", set_or(ended[ENDING_DIED], ended[ENDING_PAUSED]),
                      " had set up kept working alongside the next leader: see the clients' logs");
+
     SAY(self, "- %s",
         acted    ? "whether clients used both leaders, and what is lost: see the clients' logs"
         : unsure ? "who led where they show no leader: get more of each member's log"
@@ -522,16 +615,22 @@ static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
     const int64_t zone_us = HOUR_US / 4; /* no two zones are closer */
     struct node_set apart = SET_EMPTY;
     bool some_agree = false;
+
     for (uint8_t i = 0; i < analysis->members && analysis->member[i].has_log; i++) {
         const struct span own = analysis->member[i].logs;
         int near = 0;
+
         for (uint8_t k = 0; k < analysis->members && analysis->member[k].has_log; k++) {
             const struct span other = analysis->member[k].logs;
             near += other.from_us - own.to_us < zone_us && own.from_us - other.to_us < zone_us;
         }
-        if (near > 1) some_agree = true;
-        else if (clocks_error_us(&analysis->member[i]) == TIME_NEVER) apart = set_with(apart, i);
+
+        if (near > 1)
+            some_agree = true;
+        else if (clocks_error_us(&analysis->member[i]) == TIME_NEVER)
+            apart = set_with(apart, i);
     }
+
     return some_agree && !analysis->zoned ? apart : SET_EMPTY;
 }
 
@@ -544,6 +643,7 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
     if (analysis_assumes_clocks(analysis))
         to->put(to, "- whether the clocks agree, as is assumed (* marks lengths): see the time "
                     "service's logs");
+
     report_limit(&self, "whether the log of ", maybe_in_other_zone(analysis),
                  " is in another time zone, as its times suggest: see its machine's settings");
     if (analysis->timeout_from == TIMEOUT_ASSUMED && analysis->timeout_matters &&
@@ -558,21 +658,28 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
 
     if (analysis->other_groups > 0) {
         SAY(&self, "They also contain %.80s", analysis->other_group);
-        if (analysis->other_groups > 1) SAY(&self, " and %d more", analysis->other_groups - 1);
+        if (analysis->other_groups > 1)
+            SAY(&self, " and %d more", analysis->other_groups - 1);
         SAY(&self, ": choose with --group");
         end_line(&self);
     }
+
     if (analysis->also != NULL) {
         SAY(&self, "They also contain %s: --system %s", analysis->also->title,
             analysis->also->name);
         end_line(&self);
     }
+
     SAY(&self, "Of %lu lines %lu are about this election", (unsigned long)facts->lines,
         (unsigned long)analysis_lines(analysis));
     if (facts->unstamped > 0)
         SAY(&self, "; %lu have no time stamp", (unsigned long)facts->unstamped);
-    if (facts->damaged > 0) SAY(&self, "; %lu damaged", (unsigned long)facts->damaged);
-    if (facts->skipped_count > 0) SAY(&self, "; not a log: %.80s", facts->skipped[0]);
-    if (facts->skipped_count > 1) SAY(&self, " and %zu more", facts->skipped_count - 1);
+    if (facts->damaged > 0)
+        SAY(&self, "; %lu damaged", (unsigned long)facts->damaged);
+    if (facts->skipped_count > 0)
+        SAY(&self, "; not a log: %.80s", facts->skipped[0]);
+    if (facts->skipped_count > 1)
+        SAY(&self, " and %zu more", facts->skipped_count - 1);
+
     end_line(&self);
 }

@@ -125,7 +125,8 @@ static int64_t moment_in(const struct log_player *self, struct span span,
 /* True: the entry had to move. */
 static bool place_after(struct log_player *self, const struct entry *entry,
                         const struct entry *earlier) {
-    if (earlier == NULL) return false;
+    if (earlier == NULL)
+        return false;
     struct placed_line *line = line_of(self, entry);
     const int64_t was_us = line->t_us;
     line->t_us = clamp_us(line_of(self, earlier)->t_us + 1, was_us, in_logs(self, entry->at).to_us);
@@ -140,10 +141,12 @@ static void place_lines(struct log_player *self) {
     for (size_t i = 0; i < analysis->entries.count; i++)
         self->lines[i].t_us = span_middle(in_logs(self, analysis->entries.at[i].at));
     bool moved = true;
+
     for (int round = 0; round < ROUNDS && moved; round++) {
         const struct entry *above[NODES_MAX] = { NULL };
         const struct tenure *tenure = NULL;
         moved = false;
+
         for (size_t i = 0, next = 0; i < analysis->entries.count; i++) {
             const struct entry *e = &analysis->entries.at[i], *last = above[e->member];
             while (next < analysis->tenures.count &&
@@ -154,6 +157,7 @@ static void place_lines(struct log_player *self) {
             if (tenure != NULL && !tenure->hearsay && entry_means(e, MEANS(FOLLOWS)) &&
                 e->who == tenure->member && e->term == tenure->term)
                 moved |= place_after(self, e, tenure->began);
+
             moved |= place_after(self, e, e->cause);
             above[e->member] = e;
         }
@@ -167,15 +171,20 @@ static void place_end(struct log_player *self, size_t index) {
     struct moments *own = &self->moments[index];
     const struct entry *ended = ending_table[tenure->ending].inferred ? NULL : tenure->ended;
     own->until_us = time_max(moment_in(self, tenure->until, ended), own->ready_us);
-    if (tenure->ending == ENDING_NONE) own->until_us = TIME_NEVER;
+    if (tenure->ending == ENDING_NONE)
+        own->until_us = TIME_NEVER;
+
     own->claimed_us = time_max(moment_in(self, tenure->claimed, tenure->quit), own->until_us);
     const int64_t least_us = clamp_us(tenure->until.from_us, own->from_us, own->until_us);
     for (size_t k = index + 1; k < analysis->tenures.count; k++) {
         const struct tenure *later = &analysis->tenures.at[k];
         struct moments *next = &self->moments[k];
-        if (next->from_us >= own->claimed_us) break;
+        if (next->from_us >= own->claimed_us)
+            break;
+
         const struct overlap *o = analysis->overlaps.at, *end = o + analysis->overlaps.count;
-        while (o < end && (o->older != tenure || o->newer != later)) o++;
+        while (o < end && (o->older != tenure || o->newer != later))
+            o++;
         if (o == end || !o->can_have_acted) {
             if (next->ready_us < least_us && next->ready_us == next->from_us)
                 next->ready_us = next->from_us =
@@ -184,10 +193,13 @@ static void place_end(struct log_player *self, size_t index) {
                 next->ready_us = clamp_us(later->ready.to_us, next->ready_us, least_us);
             own->until_us = clamp_us(next->ready_us, least_us, own->until_us);
         }
-        if (later->member == tenure->member) own->claimed_us = next->from_us;
+
+        if (later->member == tenure->member)
+            own->claimed_us = next->from_us;
         else if (o == end)
             own->claimed_us = clamp_us(tenure->claimed.from_us, next->from_us, own->claimed_us);
     }
+
     const bool same = memcmp(&tenure->claimed, &tenure->until, sizeof tenure->until) == 0;
     own->claimed_us = clamp_us(own->claimed_us, own->from_us, same ? own->until_us : TIME_NEVER);
     own->until_us = clamp_us(own->until_us, own->from_us, own->claimed_us);
@@ -204,7 +216,9 @@ static void place_tenures(struct log_player *self) {
             own->ready_us < own->from_us)
             own->ready_us = own->from_us;
     }
-    for (size_t i = 0; i < self->analysis->tenures.count; i++) place_end(self, i);
+
+    for (size_t i = 0; i < self->analysis->tenures.count; i++)
+        place_end(self, i);
 }
 
 /* ---- making the items ------------------------------------------------------------------------ */
@@ -252,12 +266,17 @@ static enum logged_kind event_kind_of(const struct entry *entry) {
         { MEANS(MISSED), LOGGED_MISSES },
         { MEANS(GONE), LOGGED_PARTED },
     };
+
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
-        if (entry_means(entry, rows[i].means)) return rows[i].what;
+        if (entry_means(entry, rows[i].means))
+            return rows[i].what;
     }
+
     if (entry->fact->rule->receives[0] != '\0')
         return entry->who != entry->member ? LOGGED_RECEIVES : LOGGED_COUNT;
-    if (entry->fact->rule->sends[0] != '\0') return LOGGED_SENDS;
+    if (entry->fact->rule->sends[0] != '\0')
+        return LOGGED_SENDS;
+
     return entry_means(entry, MEANS(HEARS)) ? LOGGED_HEARS : LOGGED_COUNT;
 }
 
@@ -267,14 +286,19 @@ static void add_lines(struct log_player *self) {
         const struct entry *entry = &self->analysis->entries.at[i];
         const struct item *taken = self->lines[i].item;
         const enum logged_kind what = event_kind_of(entry);
-        if (taken != NULL && taken->kind == ITEM_FROM) tenure_us = taken->t_us;
-        if (taken != NULL || what == LOGGED_COUNT) continue;
+        if (taken != NULL && taken->kind == ITEM_FROM)
+            tenure_us = taken->t_us;
+        if (taken != NULL || what == LOGGED_COUNT)
+            continue;
+
         struct item *item = add(self, ITEM_LINE, what, entry->member, entry->at);
         item->t_us = self->lines[i].t_us;
         item->other = entry_is_of(entry, entry->who) ? NODE_NONE : entry->who;
         item->entry = entry;
         item->is_line = true;
-        if (item->t_us == tenure_us) item->rank = ITEM_LATE;
+        if (item->t_us == tenure_us)
+            item->rank = ITEM_LATE;
+
         item->order = i;
     }
 }
@@ -283,13 +307,19 @@ static void add_lines(struct log_player *self) {
  * own and of the same time. */
 static void set_evidence(struct log_player *self, struct item *item, const struct entry *entry) {
     item->entry = entry;
-    if (entry == NULL || item->inferred || !entry_is_of(entry, item->member)) return;
+    if (entry == NULL || item->inferred || !entry_is_of(entry, item->member))
+        return;
+
     struct placed_line *line = line_of(self, entry);
     const struct span at = in_logs(self, entry->at);
-    if (line->item != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us) return;
+    if (line->item != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us)
+        return;
+
     line->item = item;
     item->is_line = true;
-    if (item->kind == ITEM_FROM || item->t_us != line->t_us) return;
+    if (item->kind == ITEM_FROM || item->t_us != line->t_us)
+        return;
+
     item->rank = ITEM_LINE;
     item->order = (size_t)(line - self->lines);
 }
@@ -307,30 +337,41 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
                        const struct moments *own) {
     const bool ready_later = own->ready_us > own->from_us;
     enum logged_kind what = ready_later ? LOGGED_ELECTED : LOGGED_LEADS;
-    if (tenure->hearsay) what = LOGGED_HEARSAY;
-    else if (tenure->resumed) what = LOGGED_LEADS_ON;
-    else if (tenure->led_before) what = LOGGED_LED;
+    if (tenure->hearsay)
+        what = LOGGED_HEARSAY;
+    else if (tenure->resumed)
+        what = LOGGED_LEADS_ON;
+    else if (tenure->led_before)
+        what = LOGGED_LED;
+
     struct item *item = add_of_tenure(self, ITEM_FROM, what, tenure, tenure->from, own->from_us);
     item->inferred =
         tenure->hearsay || tenure->began == NULL || own->from_us < self->analysis->logs.from_us;
     item->has_sequel = ready_later;
     set_evidence(self, item, tenure->began);
+
     if (ready_later && own->ready_us != own->until_us) {
         item = add_of_tenure(self, ITEM_READY, LOGGED_READY, tenure, tenure->ready, own->ready_us);
         item->inferred = true;
         item->entry = tenure->began;
     }
-    if (own->until_us == TIME_NEVER) return;
+
+    if (own->until_us == TIME_NEVER)
+        return;
 
     const struct ending_row *ending = &ending_table[tenure->ending];
     item = add_of_tenure(self, ITEM_UNTIL, ending->event, tenure, tenure->until, own->until_us);
     item->inferred = tenure->ending == ENDING_NONE || ending->inferred;
     item->other = tenure->other;
     item->has_sequel = own->claimed_us > own->until_us;
-    if (tenure->ending == ENDING_PAUSED) item->entry = tenure->ended; /* written after the pause */
-    else set_evidence(self, item, tenure->ended);
-    if (item->t_us == own->from_us) item->rank = ITEM_LATE; /* it must begin before it ends */
-    if (!item->has_sequel || tenure->claimed.from_us >= self->analysis->logs.to_us) return;
+    if (tenure->ending == ENDING_PAUSED)
+        item->entry = tenure->ended; /* written after the pause */
+    else
+        set_evidence(self, item, tenure->ended);
+    if (item->t_us == own->from_us)
+        item->rank = ITEM_LATE; /* it must begin before it ends */
+    if (!item->has_sequel || tenure->claimed.from_us >= self->analysis->logs.to_us)
+        return;
 
     item = add_of_tenure(self, ITEM_CLAIMED, LOGGED_STEPS_DOWN, tenure, tenure->claimed,
                          own->claimed_us);
@@ -339,7 +380,8 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
     what = item->is_line ? event_kind_of(tenure->quit) : LOGGED_REPLACED;
     if (what == LOGGED_REPLACED || what == LOGGED_GIVES_UP || what == LOGGED_STOPS)
         item->what = what;
-    if (item->entry == NULL) item->entry = tenure->ended;
+    if (item->entry == NULL)
+        item->entry = tenure->ended;
 }
 
 static void add_absence(struct log_player *self, const struct absence *absence) {
@@ -347,7 +389,9 @@ static void add_absence(struct log_player *self, const struct absence *absence) 
     struct item *item = add(self, ITEM_ABSENT, kind->event, absence->member, absence->from);
     item->inferred = kind->inferred;
     item->entry = absence->evidence;
-    if (absence->until_us > self->analysis->logs.to_us) return;
+    if (absence->until_us > self->analysis->logs.to_us)
+        return;
+
     const struct span back = span_at(time_max(absence->until_us, item->t_us));
     add(self, ITEM_BACK, LOGGED_BACK, absence->member, back)->inferred = true;
 }
@@ -358,15 +402,21 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
         add(self, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
     item->inferred = true;
-    if (gap->before == NULL || gap->after == NULL) item->length.most_us = TIME_NEVER;
+    if (gap->before == NULL || gap->after == NULL)
+        item->length.most_us = TIME_NEVER;
+
     if (gap->before != NULL) {
         const int64_t until_us = self->moments[gap->before - tenures].until_us;
-        if (!gap->one_side && until_us != TIME_NEVER) item->t_us = until_us;
+        if (!gap->one_side && until_us != TIME_NEVER)
+            item->t_us = until_us;
         item->other = gap->before->member;
         item->entry = gap->one_side ? NULL : gap->before->ended;
     }
-    if (gap->after == NULL) return;
-    if (item->entry == NULL) item->entry = gap->after->began;
+
+    if (gap->after == NULL)
+        return;
+    if (item->entry == NULL)
+        item->entry = gap->after->began;
     const int64_t ready_us = self->moments[gap->after - tenures].ready_us;
     item->t_us = time_min(item->t_us, ready_us);
     add(self, ITEM_GAP_END, LOGGED_OUTAGE_OVER, NODE_NONE, span_at(ready_us));
@@ -389,21 +439,28 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
     enum { TOGETHER_US = 2000000 }; /* logs that end within this time were cut together */
     const struct analysis *analysis = self->analysis;
     const struct member *member = &analysis->member[node];
+
     for (size_t i = 0; i < member->activity.count; i++) {
         struct item *item = add(self, ITEM_ACTIVITY, LOGGED_WRITES, node, member->activity.at[i]);
         item->t_us = item->at.from_us;
     }
-    if (member->only_watches) add(self, ITEM_FIRST, LOGGED_WATCHES, node, span_at(self->began_us));
-    if (live || !member->has_log) return;
+
+    if (member->only_watches)
+        add(self, ITEM_FIRST, LOGGED_WATCHES, node, span_at(self->began_us));
+    if (live || !member->has_log)
+        return;
 
     /* its state is unknown once its log has ended and no one hears or follows it any more */
     const uint32_t alive = MEANS(HEARS) | MEANS(FOLLOWS) | MEANS(COPIES) | MEANS(RIVAL);
     int64_t last_us = member->logs.to_us;
+
     for (size_t i = 0; i < analysis->entries.count; i++) {
         const struct entry *e = &analysis->entries.at[i];
         const bool heard = entry_means(e, alive) || e->fact->rule->receives[0] != '\0';
-        if (e->who == node && heard) last_us = time_max(last_us, e->last_us);
+        if (e->who == node && heard)
+            last_us = time_max(last_us, e->last_us);
     }
+
     if (last_us < analysis->logs.to_us - TOGETHER_US)
         add(self, ITEM_UNKNOWN, LOGGED_LOG_ENDS, node,
             (struct span){ last_us, last_us + TOGETHER_US });
@@ -411,7 +468,8 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
 
 static int by_time(const void *left, const void *right) {
     const struct item *a = left, *b = right;
-    if (a->t_us != b->t_us) return compare(a->t_us, b->t_us);
+    if (a->t_us != b->t_us)
+        return compare(a->t_us, b->t_us);
     return a->rank != b->rank ? compare(a->rank, b->rank)
                               : compare((int64_t)a->order, (int64_t)b->order);
 }
@@ -421,14 +479,18 @@ static void find_evidence(struct log_player *self) {
     enum { NEAR = 200 }; /* items */
     for (size_t i = 0, moment = 0; i < self->count; i++) {
         struct item *item = &self->items[i];
-        if (self->items[moment].t_us < item->t_us) moment = i;
+        if (self->items[moment].t_us < item->t_us)
+            moment = i;
         if (item->kind != ITEM_ABSENT && item->kind != ITEM_BACK && item->kind != ITEM_FROM &&
             item->kind != ITEM_OVERLAP)
             continue;
+
         const bool by_others = item->kind == ITEM_BACK || item->what == LOGGED_HEARSAY;
         for (size_t k = moment; item->entry == NULL && k < self->count && k < moment + NEAR; k++) {
             const struct item *line = &self->items[k];
-            if (!line->is_line || line->entry == NULL) continue;
+            if (!line->is_line || line->entry == NULL)
+                continue;
+
             const bool misses = line->what == LOGGED_LOSES || line->what == LOGGED_MISSES ||
                                 line->what == LOGGED_PARTED;
             const bool own = entry_is_of(line->entry, item->member);
@@ -442,12 +504,14 @@ static void find_evidence(struct log_player *self) {
 
 static void make_items(struct log_player *self, bool live) {
     const struct analysis *analysis = self->analysis;
+
     /* what the first lines are about may have begun before them, by up to an hour */
     int64_t began_us = analysis->logs.from_us;
     if (analysis->tenures.count > 0)
         began_us = time_min(began_us, analysis->tenures.at->from.from_us);
     if (analysis->absences.count > 0)
         began_us = time_min(began_us, analysis->absences.at->from.from_us);
+
     self->began_us = time_max(began_us, analysis->logs.from_us - HOUR_US);
     place_lines(self);
     place_tenures(self);
@@ -456,17 +520,23 @@ static void make_items(struct log_player *self, bool live) {
     for (size_t i = 0; i < analysis->tenures.count; i++) {
         const struct tenure *tenure = &analysis->tenures.at[i];
         add_tenure(self, tenure, &self->moments[i]);
-        if (tenure->isolated.to_us == 0) continue;
+        if (tenure->isolated.to_us == 0)
+            continue;
         add(self, ITEM_ABSENT, LOGGED_CUT_OFF, tenure->member, tenure->isolated)->inferred = true;
     }
+
     add_lines(self);
     for (size_t i = 0; i < analysis->absences.count; i++)
         add_absence(self, &analysis->absences.at[i]);
-    for (size_t i = 0; i < analysis->gaps.count; i++) add_gap(self, &analysis->gaps.at[i]);
+    for (size_t i = 0; i < analysis->gaps.count; i++)
+        add_gap(self, &analysis->gaps.at[i]);
     for (size_t i = 0; i < analysis->overlaps.count; i++)
         add_overlap(self, &analysis->overlaps.at[i]);
-    for (uint8_t i = 0; i < analysis->members; i++) add_member(self, i, live);
-    if (!live) add(self, ITEM_LAST, LOGGED_END, NODE_NONE, span_at(analysis->logs.to_us));
+    for (uint8_t i = 0; i < analysis->members; i++)
+        add_member(self, i, live);
+    if (!live)
+        add(self, ITEM_LAST, LOGGED_END, NODE_NONE, span_at(analysis->logs.to_us));
+
     qsort(self->items, self->count, sizeof *self->items, by_time);
     find_evidence(self);
 }
@@ -474,11 +544,15 @@ static void make_items(struct log_player *self, bool live) {
 /* ---- the state of a member ------------------------------------------------------------------- */
 
 static enum member_status status_of(const struct member_state *state) {
-    if (state->tenure == MEMBER_LEADER || state->tenure == MEMBER_HEARSAY) return state->tenure;
-    if (state->role == MEMBER_STOPPED) return state->role;
+    if (state->tenure == MEMBER_LEADER || state->tenure == MEMBER_HEARSAY)
+        return state->tenure;
+    if (state->role == MEMBER_STOPPED)
+        return state->role;
     if (state->absent == MEMBER_SILENT && state->tenure == MEMBER_POWERLESS && state->runs_on)
         return state->tenure;
-    if (state->absent != MEMBER_UNKNOWN) return state->absent;
+    if (state->absent != MEMBER_UNKNOWN)
+        return state->absent;
+
     return state->tenure != MEMBER_UNKNOWN ? state->tenure : state->role;
 }
 
@@ -489,7 +563,9 @@ static uint32_t term_of(uint32_t term) {
 /* A member's own line.  Whether it leads is left to the tenures. */
 static void apply_line(struct member_state *state, const struct entry *e) {
     const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
-    if (state->role == MEMBER_WATCHER || e->watcher) return;
+    if (state->role == MEMBER_WATCHER || e->watcher)
+        return;
+
     state->absent = MEMBER_UNKNOWN;
     if (entry_means(e, MEANS_CAMPAIGN | MEANS(LOST) | MEANS(START) | MEANS(STOP)))
         state->follows = NODE_NONE;
@@ -497,15 +573,22 @@ static void apply_line(struct member_state *state, const struct entry *e) {
         state->role = entry_means(e, MEANS(START)) ? MEMBER_STARTED : MEMBER_STOPPED;
         state->cut_off = false;
     }
-    if (!entry_means(e, MEANS_CAMPAIGN | yields)) return;
+
+    if (!entry_means(e, MEANS_CAMPAIGN | yields))
+        return;
     if (state->role == MEMBER_STOPPED && !entry_means(e, MEANS(FOLLOWS)))
         return; /* shutting down */
     state->role = entry_means(e, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
+
     if (e->term != FACT_NO_TERM && !entry_means(e, MEANS(PROBES))) {
-        if (term_of(e->term) != state->term) state->follows = NODE_NONE;
+        if (term_of(e->term) != state->term)
+            state->follows = NODE_NONE;
         state->term = term_of(e->term);
     }
-    if (!entry_means(e, MEANS(FOLLOWS)) || e->who == NODE_NONE) return;
+
+    if (!entry_means(e, MEANS(FOLLOWS)) || e->who == NODE_NONE)
+        return;
+
     state->follows = e->who;
     state->cut_off = false;
 }
@@ -521,8 +604,11 @@ static bool apply_absence(struct member_state *state, enum logged_kind what) {
     const bool is_new =
         cut_off ? !state->cut_off && state->absent == MEMBER_UNKNOWN : absent != state->absent;
     state->cut_off |= cut_off;
-    if (absent != MEMBER_UNKNOWN) state->absent = absent;
-    if (absent == MEMBER_DEAD) state->role = MEMBER_UNKNOWN;
+    if (absent != MEMBER_UNKNOWN)
+        state->absent = absent;
+    if (absent == MEMBER_DEAD)
+        state->role = MEMBER_UNKNOWN;
+
     return is_new && state->role != MEMBER_STOPPED;
 }
 
@@ -530,13 +616,15 @@ static bool apply_absence(struct member_state *state, enum logged_kind what) {
 static bool apply_item(struct member_state *state, const struct item *item) {
     const struct member_state before = *state;
 
-    if (item->is_line) apply_line(state, item->entry);
+    if (item->is_line)
+        apply_line(state, item->entry);
     switch (item->kind) {
     case ITEM_FROM:
         *state = (struct member_state){ .tenure = MEMBER_ELECTED,
                                         .follows = NODE_NONE,
                                         .term = term_of(item->tenure->term) };
-        if (item->has_sequel) return true;
+        if (item->has_sequel)
+            return true;
         __attribute__((fallthrough));
     case ITEM_READY:
         state->tenure = item->tenure->hearsay ? MEMBER_HEARSAY : MEMBER_LEADER;
@@ -544,21 +632,27 @@ static bool apply_item(struct member_state *state, const struct item *item) {
     case ITEM_UNTIL:
         state->tenure = item->has_sequel ? MEMBER_POWERLESS : MEMBER_UNKNOWN;
         state->runs_on = item->tenure->quit != NULL;
-        if (item->what == LOGGED_STOPS) state->role = MEMBER_STOPPED;
+        if (item->what == LOGGED_STOPS)
+            state->role = MEMBER_STOPPED;
         (void)apply_absence(state, item->what);
         return true;
-    case ITEM_CLAIMED: state->tenure = MEMBER_UNKNOWN; return true;
-    case ITEM_ABSENT: return apply_absence(state, item->what);
+    case ITEM_CLAIMED:
+        state->tenure = MEMBER_UNKNOWN;
+        return true;
+    case ITEM_ABSENT:
+        return apply_absence(state, item->what);
     case ITEM_BACK:
         state->absent = MEMBER_UNKNOWN;
         state->cut_off = false;
         return before.cut_off || (before.absent != MEMBER_UNKNOWN && before.absent != MEMBER_DEAD);
     case ITEM_UNKNOWN:
-        if (state->role == MEMBER_STOPPED || status_of(state) != state->role) return false;
+        if (state->role == MEMBER_STOPPED || status_of(state) != state->role)
+            return false;
         state->role = MEMBER_UNKNOWN;
         state->follows = NODE_NONE;
         return before.role != MEMBER_UNKNOWN;
-    default: return true;
+    default:
+        return true;
     }
 }
 
@@ -572,6 +666,7 @@ static bool is_duplicate(const struct analysis *analysis, const struct entry *en
             text_equal(e->fact->text, entry->fact->text))
             return true;
     }
+
     return false;
 }
 
@@ -580,12 +675,15 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
     const struct entry *entry = item->entry;
     const struct fact *fact = entry->fact;
     const struct log_rule *rule = fact->rule;
+
     /* a long path loses its folders, unless they tell whose log it is; then it loses its front */
     const size_t fits = sizeof out->logged.file - 1;
     const char *path = entry->log->path, *slash = strrchr(path, '/');
     if (strlen(path) > fits && slash != NULL && text_starts(slash + 1, entry->log->stem))
         path = slash + 1;
-    if (strlen(path) > fits) path += strlen(path) - fits;
+    if (strlen(path) > fits)
+        path += strlen(path) - fits;
+
     text_copy(out->logged.file, sizeof out->logged.file, path);
     text_copy(out->logged.text, sizeof out->logged.text, fact->text);
     out->log_line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
@@ -599,21 +697,27 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         !entry_means(entry, MEANS(GONE) | MEANS(HANDED));
     if (fails && waited && item->inferred && entry->at.from_us > item->t_us)
         out->waited_ms = (uint32_t)((span_middle(entry->at) - item->t_us) / US_PER_MS);
-    if (!item->is_line) return;
+    if (!item->is_line)
+        return;
 
     out->term = term_of(entry->term);
     out->logged.watcher = entry->watcher && !analysis->member[entry->member].only_watches;
     out->logged.own_term = (rule->means & MEANS(LEADER)) != 0 && !entry->watcher &&
                            term_of(fact->term) != TERM_NONE && !is_duplicate(analysis, entry);
     const char *word = rule->sends;
+
     if (rule->receives[0] != '\0') {
         word = rule->receives;
         out->logged.caused = entry->cause != NULL;
         out->from = entry->cause != NULL ? entry->cause->member : entry->who;
-        if (item->what == LOGGED_RECEIVES) out->other_member = out->from;
+        if (item->what == LOGGED_RECEIVES)
+            out->other_member = out->from;
     }
-    if (item->what == LOGGED_WARNS) word = rule->words;
-    if (strlen(word) < sizeof out->topic) text_copy(out->topic, sizeof out->topic, word);
+
+    if (item->what == LOGGED_WARNS)
+        word = rule->words;
+    if (strlen(word) < sizeof out->topic)
+        text_copy(out->topic, sizeof out->topic, word);
 }
 
 static void make_event(const struct log_player *self, const struct item *item, struct event *out) {
@@ -631,9 +735,13 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->logged.what = (uint8_t)item->what;
     out->logged.inferred = item->inferred;
     out->logged.assumed = item->length.assumed;
-    if (item->entry != NULL) put_entry(self->analysis, item, out);
-    if (item->kind == ITEM_FROM && !out->logged.own_term) out->term = term_of(item->tenure->term);
-    if (item->member == NODE_NONE) return;
+    if (item->entry != NULL)
+        put_entry(self->analysis, item, out);
+    if (item->kind == ITEM_FROM && !out->logged.own_term)
+        out->term = term_of(item->tenure->term);
+    if (item->member == NODE_NONE)
+        return;
+
     const struct member_state *state = &self->state[item->member];
     out->logged.status = (uint8_t)status_of(state);
     out->logged.cut_off = state->cut_off;
@@ -649,14 +757,19 @@ static void queue_event(struct event_sink *sink, const struct event *event) {
 bool to_events_next(struct log_events *self, struct event *out) {
     struct log_player *player = self->player;
     while (player->taken == player->ready_count) {
-        if (player->next == player->count) return false;
+        if (player->next == player->count)
+            return false;
+
         const struct item *item = &player->items[player->next++];
-        if (item->member != NODE_NONE && !apply_item(&player->state[item->member], item)) continue;
+        if (item->member != NODE_NONE && !apply_item(&player->state[item->member], item))
+            continue;
+
         make_event(player, item, out);
         player->taken = player->ready_count = 0;
         monitor_event(&player->monitor, out);
         self->verdict = player->monitor.verdict;
     }
+
     *out = player->ready[player->taken++];
     return true;
 }
@@ -667,14 +780,17 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     header_of_logs(out, analysis->members);
     text_copy(logs->system, sizeof logs->system, analysis->system->title);
     text_copy(logs->term, sizeof logs->term, analysis->system->term);
+
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
         const int64_t within_us = clocks_error_us(member);
         text_format(logs->name[i], sizeof logs->name[i], "%s", member->name);
         logs->ahead_us[i] = member->ahead_us;
         logs->within_us[i] = within_us < TIME_NEVER / 4 ? within_us : TIME_NEVER;
-        if (!member->has_log) logs->unlogged = set_with(logs->unlogged, i);
+        if (!member->has_log)
+            logs->unlogged = set_with(logs->unlogged, i);
     }
+
     logs->clock = analysis->reference;
     logs->majority = !leads_alone(analysis);
     logs->zoned = analysis->zoned;
@@ -688,45 +804,55 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     for (const struct item *item = self->items; item < self->items + self->count; item++) {
         const bool wrong =
             item->kind == ITEM_UNTIL || item->kind == ITEM_GAP || item->kind == ITEM_OVERLAP;
-        if (!wrong || item->what == LOGGED_VANISHES || item->at.to_us < t_us) continue;
+        if (!wrong || item->what == LOGGED_VANISHES || item->at.to_us < t_us)
+            continue;
         t_us = item->t_us;
         break;
     }
+
     logs->incident_us = t_us == TIME_NEVER ? TIME_NEVER : time_max(t_us - self->began_us, 0);
 }
 
 enum err to_events_open(struct log_events *self, const struct analysis *analysis, bool live) {
     size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
                   2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
-    for (uint8_t i = 0; i < analysis->members; i++) most += analysis->member[i].activity.count;
+    for (uint8_t i = 0; i < analysis->members; i++)
+        most += analysis->member[i].activity.count;
     memset(self, 0, sizeof *self);
     struct log_player *player = self->player = calloc(1, sizeof *player);
-    if (player == NULL) return ERR_NO_MEMORY;
+    if (player == NULL)
+        return ERR_NO_MEMORY;
+
     player->sink.put = queue_event;
     player->analysis = analysis;
     player->items = calloc(most, sizeof *player->items);
     player->moments = calloc(analysis->tenures.count + 1, sizeof *player->moments);
     player->lines = calloc(analysis->entries.count + 1, sizeof *player->lines);
     const bool ok = player->items != NULL && player->moments != NULL && player->lines != NULL;
-    if (ok) make_items(player, live);
+    if (ok)
+        make_items(player, live);
+
     free(player->moments);
     free(player->lines);
     if (!ok) {
         to_events_close(self);
         return ERR_NO_MEMORY;
     }
+
     for (uint8_t i = 0; i < analysis->members; i++) {
         const enum member_status role =
             analysis->member[i].only_watches ? MEMBER_WATCHER : MEMBER_UNKNOWN;
         player->state[i] = (struct member_state){ role, .follows = NODE_NONE, .term = TERM_NONE };
     }
+
     make_header(player, &self->header);
     monitor_init(&player->monitor, &self->header, &player->sink);
     return ERR_NONE;
 }
 
 void to_events_close(struct log_events *self) {
-    if (self->player != NULL) free(self->player->items);
+    if (self->player != NULL)
+        free(self->player->items);
     free(self->player);
     self->player = NULL;
 }

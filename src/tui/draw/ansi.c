@@ -29,12 +29,19 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
     const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
 
     text_add(out, "\033[0");
-    if (look.attributes & THEME_BOLD) text_add(out, ";1");
-    if (look.attributes & THEME_DIM) text_add(out, ";2");
-    if (look.attributes & THEME_UNDERLINE) text_add(out, ";4");
-    if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse) text_add(out, ";7");
-    if (look.fg != THEME_DEFAULT) text_addf(out, ";38;5;%d", look.fg);
-    if (look.bg != THEME_DEFAULT) text_addf(out, ";48;5;%d", look.bg);
+    if (look.attributes & THEME_BOLD)
+        text_add(out, ";1");
+    if (look.attributes & THEME_DIM)
+        text_add(out, ";2");
+    if (look.attributes & THEME_UNDERLINE)
+        text_add(out, ";4");
+    if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse)
+        text_add(out, ";7");
+    if (look.fg != THEME_DEFAULT)
+        text_addf(out, ";38;5;%d", look.fg);
+    if (look.bg != THEME_DEFAULT)
+        text_addf(out, ";48;5;%d", look.bg);
+
     text_add_char(out, 'm');
 }
 
@@ -43,13 +50,15 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
         const struct cell *line = cells->cell[row];
         struct text text = text_local(CELLS_COLS_MAX * 64);
         int used = cells->cols;
-        while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse) used--;
+        while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse)
+            used--;
 
         for (int col = 0; col < used; col++) {
             if (col == 0 || cell_look(&line[col]) != cell_look(&line[col - 1]))
                 add_sgr(&text, &line[col], theme);
             cell_add_text(&line[col], &text);
         }
+
         fprintf(out, "%s\033[0m\n", text.data);
     }
 }
@@ -67,11 +76,14 @@ static void update_row(const struct cast *self, const struct cell *line, int row
     int cursor = -1; /* its column in this row, if known */
     for (int col = 0; col < self->cols; col++) {
         const struct cell *cell = &line[col];
-        if (cell_look(cell) != look || !differs(cell, &self->cell[row][col])) continue;
-        if (cell->rune == RUNE_RIGHT_HALF) continue;
+        if (cell_look(cell) != look || !differs(cell, &self->cell[row][col]))
+            continue;
+        if (cell->rune == RUNE_RIGHT_HALF)
+            continue;
 
         const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
-        if (after_foreign && (cursor < col || !cell_is_foreign(cell))) cursor = -1;
+        if (after_foreign && (cursor < col || !cell_is_foreign(cell)))
+            cursor = -1;
         int end = cursor;
         while (end >= 0 && end < col && cell_look(&line[end]) == look &&
                !cell_is_foreign(&line[end]))
@@ -82,12 +94,14 @@ static void update_row(const struct cast *self, const struct cell *line, int row
         } else if (end < col || col - cursor > GAP_MAX) {
             text_addf(out, "\033[%dC", col - cursor);
         } else {
-            while (cursor < col) cell_add_text(&line[cursor++], out);
+            while (cursor < col)
+                cell_add_text(&line[cursor++], out);
         }
 
         cell_add_text(cell, out);
         cursor = col + 1;
-        if (cursor < self->cols && line[cursor].rune == RUNE_RIGHT_HALF) cursor++;
+        if (cursor < self->cols && line[cursor].rune == RUNE_RIGHT_HALF)
+            cursor++;
     }
 }
 
@@ -96,6 +110,7 @@ static void clear_screen(struct cast *self, const struct cells *cells, enum them
     self->rows = cells->rows;
     self->cols = cells->cols;
     self->theme = theme;
+
     for (int row = 0; row < self->rows; row++) {
         for (int col = 0; col < self->cols; col++)
             self->cell[row][col] = (struct cell){ .rune = ' ' };
@@ -110,10 +125,13 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
     const size_t row_bytes = (size_t)cols * sizeof(struct cell);
     uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* the looks that have changes, by row */
     for (int row = 0; row < rows; row++) {
-        if (memcmp(cells->cell[row], self->cell[row], row_bytes) == 0) continue;
+        if (memcmp(cells->cell[row], self->cell[row], row_bytes) == 0)
+            continue;
+
         for (int col = 0; col < cols; col++) {
             const struct cell *cell = &cells->cell[row][col];
-            if (differs(cell, &self->cell[row][col])) changed[row] |= 1ull << cell_look(cell);
+            if (differs(cell, &self->cell[row][col]))
+                changed[row] |= 1ull << cell_look(cell);
         }
     }
 
@@ -121,15 +139,19 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
     for (int look = 0; look < 2 * STYLE_COUNT; look++) {
         const struct cell sample = { .style = (uint8_t)(look / 2), .reverse = look % 2 };
         const size_t before = out->length;
+
         for (int row = 0; row < rows; row++) {
-            if ((changed[row] >> look & 1) == 0) continue;
-            if (out->length == before) add_sgr(out, &sample, self->theme);
+            if ((changed[row] >> look & 1) == 0)
+                continue;
+            if (out->length == before)
+                add_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, look, out);
         }
     }
 
     for (int row = 0; row < rows; row++) {
-        if (changed[row] != 0) memcpy(self->cell[row], cells->cell[row], row_bytes);
+        if (changed[row] != 0)
+            memcpy(self->cell[row], cells->cell[row], row_bytes);
     }
 }
 
@@ -157,10 +179,12 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
         write_event(self, now_us, 'r', text_temp("%dx%d", cells->cols, cells->rows));
     }
 
-    if (resized || self->theme != theme) clear_screen(self, cells, theme, &text);
+    if (resized || self->theme != theme)
+        clear_screen(self, cells, theme, &text);
     update_screen(self, cells, &text);
 
-    if (text.length > 0) write_event(self, now_us, 'o', bytes);
+    if (text.length > 0)
+        write_event(self, now_us, 'o', bytes);
     fflush(self->file);
     output_note(self->file);
 }

@@ -13,7 +13,8 @@ bool cell_is_foreign(const struct cell *cell) {
 }
 
 void cell_add_text(const struct cell *cell, struct text *out) {
-    if (cell->rune == RUNE_RIGHT_HALF) return;
+    if (cell->rune == RUNE_RIGHT_HALF)
+        return;
     text_add_code(out, cell->rune);
     for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++)
         text_add_code(out, cell->mark[i]);
@@ -25,16 +26,21 @@ void cells_clear(struct cells *self, int rows, int cols) {
     self->rows = clamp(rows, 1, CELLS_ROWS_MAX);
     self->cols = clamp(cols, 1, CELLS_COLS_MAX);
     const size_t count = (size_t)self->cols;
-    for (size_t col = 0; col < count; col++) self->cell[0][col] = (struct cell){ .rune = ' ' };
+    for (size_t col = 0; col < count; col++)
+        self->cell[0][col] = (struct cell){ .rune = ' ' };
+
     for (int row = 0; row < self->rows; row++) {
-        if (row > 0) memcpy(self->cell[row], self->cell[0], count * sizeof(struct cell));
+        if (row > 0)
+            memcpy(self->cell[row], self->cell[0], count * sizeof(struct cell));
         memset(self->under[row], 0, count * sizeof(struct click));
     }
+
     cells_end(self);
 }
 
 static inline bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
-    if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols) return false;
+    if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols)
+        return false;
     row += clip.row;
     col += clip.col;
     return row >= 0 && col >= 0 && row < self->rows && col < self->cols;
@@ -43,13 +49,19 @@ static inline bool is_inside(const struct cells *self, struct rect clip, int row
 /* Returns the cell, or NULL if it is clipped. */
 static inline struct cell *put(struct cells *self, struct rect clip, int row, int col,
                                uint32_t rune, enum style style) {
-    if (!is_inside(self, clip, row, col)) return NULL;
+    if (!is_inside(self, clip, row, col))
+        return NULL;
+
     row += clip.row;
     col += clip.col;
     struct cell *cell = &self->cell[row][col];
+
     /* Never leave half a wide character. */
-    if (cell->rune == RUNE_RIGHT_HALF) cell[-1] = (struct cell){ ' ', .style = cell[-1].style };
-    if (col + 1 < self->cols && cell[1].rune == RUNE_RIGHT_HALF) cell[1].rune = ' ';
+    if (cell->rune == RUNE_RIGHT_HALF)
+        cell[-1] = (struct cell){ ' ', .style = cell[-1].style };
+    if (col + 1 < self->cols && cell[1].rune == RUNE_RIGHT_HALF)
+        cell[1].rune = ' ';
+
     *cell = (struct cell){ rune, .style = (uint8_t)style };
     self->under[row][col] = self->click;
     return cell;
@@ -64,7 +76,8 @@ void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t 
 /* A mark without a base character is dropped, and so is one that a cell has no room for. */
 static void add_mark(struct cell *base, uint32_t mark) {
     for (int i = 0; base != NULL && mark <= UINT16_MAX && i < CELL_MARKS_MAX; i++) {
-        if (base->mark[i] != 0) continue;
+        if (base->mark[i] != 0)
+            continue;
         base->mark[i] = (uint16_t)mark;
         return;
     }
@@ -79,6 +92,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
             base = put(self, clip, row, col++, (uint32_t)*text++, style);
             continue;
         }
+
         struct text visible = text_local(VISIBLE_BYTES);
         text += text_add_visible(&visible, text);
         if (visible.data[0] == '\\') { /* an escape stands for it */
@@ -86,6 +100,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
                 base = put(self, clip, row, col++, (uint32_t)*at, style);
             continue;
         }
+
         const uint32_t rune = text_code(visible.data, visible.length);
         const int width = text_columns(visible.data);
         if (width == 0) {
@@ -95,11 +110,15 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         } else {
             struct cell *right = put(self, clip, row, col + 1, ' ', style);
             base = put(self, clip, row, col, right != NULL ? rune : ' ', style);
-            if (right == NULL) base = NULL;
-            else if (base != NULL) right->rune = RUNE_RIGHT_HALF;
+            if (right == NULL)
+                base = NULL;
+            else if (base != NULL)
+                right->rune = RUNE_RIGHT_HALF;
         }
+
         col += width;
     }
+
     return col - first;
 }
 
@@ -118,7 +137,8 @@ int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     struct text text = text_in(out, (size_t)bytes);
     for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
         cell_add_text(&self->cell[row][col], &text);
-    while (text.length > 0 && out[text.length - 1] == ' ') out[--text.length] = '\0';
+    while (text.length > 0 && out[text.length - 1] == ' ')
+        out[--text.length] = '\0';
     return (int)text.length;
 }
 

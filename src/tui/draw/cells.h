@@ -54,7 +54,8 @@ struct rect {
 };
 
 static inline int clamp(int value, int low, int high) {
-    if (value < low) return low;
+    if (value < low)
+        return low;
     return value > high ? high : value;
 }
 

@@ -19,23 +19,29 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
     const int bottom = rect.rows - 1, last = rect.cols - 1;
     for (int col = 0; col <= last; col++) {
         cells_put(cells, rect, 0, col, U'─', style);
-        if (boxed) cells_put(cells, rect, bottom, col, U'─', style);
+        if (boxed)
+            cells_put(cells, rect, bottom, col, U'─', style);
     }
+
     if (boxed) {
         for (int row = 1; row < bottom; row++) {
             cells_put(cells, rect, row, 0, U'│', style);
             cells_put(cells, rect, row, last, U'│', style);
         }
+
         cells_put(cells, rect, bottom, 0, U'╰', style);
         cells_put(cells, rect, bottom, last, U'╯', style);
         cells_put(cells, rect, 0, 0, U'╭', style);
         cells_put(cells, rect, 0, last, U'╮', style);
     }
+
     const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
                                     *title != '\0' ? text_temp(" %s ", title) : "");
     if (*right != '\0' && used + text_columns(right) + 4 <= rect.cols)
         draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right));
-    if (!boxed) return (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
+    if (!boxed)
+        return (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
+
     return (struct rect){ rect.row + 1, rect.col + 1, rect.rows - 2, rect.cols - 2 };
 }
 
@@ -51,16 +57,21 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
     if (whole > 0 && part > 0) {
         const int64_t unit = whole / 100000 + 1; /* scale down first, or the product overflows */
         halves = (part > whole ? whole : part) / unit * 2 * cols / (whole / unit);
-        if (halves == 0) halves = 1; /* a little must not look like nothing */
+        if (halves == 0)
+            halves = 1; /* a little must not look like nothing */
     }
+
     for (int i = 0; i < cols; i++, halves -= 2) {
-        if (halves <= 0) cells_put(cells, clip, row, col + i, U'╌', STYLE_BAR_EMPTY);
-        else cells_put(cells, clip, row, col + i, halves == 1 ? U'╸' : U'━', style);
+        if (halves <= 0)
+            cells_put(cells, clip, row, col + i, U'╌', STYLE_BAR_EMPTY);
+        else
+            cells_put(cells, clip, row, col + i, halves == 1 ? U'╸' : U'━', style);
     }
 }
 
 struct rect draw_narrowed(struct rect rect, int cols) {
-    if (rect.cols <= cols) return rect;
+    if (rect.cols <= cols)
+        return rect;
     return (struct rect){ rect.row, rect.col + (rect.cols - cols) / 2, rect.rows, cols };
 }
 
@@ -72,16 +83,21 @@ void draw_text_right(struct cells *cells, struct rect clip, int row, int end, en
 void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
                    enum style style, const char *text) {
     const int room = clip.cols - col < cols ? clip.cols - col : cols;
-    if (room <= 0) return;
+    if (room <= 0)
+        return;
     if (text[text_fit(text, room)] != '\0') {
         /* It is cut after a word, unless too little would be left. */
         const char *cut = text + text_fit(text, room - 1), *word = cut;
-        while (word > text && word[-1] != ' ') word--;
-        if (text_columns(text) - text_columns(word) > room * 2 / 3) cut = word;
+        while (word > text && word[-1] != ' ')
+            word--;
+        if (text_columns(text) - text_columns(word) > room * 2 / 3)
+            cut = word;
+
         const int end = col + text_columns(text) - text_columns(cut);
         cells_put(cells, clip, row, end, U'…', style);
         clip.cols = end;
     }
+
     cells_text(cells, clip, row, col, style, text);
 }
 
@@ -89,18 +105,24 @@ int draw_wrap(const char *text, int cols, const char **rest) {
     size_t end = text_fit(text, cols);
     if (text[end] != '\0') {
         size_t blank = end;
-        while (blank > 0 && text[blank] != ' ') blank--;
-        if (blank > 0) end = blank;
+        while (blank > 0 && text[blank] != ' ')
+            blank--;
+        if (blank > 0)
+            end = blank;
+
         /* A character that is wider than a whole line gets a line anyway. */
-        if (end == 0) end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
+        if (end == 0)
+            end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
     }
+
     *rest = text + end + strspn(text + end, " ");
     return (int)end;
 }
 
 int draw_wrapped_rows(const char *text, int cols) {
     int rows = 0;
-    for (; *text != '\0'; rows++) draw_wrap(text, cols, &text);
+    for (; *text != '\0'; rows++)
+        draw_wrap(text, cols, &text);
     return rows > 0 ? rows : 1;
 }
 
@@ -112,5 +134,6 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
         draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.data : text);
     }
+
     return row;
 }

@@ -7,13 +7,18 @@
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
     *out = (struct layout){ .rows_needed = nodes + 3, .cols_needed = LAYOUT_COLS_MIN };
     out->too_small = rows < out->rows_needed || cols < out->cols_needed;
-    if (out->too_small) return;
+    if (out->too_small)
+        return;
+
     int top = 0, bottom = rows - 2;
-    if (rows >= nodes + 5) out->title = (struct rect){ top++, 0, 1, cols };
+    if (rows >= nodes + 5)
+        out->title = (struct rect){ top++, 0, 1, cols };
     out->status = (struct rect){ top++, 0, 1, cols };
     out->message = (struct rect){ rows - 2, 0, 1, cols };
     out->footer = (struct rect){ rows - 1, 0, 1, cols };
-    if (rows >= nodes + 11) out->timeline = (struct rect){ --bottom, 0, 1, cols };
+    if (rows >= nodes + 11)
+        out->timeline = (struct rect){ --bottom, 0, 1, cols };
+
     const int room = bottom - top - nodes;
     const int lesson = lesson_rows < room ? lesson_rows : room;
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };

@@ -46,11 +46,14 @@ struct sign look_of_event(const struct event *event) {
         [EVENT_COMMAND] = { STYLE_TITLE, "»", 0, NULL },
     };
     const enum event_kind kind = event->kind;
-    if (kind == EVENT_ROLE && event->role == ROLE_LEADER) return signs[EVENT_LEASE];
+    if (kind == EVENT_ROLE && event->role == ROLE_LEADER)
+        return signs[EVENT_LEASE];
     if (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE)
         return (struct sign){ STYLE_CANDIDATE, "◆", 6, NULL };
     if (kind == EVENT_VIOLATION || (kind == EVENT_EXPECT && !event->met))
         return (struct sign){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
-    if (kind == EVENT_WRITE && !event->accepted) return (struct sign){ STYLE_WARN, "!", 0, NULL };
+    if (kind == EVENT_WRITE && !event->accepted)
+        return (struct sign){ STYLE_WARN, "!", 0, NULL };
+
     return signs[kind].glyph != NULL ? signs[kind] : (struct sign){ STYLE_DIM, "·", 0, NULL };
 }

@@ -39,7 +39,8 @@ static const struct picture_stroke strokes[] = {
 
 const struct picture_stroke *picture_stroke(uint32_t rune) {
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
-        if (strokes[i].rune == rune) return &strokes[i];
+        if (strokes[i].rune == rune)
+            return &strokes[i];
     }
     return NULL;
 }
@@ -58,24 +59,32 @@ static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
     for (int i = 0; i < piece->count; i++) {
         const uint32_t rune = piece->cell[i].rune;
         const struct picture_stroke *stroke = picture_stroke(rune);
-        if (stroke == NULL || stroke->width != width) continue;
+        if (stroke == NULL || stroke->width != width)
+            continue;
+
         if (!any) {
             fprintf(out, "<path stroke=\"#%06x\"", piece->ink);
-            if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
-            if (width != 1) fprintf(out, " stroke-width=\"%d\"", width);
+            if (piece->attributes & THEME_DIM)
+                fputs(" opacity=\"0.6\"", out);
+            if (width != 1)
+                fprintf(out, " stroke-width=\"%d\"", width);
             fputs(" d=\"", out);
         }
+
         any = true;
         const int first = i, x = piece->x + i * CELL_WIDTH;
         if (rune == U'─' || rune == U'━') {
-            while (i + 1 < piece->count && piece->cell[i + 1].rune == rune) i++;
+            while (i + 1 < piece->count && piece->cell[i + 1].rune == rune)
+                i++;
             fprintf(out, "M%d %d.5h%d", x, piece->y + CELL_HEIGHT / 2,
                     (i + 1 - first) * CELL_WIDTH);
         } else {
             fprintf(out, "M%d %d%s", x, piece->y, stroke->path);
         }
     }
-    if (any) fputs("\"/>\n", out);
+
+    if (any)
+        fputs("\"/>\n", out);
 }
 
 static bool is_text(const struct cell *cell) {
@@ -86,25 +95,42 @@ static bool is_text(const struct cell *cell) {
 static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE *out) {
     const struct cell *cell = piece->cell;
     int from = 0, end = piece->count;
-    while (from < end && !is_text(&cell[from])) from++;
-    while (end > from && !is_text(&cell[end - 1])) end--;
-    if (from == end) return;
+    while (from < end && !is_text(&cell[from]))
+        from++;
+    while (end > from && !is_text(&cell[end - 1]))
+        end--;
+    if (from == end)
+        return;
+
     struct text text = text_local(CELLS_ROW_BYTES);
     for (int i = from; i < end; i++) {
         /* Browsers collapse several blanks, but not no-break spaces. */
-        if (!is_text(&cell[i])) text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
-        else if (cell[i].rune == '<') text_add(&text, "&lt;");
-        else if (cell[i].rune == '>') text_add(&text, "&gt;");
-        else if (cell[i].rune == '&') text_add(&text, "&amp;");
-        else cell_add_text(&cell[i], &text);
+        if (!is_text(&cell[i]))
+            text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
+        else if (cell[i].rune == '<')
+            text_add(&text, "&lt;");
+        else if (cell[i].rune == '>')
+            text_add(&text, "&gt;");
+        else if (cell[i].rune == '&')
+            text_add(&text, "&amp;");
+        else
+            cell_add_text(&cell[i], &text);
     }
+
     fprintf(out, "<text x=\"%d\" y=\"%d\"", piece->x + from * CELL_WIDTH, piece->y + BASELINE);
-    if (end - from > 1) fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
+    if (end - from > 1)
+        fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
+
     /* Spacing alone would tear apart the letters of a joined script. */
-    if (cell_is_foreign(&cell[from])) fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
-    if (piece->ink != default_ink) fprintf(out, " fill=\"#%06x\"", piece->ink);
-    if (piece->attributes & THEME_BOLD) fputs(" font-weight=\"bold\"", out);
-    if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
+    if (cell_is_foreign(&cell[from]))
+        fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
+    if (piece->ink != default_ink)
+        fprintf(out, " fill=\"#%06x\"", piece->ink);
+    if (piece->attributes & THEME_BOLD)
+        fputs(" font-weight=\"bold\"", out);
+    if (piece->attributes & THEME_DIM)
+        fputs(" opacity=\"0.6\"", out);
+
     fprintf(out, ">%s</text>\n", text.data);
 }
 
@@ -114,14 +140,20 @@ static int piece_length(const struct cell *cell, int most) {
     int count = 1;
     for (int blanks = 0; count < most; count++) {
         const struct cell *next = &cell[count];
-        if (next->rune == RUNE_RIGHT_HALF) continue;
-        if (cell_look(next) != cell_look(cell)) break;
+        if (next->rune == RUNE_RIGHT_HALF)
+            continue;
+        if (cell_look(next) != cell_look(cell))
+            break;
         if (next->rune != ' ' && (blanks >= 2 || cell_is_foreign(next) != cell_is_foreign(cell)))
             break;
+
         blanks = next->rune == ' ' ? blanks + 1 : 0;
     }
-    if (cell->reverse || cell->style == STYLE_STATUS) return count; /* they have a background */
-    while (count > 0 && cell[count - 1].rune == ' ') count--;
+
+    if (cell->reverse || cell->style == STYLE_STATUS)
+        return count; /* they have a background */
+    while (count > 0 && cell[count - 1].rune == ' ')
+        count--;
     return count;
 }
 
@@ -137,6 +169,7 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
         "<style>path{fill:none}</style>\n"
         "<rect width=\"100%%\" height=\"100%%\" rx=\"8\" fill=\"#%06x\"/>\n",
         width, height, width, height, theme_ink(theme, plain), theme_paper(theme, plain));
+
     for (int at = 0; at < cells->rows * cells->cols; at++) {
         const int row = at / cells->cols, col = at % cells->cols;
         const struct cell *cell = &cells->cell[row][col];
@@ -151,17 +184,21 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
             .ink = reverse ? paper : ink,
             .attributes = look.attributes,
         };
-        if (piece.count == 0) continue;
+        if (piece.count == 0)
+            continue;
+
         if (reverse || look.bg != THEME_DEFAULT) {
             fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
                     piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
         }
+
         write_strokes(&piece, 1, out);
         write_strokes(&piece, 3, out);
         write_strokes(&piece, CELL_WIDTH, out);
         write_text(&piece, theme_ink(theme, plain), out);
         at += piece.count - 1;
     }
+
     fputs("</svg>\n", out);
 }
 
@@ -182,10 +219,16 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
 
 bool picture_format(const char *path, enum picture_format *out) {
     const char *dot = strrchr(path, '.');
-    if (dot == NULL || dot == path || dot[-1] == '/') return false;
-    if (text_equal(dot, ".txt")) *out = PICTURE_TEXT;
-    else if (text_equal(dot, ".ans")) *out = PICTURE_ANSI;
-    else if (text_equal(dot, ".svg")) *out = PICTURE_SVG;
-    else return false;
+    if (dot == NULL || dot == path || dot[-1] == '/')
+        return false;
+    if (text_equal(dot, ".txt"))
+        *out = PICTURE_TEXT;
+    else if (text_equal(dot, ".ans"))
+        *out = PICTURE_ANSI;
+    else if (text_equal(dot, ".svg"))
+        *out = PICTURE_SVG;
+    else
+        return false;
+
     return true;
 }

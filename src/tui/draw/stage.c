@@ -51,15 +51,21 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shap
         .cols = clamp(cols * (wide ? 25 : 31) / 100 / 2 * 2, PANEL_COLS_MIN, PANEL_COLS_MAX),
     };
     out->tiers = wide ? out->side : 1 + out->side + out->bottom;
-    if (out->slim) out->cols = SLIM_PANEL_COLS;
-    if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN) return false;
+    if (out->slim)
+        out->cols = SLIM_PANEL_COLS;
+    if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN)
+        return false;
+
     out->rows = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : PANEL_ROWS_MAX;
     if (out->slim && rows >= out->tiers * PANEL_ROWS_MAX + (out->tiers - 1) * SLIM_TALL_GAP)
         out->rows = PANEL_ROWS_MAX;
+
     for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
         out->gap = (rows - out->tiers * out->rows) / (out->tiers - 1);
-        if (out->gap >= (out->slim ? SLIM_GAP_MIN : out->rows - 1)) return true;
+        if (out->gap >= (out->slim ? SLIM_GAP_MIN : out->rows - 1))
+            return true;
     }
+
     return false;
 }
 
@@ -70,7 +76,8 @@ static bool is_in(struct rect rect, int row, int col) {
 
 bool stage_is_panel(const struct stage *self, int row, int col) {
     for (int i = 0; i < self->nodes; i++) {
-        if (is_in(self->panel[i], row, col)) return true;
+        if (is_in(self->panel[i], row, col))
+            return true;
     }
     return false;
 }
@@ -82,13 +89,16 @@ static void place_path(struct rect ring, struct stage *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
     out->first[0] = 0;
+
     for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
         const bool corner = !is_in(ring, row + down[edge], col + right[edge]);
-        if (corner) edge = (edge + 1) % 4;
+        if (corner)
+            edge = (edge + 1) % 4;
         ENSURE(count < STAGE_PATH_MAX);
         if (!stage_is_panel(out, row, col))
             out->path[count++] = (struct stage_cell){ row, col, edge, corner };
-        else if (count > out->first[place]) out->first[++place] = count;
+        else if (count > out->first[place])
+            out->first[++place] = count;
     }
 }
 
@@ -109,8 +119,10 @@ static void place_block(struct rect middle, struct stage *out) {
     const int block = headline + (story > 0 ? 1 + story : 0);
     const int top = events ? 0 : (middle.rows - block) / 2;
     out->headline = centred(middle, top, headline, middle.cols);
-    if (story > 0) out->story = centred(middle, top + headline + 1, story, cols);
-    if (events) out->events = centred(middle, block + 1, middle.rows - block - 1, middle.cols);
+    if (story > 0)
+        out->story = centred(middle, top + headline + 1, story, cols);
+    if (events)
+        out->events = centred(middle, block + 1, middle.rows - block - 1, middle.cols);
 }
 
 /* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
@@ -132,21 +144,26 @@ static void place_in_gaps(const struct shape *shape, int cols, struct stage *out
 void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     struct shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+
     out->nodes = nodes;
     out->headline = out->story = out->events = (struct rect){ 0 };
     out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, cols, rows, true, &shape)) ||
                 shape_fits(nodes, cols, rows, false, &shape);
-    if (!out->fits) return;
+    if (!out->fits)
+        return;
+
     out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
 
     const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step;
     const int top = (rows - drop - shape.rows) / 2, centre = (cols - shape.cols) / 2;
     out->panel[0] = (struct rect){ top, centre, shape.rows, shape.cols };
+
     for (int i = 1; i <= shape.side; i++) {
         const int row = top + (shape.wide ? i - 1 : i) * step;
         out->panel[i] = (struct rect){ row, cols - shape.cols, shape.rows, shape.cols };
         out->panel[nodes - i] = (struct rect){ row, 0, shape.rows, shape.cols };
     }
+
     if (shape.bottom)
         out->panel[nodes / 2] = (struct rect){ top + drop, centre, shape.rows, shape.cols };
 
@@ -157,8 +174,10 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
     const struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
-    if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0) place_block(middle, out);
-    else place_in_gaps(&shape, cols, out);
+    if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)
+        place_block(middle, out);
+    else
+        place_in_gaps(&shape, cols, out);
 }
 
 /* ---- routes ---- */
@@ -166,17 +185,22 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 void stage_along(const struct stage *self, int from, int to, bool clockwise, unsigned cut_links,
                  struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
+
     out->count = out->links = 0;
     out->first_cut = out->last_cut = -1;
     for (int place = from; place != to; out->links++) {
         const int link = clockwise ? place : (place + self->nodes - 1) % self->nodes;
         const int first = self->first[link], last = self->first[link + 1] - 1;
+
         for (int i = 0; i <= last - first; i++) {
             const int at = clockwise ? first + i : last - i;
-            if (at == self->cut[link] && (cut_links >> link & 1) != 0) out->last_cut = out->count;
-            if (out->first_cut < 0) out->first_cut = out->last_cut;
+            if (at == self->cut[link] && (cut_links >> link & 1) != 0)
+                out->last_cut = out->count;
+            if (out->first_cut < 0)
+                out->first_cut = out->last_cut;
             out->cell[out->count++] = self->path[at];
         }
+
         place = clockwise ? (place + 1) % self->nodes : link;
     }
 }
@@ -197,6 +221,7 @@ static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_ro
     const int rows = b.row - a.row, cols = b.col - a.col;
     const int steps = abs(cols) > 2 * abs(rows) ? abs(cols) : 2 * abs(rows);
     const int whole = steps > 0 ? steps : 1, half = whole / 2;
+
     for (out->count = 0; out->count <= steps; out->count++) {
         out->cell[out->count] = (struct stage_cell){
             .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / whole,
@@ -212,6 +237,7 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     const struct rect bottom = self->panel[self->nodes / 2];
     const struct rect all = { top.row, 0, bottom.row + bottom.rows - top.row,
                               right.col + right.cols };
+
     /* Where most headlines and the first steps of most stories are. */
     const struct rect headline = { self->headline.row,
                                    self->headline.col + (self->headline.cols - 22) / 2,
@@ -219,30 +245,40 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     const struct rect story = { self->story.row, self->story.col, clamp(self->story.rows, 0, 5),
                                 23 };
     int cost = line->count;
+
     for (int i = 0; i < line->count; i++) {
         const int row = line->cell[i].row, col = line->cell[i].col;
-        if (!is_in(all, row, col) || stage_is_panel(self, row, col)) cost += HIDDEN;
-        else if (is_in(headline, row, col) || is_in(story, row, col)) cost += BEHIND_TEXT;
-        else if (col == self->inset || col == all.cols - 1 - self->inset) cost += ON_RING;
+        if (!is_in(all, row, col) || stage_is_panel(self, row, col))
+            cost += HIDDEN;
+        else if (is_in(headline, row, col) || is_in(story, row, col))
+            cost += BEHIND_TEXT;
+        else if (col == self->inset || col == all.cols - 1 - self->inset)
+            cost += ON_RING;
     }
+
     return cost;
 }
 
 void stage_across(const struct stage *self, int from, int to, struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
+
     const bool forward = from < to; /* both directions take the same line */
     struct stage_cell best[2] = { 0 };
     int least = INT32_MAX;
+
     for (int i = 0; i < ANCHORS * ANCHORS; i++) {
         const struct stage_cell a = anchor(self->panel[forward ? from : to], i / ANCHORS);
         const struct stage_cell b = anchor(self->panel[forward ? to : from], i % ANCHORS);
         trace_line(a, b, out);
         const int cost = cost_of(self, out);
-        if (cost >= least) continue;
+        if (cost >= least)
+            continue;
+
         least = cost;
         best[!forward] = a;
         best[forward] = b;
     }
+
     trace_line(best[0], best[1], out);
     out->links = 0;
     out->first_cut = out->last_cut = -1;

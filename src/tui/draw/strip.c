@@ -31,23 +31,31 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
     int width = 2 - gap; /* a blank at each end, no separator before the first item */
     for (struct strip_item *item = self->item; item < end; item++) {
         item->cols = text_columns(item->text);
-        if (item->cols > 0) width += gap + item->cols;
+        if (item->cols > 0)
+            width += gap + item->cols;
     }
+
     while (width > rect.cols) {
         struct strip_item *lightest = NULL;
         for (struct strip_item *item = self->item; item < end; item++) {
             if (item->cols > 0 && (lightest == NULL || item->weight <= lightest->weight))
                 lightest = item;
         }
-        if (lightest == NULL) break;
+
+        if (lightest == NULL)
+            break;
+
         width -= gap + lightest->cols;
         lightest->cols = 0;
     }
+
     /* A blank separator is not drawn: it would erase the background of a bar. */
     const bool separates = self->separator[strspn(self->separator, " ")] != '\0';
     int col = 1;
+
     for (struct strip_item *item = self->item; item < end; item++) {
-        if (item->cols == 0) continue;
+        if (item->cols == 0)
+            continue;
         if (separates && !item->right && col > 1)
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
         item->col = item->right ? col + rect.cols - width : col;
@@ -56,10 +64,13 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
 }
 
 void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, enum style style) {
-    for (int col = 0; col < rect.cols; col++) cells_put(cells, rect, 0, col, ' ', style);
+    for (int col = 0; col < rect.cols; col++)
+        cells_put(cells, rect, 0, col, ' ', style);
     strip_draw(self, cells, rect);
+
     for (const struct strip_item *item = self->item; item < self->item + self->count; item++) {
-        if (item->style != STYLE_WARN || item->cols == 0) continue;
+        if (item->style != STYLE_WARN || item->cols == 0)
+            continue;
         cells_put(cells, rect, 0, item->col - 1, ' ', STYLE_WARN);
         cells_put(cells, rect, 0, item->col + item->cols, ' ', STYLE_WARN);
         cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);

@@ -30,13 +30,16 @@ static bool is_light(enum theme theme) {
 
 struct theme_look theme_look(enum theme theme, enum depth depth, enum style style) {
     REQUIRE(depth < DEPTH_COUNT && style < STYLE_COUNT && theme < THEME_COUNT);
+
     const bool light = is_light(theme);
     if (depth == DEPTH_MONO || theme == THEME_MONO)
         return (struct theme_look){ NONE, NONE, looks[style].mono };
     if (depth == DEPTH_8)
         return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
+
     struct theme_look look = { looks[style].fine[theme], NONE, looks[style].many };
-    if (style == STYLE_STATUS) look.bg = light ? 254 : 236;
+    if (style == STYLE_STATUS)
+        look.bg = light ? 254 : 236;
     return look;
 }
 
@@ -44,18 +47,21 @@ struct theme_look theme_look(enum theme theme, enum depth depth, enum style styl
 static uint32_t rgb_of(int colour) {
     static const uint32_t level[6] = { 0, 95, 135, 175, 215, 255 };
     REQUIRE(colour >= 16 && colour < 256);
-    if (colour >= 232) return (uint32_t)(8 + 10 * (colour - 232)) * 0x010101u;
+    if (colour >= 232)
+        return (uint32_t)(8 + 10 * (colour - 232)) * 0x010101u;
     const int cube = colour - 16;
     return level[cube / 36] << 16 | level[cube / 6 % 6] << 8 | level[cube % 6];
 }
 
 uint32_t theme_ink(enum theme theme, struct theme_look look) {
-    if (look.fg != THEME_DEFAULT) return rgb_of(look.fg);
+    if (look.fg != THEME_DEFAULT)
+        return rgb_of(look.fg);
     return is_light(theme) ? 0x24292f : 0xd8dee9;
 }
 
 uint32_t theme_paper(enum theme theme, struct theme_look look) {
-    if (look.bg != THEME_DEFAULT) return rgb_of(look.bg);
+    if (look.bg != THEME_DEFAULT)
+        return rgb_of(look.bg);
     return is_light(theme) ? 0xffffff : 0x101418;
 }
 
@@ -70,11 +76,15 @@ char theme_ascii(uint32_t rune) {
         { U"─│╭╮╯╰┼╪┃═┏┓┗┛", "-|++++++#=####" }, /* lines */
         { U"←↑→↓▸◂·–…×»", "<^>v><.-~x>" },       /* arrows, punctuation */
     };
-    if (rune >= ' ' && rune <= '~') return (char)rune;
+    if (rune >= ' ' && rune <= '~')
+        return (char)rune;
+
     for (size_t row = 0; row < COUNT_OF(table); row++) {
         for (size_t i = 0; table[row].glyphs[i] != 0; i++) {
-            if (table[row].glyphs[i] == rune) return table[row].ascii[i];
+            if (table[row].glyphs[i] == rune)
+                return table[row].ascii[i];
         }
     }
+
     return '?';
 }

@@ -28,15 +28,19 @@ void key_kill_or_stall(struct dashboard *d) {
     if (!node->live)
         answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
                       d->key == 'k' ? " already" : "");
-    else if (d->key == 'k') act_on_node(d, COMMAND_KILL, d->selected);
-    else act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
+    else if (d->key == 'k')
+        act_on_node(d, COMMAND_KILL, d->selected);
+    else
+        act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
 }
 
 void key_revive(struct dashboard *d) {
-    if (!dashboard_selected(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
+    if (!dashboard_selected(d)->live)
+        act_on_node(d, COMMAND_REVIVE, d->selected);
     else if (dashboard_selected(d)->frozen)
         answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
-    else answer_refuse(d, "%s is not down", node_name(d->selected));
+    else
+        answer_refuse(d, "%s is not down", node_name(d->selected));
 }
 
 void key_end_leader(struct dashboard *d) {
@@ -50,15 +54,18 @@ void key_end_leader(struct dashboard *d) {
     else if (!kills && d->view->state->node[leader].frozen)
         answer_refuse(d, "%s leads, but is stalled: it can do nothing until s wakes it",
                       node_name(leader));
-    else act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
+    else
+        act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
 }
 
 void key_toggle_disk(struct dashboard *d) {
     struct statement disk = { .command = command_for(COMMAND_DISK, set_of(d->selected)) };
     struct statement_error error;
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
-    if (statement_suits(&disk, &d->view->header, &error)) act_on_ring(d, &disk.command, 1);
-    else answer_refuse(d, "%s", error.message);
+    if (statement_suits(&disk, &d->view->header, &error))
+        act_on_ring(d, &disk.command, 1);
+    else
+        answer_refuse(d, "%s", error.message);
 }
 
 void key_isolate(struct dashboard *d) {
@@ -69,33 +76,43 @@ void key_isolate(struct dashboard *d) {
         act_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
     }
+
     for (uint8_t other = 0; other < d->view->nodes; other++) {
-        if (other == d->selected) continue;
+        if (other == d->selected)
+            continue;
         heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
     }
+
     act_on_ring(d, heal, count);
 }
 
 void key_heal(struct dashboard *d) {
     const struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
-    if (cuts_any(&d->view->state->cuts)) act_on_ring(d, &command, 1);
-    else if (set_is_empty(d->view->state->hung_disks)) answer_refuse(d, "no link is cut");
-    else answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
+    if (cuts_any(&d->view->state->cuts))
+        act_on_ring(d, &command, 1);
+    else if (set_is_empty(d->view->state->hung_disks))
+        answer_refuse(d, "no link is cut");
+    else
+        answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
 }
 
 void key_undo(struct dashboard *d) {
     static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
-    if (!dashboard_may_act(d)) return;
+    if (!dashboard_may_act(d))
+        return;
+
     const int count =
         command_log_repair(d->branch->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         answer_refuse(d, "nothing to undo: no fault is in force");
         return;
     }
+
     const struct command undone = d->branch->command_log->row[fault].command;
     const bool branches = d->playhead->past; /* then the answer is about the new branch */
-    if (!act_on_ring(d, repairs, count) || branches) return;
+    if (!act_on_ring(d, repairs, count) || branches)
+        return;
 
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;
@@ -106,5 +123,6 @@ void key_undo(struct dashboard *d) {
     if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
-    if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
+    if (leader != NODE_NONE)
+        text_addf(&answer, "; %s still leads", node_name(leader));
 }

@@ -17,20 +17,28 @@ void key_page(struct dashboard *d) {
     const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
     const int code = d->key == CODE_F1 ? '?' : d->key;
-    while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code) at++;
-    if (*at == page_full(d)) d->page_name = HOME_PAGE_NAME;
-    else if (*at == page_on_top(d)) page_close(d);
-    else if ((*at)->open == NULL || (*at)->open(d)) page_open(d, *at);
+    while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code)
+        at++;
+    if (*at == page_full(d))
+        d->page_name = HOME_PAGE_NAME;
+    else if (*at == page_on_top(d))
+        page_close(d);
+    else if ((*at)->open == NULL || (*at)->open(d))
+        page_open(d, *at);
 }
 
 void key_close(struct dashboard *d) {
-    if (d->on_top_count > 0) page_close(d);
-    else d->page_name = HOME_PAGE_NAME;
+    if (d->on_top_count > 0)
+        page_close(d);
+    else
+        d->page_name = HOME_PAGE_NAME;
 }
 
 void key_quit(struct dashboard *d) {
-    if (IN_BROWSER) answer_refuse(d, "close the tab to quit; :restart starts over");
-    else d->over = true;
+    if (IN_BROWSER)
+        answer_refuse(d, "close the tab to quit; :restart starts over");
+    else
+        d->over = true;
 }
 
 void key_redraw(struct dashboard *d) {

@@ -11,9 +11,12 @@
 
 void key_playlist(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
-    if (d->key == ']') playlist_begin_at(d, place.at + 1);
-    else if (d->key == CODE_HOME) playlist_begin_at(d, 0);
-    else playlist_begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
+    if (d->key == ']')
+        playlist_begin_at(d, place.at + 1);
+    else if (d->key == CODE_HOME)
+        playlist_begin_at(d, 0);
+    else
+        playlist_begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
 }
 
 void key_act_again(struct dashboard *d) {
@@ -22,11 +25,15 @@ void key_act_again(struct dashboard *d) {
     const struct scenario *scenario = d->session->scenario;
     struct player_page page;
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
-    if (player_page(player, d->present_us, &page)) under_way = page.line_count > 0 && page.step > 1;
+    if (player_page(player, d->present_us, &page))
+        under_way = page.line_count > 0 && page.step > 1;
 
-    if (place.count > 0 && under_way) playlist_begin_at(d, place.at);
-    else if (place.count > 0 || !dashboard_shows_lesson(d)) key_playlist(d);
-    else next_again(d, NULL);
+    if (place.count > 0 && under_way)
+        playlist_begin_at(d, place.at);
+    else if (place.count > 0 || !dashboard_shows_lesson(d))
+        key_playlist(d);
+    else
+        next_again(d, NULL);
 }
 
 void key_read_on(struct dashboard *d) {
@@ -34,6 +41,7 @@ void key_read_on(struct dashboard *d) {
         playlist_begin_at(d, playlist_place(d).at + 1);
         return;
     }
+
     answer_refuse(d, dashboard_shows_lesson(d) ? "the lesson continues once this step is done"
                                                : "nothing waits for Enter");
     d->answer_echo = true; /* it may not be true for long */

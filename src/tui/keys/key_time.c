@@ -21,13 +21,19 @@ void key_speed(struct dashboard *d) {
                                        SPEED_MAX_PERMILLE };
     const uint32_t now = speed_now(d);
     uint32_t slower = 0, faster = 0;
+
     for (size_t i = 0; i < COUNT_OF(speeds); i++) {
-        if (speeds[i] < now) slower = speeds[i];
-        if (speeds[i] > now && faster == 0) faster = speeds[i];
+        if (speeds[i] < now)
+            slower = speeds[i];
+        if (speeds[i] > now && faster == 0)
+            faster = speeds[i];
     }
+
     const uint32_t next = d->key == '+' ? faster : slower;
-    if (d->key == '=') speed_set(d, 0);
-    else if (next != 0) speed_set(d, next);
+    if (d->key == '=')
+        speed_set(d, 0);
+    else if (next != 0)
+        speed_set(d, next);
     else
         answer_refuse(d,
                       d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
@@ -37,18 +43,24 @@ void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
-    if (playhead_jump(d->playhead, to, forward, d->present_us)) dashboard_update_view(d);
-    else if (!forward) answer_none_earlier(d, text_temp("no earlier %s", what));
-    else if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
-    else if (d->live) answer_refuse(d, "no later %s yet; n returns to now", what);
-    else answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
+    if (playhead_jump(d->playhead, to, forward, d->present_us))
+        dashboard_update_view(d);
+    else if (!forward)
+        answer_none_earlier(d, text_temp("no earlier %s", what));
+    else if (!d->playhead->past)
+        answer_refuse(d, "this is the present; , goes back in time");
+    else if (d->live)
+        answer_refuse(d, "no later %s yet; n returns to now", what);
+    else
+        answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
 }
 
 void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
     if (head->past) {
         head->playing = !head->playing;
-        if (head->playing && head->recorded && head->t_us >= head->last_us) playhead_to(head, 0);
+        if (head->playing && head->recorded && head->t_us >= head->last_us)
+            playhead_to(head, 0);
         d->played_us = d->real_us;
         dashboard_update_view(d);
     } else if (d->lesson.holds) {
@@ -68,7 +80,9 @@ void key_step(struct dashboard *d) {
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
-        if (d->branch->paused) engine_run_for(&d->session->engine, speed_step_us(d));
-        else answer_refuse(d, "the clock runs: Space stops it, then . steps");
+        if (d->branch->paused)
+            engine_run_for(&d->session->engine, speed_step_us(d));
+        else
+            answer_refuse(d, "the clock runs: Space stops it, then . steps");
     }
 }

@@ -39,15 +39,20 @@ static void add_do(const struct dashboard *d, struct text *out) {
     actions_add_now(d, &lines);
     const size_t timed = lines.length;
     actions_add_world(d, &lines);
-    if (page_full(d)->write_link != NULL) page_full(d)->write_link(d, &lines);
+    if (page_full(d)->write_link != NULL)
+        page_full(d)->write_link(d, &lines);
     if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
         d->on_top[0]->write_link(d, &lines);
 
     /* The time of the present alone is left to --at. */
-    if (lines.length == timed && !d->playhead->past) lines.length = d->actions.text.length;
-    if (lines.length > 0 && bytes[lines.length - 1] == ' ') lines.length--;
+    if (lines.length == timed && !d->playhead->past)
+        lines.length = d->actions.text.length;
+    if (lines.length > 0 && bytes[lines.length - 1] == ' ')
+        lines.length--;
+
     bytes[lines.length] = '\0';
-    if (lines.length > 0) add_option(out, "do", bytes);
+    if (lines.length > 0)
+        add_option(out, "do", bytes);
 }
 
 const char *link_write(const struct dashboard *d, struct text *out) {
@@ -56,32 +61,44 @@ const char *link_write(const struct dashboard *d, struct text *out) {
         return "no link: this is a recording; ringleader replay --at shows a moment of it";
     if (subject_info[d->session->header.subject].runs_in_real_time)
         return "no link: a real system never does the same twice";
-    if (source != NULL && text_equal(source, "-")) return "no link: the scenario came from stdin";
+    if (source != NULL && text_equal(source, "-"))
+        return "no link: the scenario came from stdin";
 
     struct settings settings = d->next->options.settings;
     settings.seed = d->session->header.seed;
     settings.given |= 1u << SETTING_SEED;
     settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
-    if (source != NULL) text_add_shell_word(out, source);
+    if (source != NULL)
+        text_add_shell_word(out, source);
+
     /* The mark comes early, so that it survives when a link is cut off. */
     add_option(out, "mark", link_mark(d).data);
     settings_print_options(&settings, out);
-    if (source == NULL && written != NULL) add_option(out, "scenario", written);
-    if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
+    if (source == NULL && written != NULL)
+        add_option(out, "scenario", written);
+    if (d->actions.world[0] != '\0')
+        add_option(out, "beside", d->actions.world);
 
-    if (!dashboard_is_home(d) || d->actions.looked) add_option(out, "view", d->page_name);
-    if (d->selected != 0) add_option(out, "node", node_name(d->selected));
+    if (!dashboard_is_home(d) || d->actions.looked)
+        add_option(out, "view", d->page_name);
+    if (d->selected != 0)
+        add_option(out, "node", node_name(d->selected));
     if (d->branch->speed_permille != 0)
         text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).data);
-    if (d->projector) text_add(out, " --projector");
-    if (d->readonly) text_add(out, " --readonly");
+    if (d->projector)
+        text_add(out, " --projector");
+    if (d->readonly)
+        text_add(out, " --readonly");
 
     add_do(d, out);
-    if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).data);
+    if (!d->playhead->past)
+        add_option(out, "at", actions_time(d->present_us).data);
     settings_print_program(&settings, out);
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");
-    if (!d->actions.text.cut && !out->cut) return NULL;
+    if (!d->actions.text.cut && !out->cut)
+        return NULL;
+
     return "no link: too much was done; :save keeps it as a file";
 }
 
@@ -89,7 +106,8 @@ static char link_line[LINK_BYTES], link_kept[LINK_BYTES];
 
 bool link_to_page(const struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
-    if (!IN_BROWSER || link_write(d, &text) != NULL) return false;
+    if (!IN_BROWSER || link_write(d, &text) != NULL)
+        return false;
     display_link(link_line);
     return true;
 }
@@ -110,7 +128,8 @@ void link_show(struct dashboard *d) {
 }
 
 void link_print(FILE *out) {
-    if (link_kept[0] == '\0') return;
+    if (link_kept[0] == '\0')
+        return;
     fputs("ringleader tui ", out);
     print_lines(out, link_kept);
     fputs("\n", out);

@@ -24,6 +24,7 @@ static bool lesson_takes(struct dashboard *d, int *code) {
     struct text line = text_local(32);
     if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
+
     text_addf(&line, "press %s", code_name(*code));
     *code = CODE_NONE;
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
@@ -33,6 +34,7 @@ static bool lesson_takes(struct dashboard *d, int *code) {
         actions_note_look(d);
         d->actions.looked = true;
     }
+
     actions_note(d, line.data);
     return true;
 }
@@ -40,8 +42,10 @@ static bool lesson_takes(struct dashboard *d, int *code) {
 /* Offers a key to the lesson as lesson_takes() does, but Enter first returns to the lesson. */
 static bool lesson_key(struct dashboard *d, int *code) {
     struct text ignored = text_local(ANSWER_BYTES);
-    if (d->on_top_count > 0) return false;
-    if (*code != CODE_ENTER || !lesson_off_track(d, &ignored)) return lesson_takes(d, code);
+    if (d->on_top_count > 0)
+        return false;
+    if (*code != CODE_ENTER || !lesson_off_track(d, &ignored))
+        return lesson_takes(d, code);
 
     lesson_return(d);
     *code = CODE_NONE;
@@ -49,35 +53,47 @@ static bool lesson_key(struct dashboard *d, int *code) {
 }
 
 static void lesson_keyed(struct dashboard *d) {
-    if (d->lesson.keyed) lesson_adopt_look(d);
+    if (d->lesson.keyed)
+        lesson_adopt_look(d);
     intake_events(d); /* the next key must find the scenario a step further */
     d->lesson.keyed = false;
 }
 
 static void call(struct dashboard *d, const struct key *key, int code) {
     d->key = code;
-    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d))) key->press(d);
+    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d)))
+        key->press(d);
 }
 
 void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
-    if (code == CODE_ENTER && d->on_top_count == 0 && playlist_enter(d)) return;
+    if (code == CODE_ENTER && d->on_top_count == 0 && playlist_enter(d))
+        return;
+
     const bool taken = lesson_key(d, &code);
-    if (taken) key = keymap_find(d, code);
+    if (taken)
+        key = keymap_find(d, code);
+
     /* A scenario is untrusted: it must not turn Enter into a key that writes a file. */
     const bool writes = key != NULL && (key->flags & KEY_WRITES) != 0;
-    if (!writes || code == pressed) call(d, key, code);
-    if (taken) lesson_keyed(d);
+    if (!writes || code == pressed)
+        call(d, key, code);
+    if (taken)
+        lesson_keyed(d);
 }
 
 bool press_again(struct dashboard *d, int code) {
     page_home(d);
-    if (!lesson_takes(d, &code)) return false;
+    if (!lesson_takes(d, &code))
+        return false;
+
     const struct key *key = keymap_find(d, code);
     bool replays = key != NULL && (key->flags & (KEY_ACTS | KEY_REPLAYS)) != 0;
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++)
         replays |= key == &(*page)->key && (*page)->kind == PAGE_FULL;
-    if (replays) call(d, key, code);
+    if (replays)
+        call(d, key, code);
+
     lesson_keyed(d);
     page_home(d);
     return true;
@@ -88,7 +104,8 @@ bool press_enter_on_detour(struct dashboard *d) {
 }
 
 void press_continue(struct dashboard *d) {
-    if (d->lesson.keyed) return; /* the lesson asked for this very key */
+    if (d->lesson.keyed)
+        return; /* the lesson asked for this very key */
     page_home(d);
     press_key(d, &(struct key){ .press = key_read_on }, CODE_ENTER);
 }

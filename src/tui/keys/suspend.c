@@ -8,17 +8,22 @@
 
 void suspend_process(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
-    if (pauses) speed_set_paused(d, true);
+    if (pauses)
+        speed_set_paused(d, true);
     display_suspend();
-    if (pauses) speed_set_paused(d, false);
+    if (pauses)
+        speed_set_paused(d, false);
 
     const int signal = display_take_signals().ending;
     dashboard_end_by_signal(d, signal);
-    if (signal == 0) display_resume(); /* else the terminal is no longer ours */
+    if (signal == 0)
+        display_resume(); /* else the terminal is no longer ours */
     d->changed = true;
 }
 
 void suspend_by_key(struct dashboard *d) {
-    if (display_has_terminal()) suspend_process(d);
-    else answer_refuse(d, "--no-terminal: there is none to give back");
+    if (display_has_terminal())
+        suspend_process(d);
+    else
+        answer_refuse(d, "--no-terminal: there is none to give back");
 }

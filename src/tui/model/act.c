@@ -18,13 +18,17 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
         struct text line = text_local(ACTION_BYTES);
         command_print(&commands[i], &line);
-        if (i == 0) actions_note(d, line.data);
-        else actions_add(&d->actions.text, line.data);
+        if (i == 0)
+            actions_note(d, line.data);
+        else
+            actions_add(&d->actions.text, line.data);
     }
+
     if (reading ? !lesson_before_act(d, commands, count) : forks && !branches_fork(d, commands)) {
         actions_truncate(d, noted);
         return false;
     }
+
     engine_submit(&d->session->engine, commands, count);
 
     struct text command = text_local(ANSWER_BYTES);
@@ -36,6 +40,7 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
         answer_with(d, "%s", command.data);
         d->answer_echo = true;
     }
+
     intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
     return true;
 }

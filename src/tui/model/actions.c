@@ -18,16 +18,20 @@ struct short_text actions_time(int64_t t_us) {
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
 static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t count) {
     const size_t all = history_until(&d->playhead->history, t_us);
-    if (count >= all) return actions_time(t_us);
+    if (count >= all)
+        return actions_time(t_us);
     return short_format("%s -%zu", actions_time(t_us).data, all - count);
 }
 
 /* A blank at the end of *out means that it ends with a time, to which the line belongs. */
 void actions_add(struct text *out, const char *line) {
     const int last = out->length > 0 ? out->data[out->length - 1] : ' ';
-    if (last != ' ') text_add(out, last == '\\' ? " ; " : "; ");
+    if (last != ' ')
+        text_add(out, last == '\\' ? " ; " : "; ");
+
     for (; *line != '\0'; line++) {
-        if (*line == ';') text_add_char(out, '\\');
+        if (*line == ';')
+            text_add_char(out, '\\');
         text_add_char(out, *line);
     }
 }
@@ -43,8 +47,10 @@ static void add_settings(struct text *out, const struct settings *over) {
     const size_t begin = out->length;
     for (unsigned i = 0; i <= SETTING_COUNT; i++) { /* a program comes last: it takes the rest */
         const enum setting setting = i < SETTING_COUNT ? (enum setting)i : SETTING_PROGRAM;
-        if (i == SETTING_PROGRAM || !settings_have(over, setting)) continue;
-        if (out->length > begin) text_add(out, ", ");
+        if (i == SETTING_PROGRAM || !settings_have(over, setting))
+            continue;
+        if (out->length > begin)
+            text_add(out, ", ");
         setting_print(over, setting, out);
     }
 }
@@ -52,7 +58,8 @@ static void add_settings(struct text *out, const struct settings *over) {
 void actions_add_world(const struct dashboard *d, struct text *out) {
     const struct scenario *scenario = d->branches.branch[0].session->scenario;
     struct text world = text_local(BESIDE_BYTES);
-    if (d->second != NULL) add_settings(&world, &d->second->over);
+    if (d->second != NULL)
+        add_settings(&world, &d->second->over);
     const bool closed = scenario != NULL && scenario->beside_line > 0 && world.length == 0;
     if (closed || d->actions.looked || !text_equal(world.data, d->actions.world))
         actions_add(out, text_temp("beside %s", world.length > 0 ? world.data : "off"));
@@ -63,11 +70,13 @@ void actions_add_world(const struct dashboard *d, struct text *out) {
 void actions_begin(struct dashboard *d) {
     struct text world = text_in(d->actions.world, sizeof d->actions.world);
     d->actions.text = text_in(d->actions.bytes, sizeof d->actions.bytes);
-    if (d->second != NULL) add_settings(&world, &d->second->over);
+    if (d->second != NULL)
+        add_settings(&world, &d->second->over);
 }
 
 void actions_note(struct dashboard *d, const char *line) {
-    if (d->lesson.detour.branches == 0) d->actions.before_detour = d->actions.text.length;
+    if (d->lesson.detour.branches == 0)
+        d->actions.before_detour = d->actions.text.length;
     actions_add_now(d, &d->actions.text);
     actions_add(&d->actions.text, line);
 }
@@ -79,12 +88,17 @@ void actions_note_look(struct dashboard *d) {
     const size_t timed = text->length;
     if (!dashboard_is_home(d) || d->actions.looked)
         actions_add(text, text_temp("view %s", d->page_name));
-    if (d->second == NULL) add_settings(&chosen, &d->next->second); /* which `W` would open */
-    if (chosen.length > 0) actions_add(text, text_temp("beside %s", chosen.data));
+    if (d->second == NULL)
+        add_settings(&chosen, &d->next->second); /* which `W` would open */
+    if (chosen.length > 0)
+        actions_add(text, text_temp("beside %s", chosen.data));
+
     d->actions.looked |= text->length > timed;
     actions_add_world(d, text);
-    if (text->length > timed) d->actions.looked = true;
-    else actions_truncate(d, before);
+    if (text->length > timed)
+        d->actions.looked = true;
+    else
+        actions_truncate(d, before);
 }
 
 void actions_truncate(struct dashboard *d, size_t length) {
@@ -103,13 +117,18 @@ bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *
                          size_t *count) {
     const struct history *history = &d->playhead->history;
     int64_t less = 0;
-    if (!reader_duration(in, t_us)) return reader_fail(in);
-    if (*t_us > d->present_us) return reader_fail_with(in, "that time has not come yet");
-    if (*t_us < history_from_us(history)) return reader_fail_with(in, "that time is forgotten");
+    if (!reader_duration(in, t_us))
+        return reader_fail(in);
+    if (*t_us > d->present_us)
+        return reader_fail_with(in, "that time has not come yet");
+    if (*t_us < history_from_us(history))
+        return reader_fail_with(in, "that time is forgotten");
+
     *count = history_until(history, *t_us);
     const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
     if (reader_starts(in, "-") && !reader_int(in, "a number of events", -most, 0, &less))
         return reader_fail_with(in, "fewer events happened at that time");
+
     *count -= (size_t)-less;
     return reader_end(in);
 }
@@ -117,7 +136,8 @@ bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *
 bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number) {
     int64_t t_us;
     size_t count = 0;
-    if (!actions_read_moment(d, in, &t_us, &count)) return false;
+    if (!actions_read_moment(d, in, &t_us, &count))
+        return false;
     *number = count - 1;
     return true;
 }

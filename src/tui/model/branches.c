@@ -19,7 +19,10 @@
 
 void branches_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);
-    if (to == d->branches.at) return;
+
+    if (to == d->branches.at)
+        return;
+
     engine_pause(&d->session->engine, true);
 
     d->branches.at = to;
@@ -47,7 +50,8 @@ void branches_drop(struct dashboard *d, int count) {
         playhead_close(&branch->playhead);
         free(branch->command_log);
         free(branch->played.scenario);
-        if (d->branches.count == 0) break; /* that session is the caller's */
+        if (d->branches.count == 0)
+            break; /* that session is the caller's */
         session_close(branch->session);
         free(branch->session);
     }
@@ -59,10 +63,13 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     const int to = d->branches.count;
     if (dashboard_why_no_branch(d) != NULL)
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
-    if (to == BRANCHES_MAX) return answer_refuse(d, "no more than %d branches", to);
+    if (to == BRANCHES_MAX)
+        return answer_refuse(d, "no more than %d branches", to);
 
     struct session *session = calloc(1, sizeof *session);
-    if (session == NULL) return answer_refuse(d, "no branch: out of memory");
+    if (session == NULL)
+        return answer_refuse(d, "no branch: out of memory");
+
     struct branch *branch = &d->branches.branch[d->branches.count++];
     *branch = (struct branch){ .session = session,
                                .parent = d->branches.at,
@@ -71,6 +78,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
                                .command_log = calloc(1, sizeof *branch->command_log),
                                .paused = from->past ? !from->playing : d->branch->paused,
                                .speed_permille = d->branch->speed_permille };
+
     const bool forked = session_fork(session, d->session, &from->history, count, d->now_us);
     if (!forked || branch->command_log == NULL ||
         !playhead_open(&branch->playhead, &session->header, false)) {
@@ -85,13 +93,15 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
         playhead_add(&branch->playhead, history_get(&from->history, i, &event));
         command_log_event(branch->command_log, &event, history_newest(&branch->playhead.history));
     }
+
     playhead_follow(&branch->playhead, session);
     branches_show(d, to);
     return true;
 }
 
 void branches_choose(struct dashboard *d, int to) {
-    if (to == d->branches.at) return;
+    if (to == d->branches.at)
+        return;
     actions_note(d, text_temp("branch %d", to + 1));
     branches_show(d, to);
 }

@@ -27,31 +27,39 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
     if (text_equal(words, "off")) {
         self->active = false;
     } else if (*words != '\0') {
-        if (!condition_parse(words, d->view->nodes, &condition, error)) return false;
+        if (!condition_parse(words, d->view->nodes, &condition, error))
+            return false;
         self->condition = condition;
         arm(self, d->view->state, d->now_us);
     }
+
     struct text answer = answer_begin(d, false);
     text_add(&answer, self->active ? "the clock stops when: " : "no breakpoint is set");
-    if (self->active) condition_print(&self->condition, &answer);
+    if (self->active)
+        condition_print(&self->condition, &answer);
     if (self->active && self->already_us != TIME_NEVER)
         text_add(&answer, " (already true; stops the next time it becomes true)");
+
     return true;
 }
 
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
-    if (!self->active) return false;
+    if (!self->active)
+        return false;
     if (now_us < self->checked_us) { /* the user went back */
         arm(self, state, now_us);
         return false;
     }
+
     int64_t at_us = time_max(state->now_us, self->checked_us);
     for (; self->active && at_us <= now_us;
          at_us = condition_again_us(&self->watch, state, at_us)) {
         self->true_us = condition_look(&self->watch, &self->condition, state, at_us);
-        if (self->true_us == TIME_NEVER) self->already_us = TIME_NEVER;
+        if (self->true_us == TIME_NEVER)
+            self->already_us = TIME_NEVER;
         self->active = self->true_us == self->already_us;
     }
+
     self->checked_us = now_us;
     return !self->active;
 }
@@ -68,10 +76,12 @@ bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     if (d->playhead->past ||
         !breakpoint_is_hit(&d->breakpoint, dashboard_present(d)->state, now_us))
         return false;
+
     struct text answer = breakpoint_answer_hit(d);
     speed_set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
     if (late_us >= US_PER_MS)
         text_addf(&answer, "; the clock is %s further", short_time(late_us).data);
+
     return true;
 }

@@ -34,7 +34,8 @@
 static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind kind,
                     const char *text) {
     self->cut |= self->count == RECORDED_MAX;
-    if (self->cut) return;
+    if (self->cut)
+        return;
     struct recorded *row = &self->row[self->count++];
     *row = (struct recorded){ t_us, .kind = kind };
     text_copy(row->text, sizeof row->text, text);
@@ -49,6 +50,7 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
                                                                 : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
         us += timers_join_us(timers) + elect->nodes * timers_hold_off_us(timers);
+
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
 
@@ -63,14 +65,18 @@ static void add_outcome(struct command_log *self, const struct state *state,
 static void add_story(struct command_log *self, const struct story *story,
                       const struct state *state) {
     int first = story->count;
-    while (first > 0 && story->step[first - 1].first >= self->events) first--;
+    while (first > 0 && story->step[first - 1].first >= self->events)
+        first--;
+
     for (int i = first; i < story->count; i++) {
         const struct story_step *step = &story->step[i];
         if (step->kind == STORY_LEAD)
             add_outcome(self, state, text_temp("leader %s", node_name(step->node)));
-        if (step->kind == STORY_REFUSED) add_outcome(self, state, "write refused");
+        if (step->kind == STORY_REFUSED)
+            add_outcome(self, state, "write refused");
         if (step->kind == STORY_LAPSE && state_leader(state, step->t_us) == NODE_NONE)
             add_outcome(self, state, "no leader");
+
         /* Without a quorum it may only have outlasted another leader. */
         if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
             add_row(self, state->now_us, RECORDED_OUTCOME,
@@ -96,7 +102,8 @@ void command_log_event(struct command_log *self, const struct event *event,
     if (event->kind == EVENT_COMMAND) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
         self->commanded_us = event->t_us;
-        if (!self->cut) self->row[self->count - 1].command = event->command;
+        if (!self->cut)
+            self->row[self->count - 1].command = event->command;
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
@@ -111,8 +118,10 @@ void command_log_event(struct command_log *self, const struct event *event,
 /* Of a fault of messages, clocks or disks; 0 for other rows and for repairs like `loss 0%`. */
 static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
-    if (row->kind != RECORDED_COMMAND) return 0;
-    if (command->kind != COMMAND_DISK) return command_amount(command);
+    if (row->kind != RECORDED_COMMAND)
+        return 0;
+    if (command->kind != COMMAND_DISK)
+        return command_amount(command);
     return command->fails || command->hangs ? 1 : command->delay_us;
 }
 
@@ -121,12 +130,14 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
     const struct command *was = &self->row[fault].command;
     for (const struct recorded *row = &self->row[fault + 1]; row < &self->row[end]; row++) {
         const struct command *is = &row->command;
-        if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0) continue;
+        if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
+            continue;
         if (command_affects_links(was->kind)
                 ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
             return true;
     }
+
     return false;
 }
 
@@ -135,8 +146,10 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
     struct cuts cuts;
     cuts_init(&cuts, nodes);
     for (int i = 0; i < end; i++) {
-        if (self->row[i].kind == RECORDED_COMMAND) cuts_command(&cuts, &self->row[i].command);
+        if (self->row[i].kind == RECORDED_COMMAND)
+            cuts_command(&cuts, &self->row[i].command);
     }
+
     return cuts;
 }
 
@@ -146,7 +159,9 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
     int count = 0;
     out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
-    if (!cuts_any(&before)) return cuts_any(now);
+    if (!cuts_any(&before))
+        return cuts_any(now);
+
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
             if ((!cuts_reach(now, x, y) && cuts_reach(&before, x, y)) ||
@@ -154,6 +169,7 @@ static int heal(const struct command_log *self, int fault, const struct state *s
                 out[count++] = (struct command){ .kind = COMMAND_HEAL, .from = x, .to = y };
         }
     }
+
     return count;
 }
 
@@ -161,20 +177,25 @@ static int heal(const struct command_log *self, int fault, const struct state *s
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
-    if (command_info[was->kind].cuts) return heal(self, fault, state, out);
+    if (command_info[was->kind].cuts)
+        return heal(self, fault, state, out);
 
     if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
         const bool stall = was->kind == COMMAND_STALL;
         *out = command_for(stall ? COMMAND_WAKE : COMMAND_REVIVE, SET_EMPTY);
+
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             const struct state_node *node = &state->node[i];
             if (set_has(was->who, i) && (stall ? node->live && node->frozen : !node->live))
                 out->who = set_with(out->who, i);
         }
+
         return !set_is_empty(out->who);
     }
 
-    if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end)) return 0;
+    if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end))
+        return 0;
+
     *out = *was;
     out->delay_us = 0;
     out->ppm = 0;
@@ -186,12 +207,17 @@ static int repair(const struct command_log *self, int fault, int end, const stru
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
     int end = self->count;
-    while (end > 0 && self->row[end - 1].t_us > now_us) end--;
+    while (end > 0 && self->row[end - 1].t_us > now_us)
+        end--;
+
     for (*fault = end - 1; *fault >= 0; --*fault) {
-        if (self->row[*fault].kind != RECORDED_COMMAND) continue;
+        if (self->row[*fault].kind != RECORDED_COMMAND)
+            continue;
         const int count = repair(self, *fault, end, state, out);
-        if (count > 0) return count;
+        if (count > 0)
+            return count;
     }
+
     return 0;
 }
 
@@ -205,12 +231,14 @@ static const char *doubt(const struct command_log *self, const struct trace_head
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_broken(timers) != INEQUALITY_COUNT)
         return NOT_PROMISED;
+
     for (int i = 0; i < end; i++) {
         const int64_t amount = strength(&self->row[i]);
         const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
         if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
             return NOT_PROMISED;
     }
+
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
 }
 
@@ -218,7 +246,8 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
                           FILE *out) {
     const struct recorded *row = &self->row[i];
     int next = i + 1;
-    while (next < self->count && self->row[next].kind != RECORDED_COMMAND) next++;
+    while (next < self->count && self->row[next].kind != RECORDED_COMMAND)
+        next++;
     if (text_starts(row->text, "expect stable") && next < self->count &&
         self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
         return; /* the next command came too soon */
@@ -235,10 +264,12 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
 static const char *comment(const struct recorded *row) {
     struct statement statement;
     struct statement_error error;
-    if (row->kind != RECORDED_MET) return row->kind == RECORDED_FAILED ? "# not met: " : "";
+    if (row->kind != RECORDED_MET)
+        return row->kind == RECORDED_FAILED ? "# not met: " : "";
     if (!statement_parse(row->text, strlen(row->text), NODES_MAX, &statement, &error) ||
         statement.kind != STATEMENT_EXPECT)
         return "# no expectation: ";
+
     return statement.condition.lasting ? "# met: " : "";
 }
 
@@ -248,10 +279,13 @@ static void write_end(const struct command_log *self, const struct state *state,
     const enum quorum_policy policy = header->elect.policy;
     const struct node_set awake = state_awake(state);
     struct node_set group = SET_EMPTY;
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct node_set mutual = set_and(cuts_mutual(&state->cuts, i), awake);
-        if (set_has(awake, i) && set_count(mutual) > set_count(group)) group = mutual;
+        if (set_has(awake, i) && set_count(mutual) > set_count(group))
+            group = mutual;
     }
+
     const bool quorum =
         !set_is_empty(group) && quorum_holds(policy, state->elect.nodes, state_live(state), group);
     const char *among =
@@ -275,7 +309,9 @@ void command_log_write(const struct command_log *self, const struct state *state
     settings_print(&settings, &lines);
     ENSURE(!lines.cut);
     print(out, "# Recorded in the dashboard of %s", header->program);
-    if (header->scenario[0] != '\0') print(out, ", which played %s", header->scenario);
+    if (header->scenario[0] != '\0')
+        print(out, ", which played %s", header->scenario);
+
     print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
           subject_info[header->subject].runs_command ? " -- " : "", header->programs.command);
     print_lines(out, lines.data);
@@ -287,15 +323,22 @@ void command_log_write(const struct command_log *self, const struct state *state
             write_outcome(self, i, header, out);
             continue;
         }
+
         /* A scenario's time starts when a real system is ready.  Only the simulator is exact. */
         int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
-        if (header->engine != ENGINE_SIM) t_us -= t_us % US_PER_MS;
+        if (header->engine != ENGINE_SIM)
+            t_us -= t_us % US_PER_MS;
         struct text text = text_local(500);
-        if (row->kind == RECORDED_COMMAND) command_print(&row->command, &text);
-        else text_add(&text, row->text);
+        if (row->kind == RECORDED_COMMAND)
+            command_print(&row->command, &text);
+        else
+            text_add(&text, row->text);
+
         ENSURE(!text.cut);
         print(out, "%s%s %s\n", comment(row), short_duration(t_us).data, text.data);
     }
-    if (self->cut) print(out, "# more was done; only %d lines are kept\n", self->count);
+
+    if (self->cut)
+        print(out, "# more was done; only %d lines are kept\n", self->count);
     write_end(self, state, header, out);
 }

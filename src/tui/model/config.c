@@ -19,13 +19,19 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     const char *word = "";
     uint32_t ppm = 0;
     *permille = 0;
-    if (reader_word(in, "auto")) return;
+    if (reader_word(in, "auto"))
+        return;
+
     size_t length = reader_any(in, &word);
-    if (length > 0 && word[length - 1] == 'x') length--;
+    if (length > 0 && word[length - 1] == 'x')
+        length--;
+
     /* Parsed as a percentage, a factor of 1 is 10,000 ppm. */
     if (memchr(word, '%', length) == NULL && text_parse_percent(word, length, &ppm))
         *permille = ppm / 10;
-    if (*permille >= SPEED_MIN_PERMILLE && *permille <= SPEED_MAX_PERMILLE) return;
+    if (*permille >= SPEED_MIN_PERMILLE && *permille <= SPEED_MAX_PERMILLE)
+        return;
+
     *in = before;
     reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
@@ -37,17 +43,21 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     reader_init(&in, line, length, NODES_MAX);
     if (reader_word(&in, "theme")) {
         const int theme = reader_choice(&in, theme_names, THEME_COUNT);
-        if (theme < 0) reader_fail(&in);
-        else choices.theme = (enum theme)theme;
+        if (theme < 0)
+            reader_fail(&in);
+        else
+            choices.theme = (enum theme)theme;
     } else if (reader_word(&in, "speed")) {
         read_speed(&in, &choices.speed_permille);
     } else if (reader_more(&in)) {
         reader_fail(&in);
     }
+
     if (in.failed || !reader_end(&in)) {
         *error = in.error;
         return false;
     }
+
     *out = choices;
     return true;
 }
@@ -58,7 +68,9 @@ void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     struct choices choices = { .theme = THEME_DARK };
     small_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
     const char *unreadable = small_file_read(&file), *at = file.bytes;
-    if (unreadable != NULL) text_addf(&message, "cannot read %s: %s", file.path, unreadable);
+    if (unreadable != NULL)
+        text_addf(&message, "cannot read %s: %s", file.path, unreadable);
+
     for (size_t number = 1, length; at < file.end; number++) {
         struct statement_error error;
         const char *text = text_next_line(&at, file.end, &length);
@@ -70,6 +82,7 @@ void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
         options->has_theme = true;
         options->theme = choices.theme;
     }
+
     if (!options->has_speed) {
         options->has_speed = true;
         options->speed_permille = choices.speed_permille;

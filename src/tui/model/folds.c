@@ -14,17 +14,22 @@ void folds_reach(struct folds *self, int64_t t_us, bool marked) {
             self->capacity = 2 * self->capacity + 16;
         }
     }
+
     if (opens && self->count < self->capacity) {
         const int64_t from_us = self->mark_us + FOLD_MARGIN_US;
         self->fold[self->count] = (struct fold){ from_us, from_us, folds_shown_us(self, from_us) };
         self->count++;
         self->open = true;
     }
+
     if (self->open) {
         struct fold *last = &self->fold[self->count - 1];
         last->to_us = time_max(last->to_us, t_us - FOLD_MARGIN_US);
     }
-    if (!marked) return;
+
+    if (!marked)
+        return;
+
     self->open = false;
     self->mark_us = t_us;
 }
@@ -33,9 +38,12 @@ const struct fold *folds_before(const struct folds *self, int64_t us, bool shown
     size_t low = 0, high = self->count;
     while (low < high) {
         const size_t half = low + (high - low) / 2;
-        if ((shown ? self->fold[half].shown_us : self->fold[half].from_us) <= us) low = half + 1;
-        else high = half;
+        if ((shown ? self->fold[half].shown_us : self->fold[half].from_us) <= us)
+            low = half + 1;
+        else
+            high = half;
     }
+
     return low > 0 ? &self->fold[low - 1] : NULL;
 }
 
@@ -46,16 +54,21 @@ static int64_t scale_of(const struct fold *fold) {
 
 int64_t folds_shown_us(const struct folds *self, int64_t t_us) {
     const struct fold *fold = folds_before(self, t_us, false);
-    if (fold == NULL) return t_us;
-    if (t_us >= fold->to_us) return fold->shown_us + FOLD_SHOWN_US + (t_us - fold->to_us);
+    if (fold == NULL)
+        return t_us;
+    if (t_us >= fold->to_us)
+        return fold->shown_us + FOLD_SHOWN_US + (t_us - fold->to_us);
     return fold->shown_us + (t_us - fold->from_us) / scale_of(fold);
 }
 
 int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
     const struct fold *fold = folds_before(self, shown_us, true);
-    if (fold == NULL) return shown_us;
+    if (fold == NULL)
+        return shown_us;
+
     const int64_t into_us = shown_us - fold->shown_us;
-    if (into_us >= FOLD_SHOWN_US) return time_plus(fold->to_us, into_us - FOLD_SHOWN_US);
+    if (into_us >= FOLD_SHOWN_US)
+        return time_plus(fold->to_us, into_us - FOLD_SHOWN_US);
     return time_min(fold->from_us + into_us * scale_of(fold), fold->to_us);
 }
 

@@ -26,18 +26,25 @@ static bool take_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
     const enum engine_answer answer = session_next(d->session, false, &event);
-    if (d->playhead->t_us != shown_us) answer_if_forgotten(d, shown_us);
+    if (d->playhead->t_us != shown_us)
+        answer_if_forgotten(d, shown_us);
+
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
         command_log_event(d->branch->command_log, &event, dashboard_present(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
-            if (!event.met) answer_refuse(d, "not met: %s", event.statement);
-            else if (event.scenario_line == 0) answer_with(d, "met: %s", event.statement);
+            if (!event.met)
+                answer_refuse(d, "not met: %s", event.statement);
+            else if (event.scenario_line == 0)
+                answer_with(d, "met: %s", event.statement);
         }
+
         return !breakpoint_check(d, event.t_us);
     }
-    if (answer == ENGINE_TIME || answer == ENGINE_IDLE) return answer == ENGINE_TIME;
+
+    if (answer == ENGINE_TIME || answer == ENGINE_IDLE)
+        return answer == ENGINE_TIME;
 
     if (!d->reading) {
         d->over = d->session->err != ERR_NONE;
@@ -46,35 +53,45 @@ static bool take_event(struct dashboard *d) {
     } else if (d->session->info.text[0] != '\0') { /* a recording is shown up to its mistake */
         answer_refuse(d, "%s", d->session->info.text);
     }
+
     d->reading = false;
     return false;
 }
 
 void intake_events(struct dashboard *d) {
     d->taken_us = d->real_us;
-    if (session_follows(d->session)) reread_logs(d);
-    if (d->seek.active) engine_jump(&d->session->engine, d->seek.to_us);
-    for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++) continue;
+    if (session_follows(d->session))
+        reread_logs(d);
+    if (d->seek.active)
+        engine_jump(&d->session->engine, d->seek.to_us);
+    for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++)
+        continue;
 
     /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
     const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
         d->changed |= d->branch->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
                       view_any_travels(dashboard_present(d), d->present_us);
+
     d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);
 
     lesson_follow(d);
-    if (!d->ended && !d->playhead->recorded) speed_update(d);
+    if (!d->ended && !d->playhead->recorded)
+        speed_update(d);
     dashboard_update_view(d);
-    if (!d->ended) breakpoint_check(d, d->present_us);
+    if (!d->ended)
+        breakpoint_check(d, d->present_us);
 }
 
 bool intake_second_world(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
     const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;
     struct err_info why;
-    if (second == NULL) return true;
-    if (second_follow(second, &d->playhead->history, to_us, &why)) return second->caught_up;
+    if (second == NULL)
+        return true;
+    if (second_follow(second, &d->playhead->history, to_us, &why))
+        return second->caught_up;
+
     lesson_lose_world(d);
     worlds_close(d);
     answer_refuse(d, "no second world: %s", why.text);

@@ -27,27 +27,37 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     struct lesson *lesson = &d->lesson;
     struct branch *from = d->branch;
     const int home = d->branches.at, count = d->branches.count;
-    if (!branches_fork(d, did)) return false;
+    if (!branches_fork(d, did))
+        return false;
+
     if (lesson->detour.branches == 0) {
         lesson->detour.home = home;
         lesson->detour.branches = count;
         lesson->detour.first = *did;
         lesson->detour.keyed = lesson->keyed;
     }
+
     d->branch->played = from->played;
     from->played.scenario = NULL;
     session_detour(d->session, from->session);
-    if (lesson->holds) speed_set_paused(d, false);
+    if (lesson->holds)
+        speed_set_paused(d, false);
+
     lesson->holds = false;
     return true;
 }
 
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
     const struct player *player = &d->session->player;
-    if (d->playhead->past) return begin_detour(d, commands);
+    if (d->playhead->past)
+        return begin_detour(d, commands);
+
     bool allowed = true;
-    for (int i = 0; i < count; i++) allowed &= player_allows(player, &commands[i]);
-    if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands)) return true;
+    for (int i = 0; i < count; i++)
+        allowed &= player_allows(player, &commands[i]);
+    if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands))
+        return true;
+
     answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
     d->lesson.differs = true;
     return true;
@@ -59,7 +69,8 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
 static void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
     struct text label = text_in(lesson->look.label, sizeof lesson->look.label);
     lesson->look.two_worlds = second != NULL;
-    if (second == NULL) return;
+    if (second == NULL)
+        return;
     lesson->look.second = second->over;
     second_label(second, true, &label);
 }
@@ -67,14 +78,18 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
 /* Never of real systems: a second cluster could not be opened again. */
 static bool has_other_worlds(const struct dashboard *d) {
     struct text label = text_local(EVENT_TEXT_BYTES);
-    if (subject_info[d->session->header.subject].runs_in_real_time) return false;
-    if (d->second != NULL) second_label(d->second, true, &label);
+    if (subject_info[d->session->header.subject].runs_in_real_time)
+        return false;
+    if (d->second != NULL)
+        second_label(d->second, true, &label);
+
     return (d->second != NULL) != d->lesson.look.two_worlds ||
            !text_equal(label.data, d->lesson.look.label);
 }
 
 void lesson_lose_world(struct dashboard *d) {
-    if (!has_other_worlds(d)) adopt_worlds(&d->lesson, NULL);
+    if (!has_other_worlds(d))
+        adopt_worlds(&d->lesson, NULL);
 }
 
 /* Does the page wait for something that cannot happen while the clock is paused? */
@@ -86,7 +101,8 @@ static bool is_blocked(const struct dashboard *d, const struct player_page *page
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
-    if (!dashboard_lesson_page(d, &page)) return false;
+    if (!dashboard_lesson_page(d, &page))
+        return false;
     if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
         text_add(out, "not solved yet; go on, or Enter for the ring as it was");
     } else if (d->session->player.detour) {
@@ -99,18 +115,23 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     } else if (is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
+
     return out->data[0] != '\0';
 }
 
 /* Shows the screen that the lesson expects. */
 static void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    if (d->playhead->past && !lesson->look.past) past_leave(d);
+    if (d->playhead->past && !lesson->look.past)
+        past_leave(d);
     d->page_name = lesson->look.page_name;
     d->story_cursor.picked = false;
-    if (!has_other_worlds(d)) return;
-    if (!lesson->look.two_worlds) worlds_close(d);
-    else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);
+    if (!has_other_worlds(d))
+        return;
+    if (!lesson->look.two_worlds)
+        worlds_close(d);
+    else if (!worlds_open(d, &lesson->look.second))
+        adopt_worlds(lesson, d->second);
 }
 
 void lesson_return(struct dashboard *d) {
@@ -119,15 +140,19 @@ void lesson_return(struct dashboard *d) {
         struct lesson *lesson = &d->lesson;
         d->branches.branch[lesson->detour.home].played = d->branch->played;
         d->branch->played.scenario = NULL;
-        if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
-        else actions_truncate(d, d->actions.before_detour);
+        if (lesson->detour.keyed)
+            actions_note(d, "return"); /* the page has had its key */
+        else
+            actions_truncate(d, d->actions.before_detour);
+
         branches_show(d, lesson->detour.home);
         branches_drop(d, lesson->detour.branches);
         lesson->detour.branches = 0;
     }
 
     restore_look(d);
-    if (dashboard_lesson_page(d, &page) && is_blocked(d, &page)) speed_set_paused(d, false);
+    if (dashboard_lesson_page(d, &page) && is_blocked(d, &page))
+        speed_set_paused(d, false);
     d->lesson.asked = SET_EMPTY;
     d->lesson.keyed = false;
 }
@@ -156,12 +181,15 @@ static void select_asked(struct dashboard *d) {
     struct node_set left = SET_EMPTY;
     const struct node_set who =
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
+
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         asked[0].who = set_of(node);
         if (set_has(who, node) && !state_reflects(dashboard_present(d)->state, &asked[0]))
             left = set_with(left, node);
     }
-    if (!set_is_empty(left) && !set_equal(left, d->lesson.asked)) d->selected = set_first(left);
+
+    if (!set_is_empty(left) && !set_equal(left, d->lesson.asked))
+        d->selected = set_first(left);
     d->lesson.asked = left;
 }
 
@@ -169,7 +197,8 @@ void lesson_follow(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     const struct player *player = &d->session->player;
     struct player_page page;
-    if (player->detour) return;
+    if (player->detour)
+        return;
     if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
         for (int i = 0; i < d->branches.at; i++) {
             if (i == lesson->detour.home || i >= lesson->detour.branches)
@@ -177,6 +206,7 @@ void lesson_follow(struct dashboard *d) {
         }
         lesson->detour.branches = 0;
     }
+
     if (!dashboard_lesson_page(d, &page)) {
         hold_clock(d, false);
         lesson->page = NULL;
@@ -195,8 +225,11 @@ void lesson_follow(struct dashboard *d) {
             lesson->look.past = false;
             restore_look(d);
         }
-        if (d->branch->paused && !lesson->look.paused && !lesson->holds) speed_set_paused(d, false);
+
+        if (d->branch->paused && !lesson->look.paused && !lesson->holds)
+            speed_set_paused(d, false);
     }
+
     lesson->page = &player->line[player->page];
     hold_clock(
         d, player->this_page.pauses &&

@@ -20,20 +20,26 @@ const char *library_name(int i) {
 }
 
 bool library_check_name(struct dashboard *d, const char *name) {
-    if (*name != '\0' && !text_equal(name, "-")) return true; /* stdin is the keyboard */
+    if (*name != '\0' && !text_equal(name, "-"))
+        return true; /* stdin is the keyboard */
     return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
 }
 
 bool library_play(struct dashboard *d, const char *name) {
     struct diagnostics wrong;
-    if (!dashboard_may_act(d)) return false;
+    if (!dashboard_may_act(d))
+        return false;
+
     playhead_now(d->playhead);
-    if (!library_check_name(d, name)) return false;
+    if (!library_check_name(d, name))
+        return false;
+
     struct scenario *scenario = setup_load(name, &wrong);
     if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
         free(scenario);
         return answer_refuse(d, "%s", wrong.first.text);
     }
+
     actions_note_look(d);
     actions_note(d, text_temp("play %s", name));
     free(d->branch->played.scenario);
@@ -50,6 +56,7 @@ void library_stop(struct dashboard *d) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;
     }
+
     actions_note(d, "stop");
     session_play(d->session, NULL, NULL);
     lesson_follow(d); /* ends a detour and releases the clock before the next key */

@@ -41,22 +41,28 @@ static struct settings with_visible_hops(const struct settings *given,
                                          const struct scenario *scenario) {
     struct settings all, out = *given;
     settings_init(&all);
-    if (scenario != NULL) all = scenario->header;
+    if (scenario != NULL)
+        all = scenario->header;
     settings_override(&all, given);
-    if (settings_have(&all, SETTING_HOP) || settings_run_program(&all)) return out;
+    if (settings_have(&all, SETTING_HOP) || settings_run_program(&all))
+        return out;
 
     for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
         struct timers timers = all.timers;
         timers.hop_us = hop_us;
         if (!settings_have(&all, SETTING_HEARTBEAT))
             timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
+
         const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
-        if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT) continue;
+        if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT)
+            continue;
+
         out.given |= 1u << SETTING_HOP | 1u << SETTING_HEARTBEAT;
         out.timers.hop_us = hop_us;
         out.timers.heartbeat_us = timers.heartbeat_us;
         break;
     }
+
     return out;
 }
 
@@ -75,13 +81,16 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
     settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
+
     if (has_own_nodes || scenario_suits(scenario, &run, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
+
     if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_run_program(own) ||
         settings_run_program(settings))
         return;
+
     settings->quorum = QUORUM_MAJORITY;
     settings->given |= 1u << SETTING_QUORUM;
 }
@@ -89,7 +98,8 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
 /* ---- preparing a run -------------------------------------------------------------------- */
 
 const char *next_source(const struct next_run *self) {
-    if (self->typed[0] != '\0') return self->typed;
+    if (self->typed[0] != '\0')
+        return self->typed;
     return self->given->source_count > 0 ? self->given->sources[self->act] : NULL;
 }
 
@@ -99,17 +109,24 @@ static bool prepare(struct next_run *self) {
     const char *source = next_source(self), *written = self->given->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
-    if (builtin != NULL && self->from_library) scenario = setup_load_builtin(source, wrong);
-    else if (source != NULL) scenario = setup_load(source, wrong);
-    else if (written != NULL) scenario = setup_load_written(written, wrong);
+    if (builtin != NULL && self->from_library)
+        scenario = setup_load_builtin(source, wrong);
+    else if (source != NULL)
+        scenario = setup_load(source, wrong);
+    else if (written != NULL)
+        scenario = setup_load_written(written, wrong);
+
     self->scenario = scenario;
-    if (source == NULL && written != NULL) source = WRITTEN_SOURCE;
-    if (source != NULL && scenario == NULL) return false;
+    if (source == NULL && written != NULL)
+        source = WRITTEN_SOURCE;
+    if (source != NULL && scenario == NULL)
+        return false;
 
     if (scenario != NULL && self->from_library && !self->again)
         fit_to_library(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
-    if (!setup_header(&settings, scenario, source, &self->header, wrong)) return false;
+    if (!setup_header(&settings, scenario, source, &self->header, wrong))
+        return false;
 
     /* Only the simulator comes to the same moment again. */
     if (self->number == 1 && tui_options_name_moment(self->given)) {
@@ -120,6 +137,7 @@ static bool prepare(struct next_run *self) {
                             "--do and --at need the simulator: not --engine threads, and no real "
                             "system");
     }
+
     if (IN_BROWSER && self->header.engine != ENGINE_SIM)
         diagnostics_add(wrong, EXIT_USAGE, 0, 0,
                         "the browser version has no threads; " PAGE_ADVICE);
@@ -134,6 +152,7 @@ static bool prepare(struct next_run *self) {
             diagnostics_add(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
                             why.text);
     }
+
     return wrong->exit == EXIT_HOLDS;
 }
 
@@ -182,13 +201,16 @@ static int check_acts(struct next_run *self) {
         act.act = i;
         if (text_equal(next_source(&act), "-"))
             return setup_refuse("an act cannot come from stdin: it could not be read again");
+
         if (!prepare(&act)) {
             code = exit_code_worse(code, diagnostics_print(&act.wrong));
             if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
                 setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
         }
+
         free(act.scenario);
     }
+
     return code;
 }
 
@@ -198,19 +220,25 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
     if (!choose_act(self, 0, &error))
         return setup_refuse("--beside `%.100s`: %s", given->beside, error.message);
-    if (given->recorded) return EXIT_HOLDS;
+    if (given->recorded)
+        return EXIT_HOLDS;
     if (given->source_count > 0 && given->scenario_text != NULL)
         return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
                             given->sources[0]);
+
     const int code = given->source_count > 1 ? check_acts(self) : EXIT_HOLDS;
-    if (code != EXIT_HOLDS) return code;
+    if (code != EXIT_HOLDS)
+        return code;
 
     if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD)) {
         const int lesson = progress_next_lesson();
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
-    if (!prepare(self)) return diagnostics_print(&self->wrong);
+
+    if (!prepare(self))
+        return diagnostics_print(&self->wrong);
+
     return setup_fail(open_log_folder(self, &info), &info);
 }
 
@@ -219,10 +247,12 @@ int next_first(struct next_run *self, const struct tui_options *given) {
 /* Writes the name of an output with the run's number into `path`, and returns that: NAME-2.  NULL
  * stays NULL. */
 static const char *number_output(const struct next_run *self, const char *name, struct text path) {
-    if (name == NULL) return NULL;
+    if (name == NULL)
+        return NULL;
 
     size_t length = strlen(name);
-    while (length > 1 && name[length - 1] == '/') length--;
+    while (length > 1 && name[length - 1] == '/')
+        length--;
     text_add_n(&path, name, length);
     text_addf(&path, "-%d", self->number);
     return path.data;
@@ -247,7 +277,10 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
                                  OUTPUT_TRACE, &why);
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
-    if (good) return next->begins = d->over = true;
+
+    if (good)
+        return next->begins = d->over = true;
+
     free(next->scenario);
     *next = *before;
     return answer_refuse(d, "%s", why.text);
@@ -260,7 +293,8 @@ static bool may_begin(struct dashboard *d) {
 }
 
 bool next_open(struct dashboard *d, const char *name) {
-    if (!may_begin(d) || !library_check_name(d, name)) return false;
+    if (!may_begin(d) || !library_check_name(d, name))
+        return false;
     const struct next_run before = *d->next;
     choose_from_library(d->next, name);
     return begin(d, &before);
@@ -276,7 +310,8 @@ bool next_act(struct dashboard *d, int act) {
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
     const bool plays = d->branch->played.scenario != NULL && dashboard_scenario_step(d, NULL);
-    if (!may_begin(d)) return false;
+    if (!may_begin(d))
+        return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
         return answer_refuse(d, "the scenario came from stdin: it cannot be read again");
 
@@ -288,15 +323,21 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS;
-    if (over != NULL) settings_override(settings, over);
+    if (over != NULL)
+        settings_override(settings, over);
+
     if (other_nodes) {
         next->chosen.programs = settings->programs;
         next->chosen.given &= ~SETTINGS_OF_NODES;
         next->chosen.given |= settings->given & SETTINGS_OF_NODES;
     }
+
     next->again = true;
     next->two_worlds = d->second != NULL;
-    if (next->two_worlds) next->second = d->second->over;
-    if (plays) choose_name(next, d->branch->played.name);
+    if (next->two_worlds)
+        next->second = d->second->over;
+    if (plays)
+        choose_name(next, d->branch->played.name);
+
     return begin(d, &before);
 }

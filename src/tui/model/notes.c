@@ -27,7 +27,8 @@ struct pages {
 };
 
 static int page_from(const struct scenario *scenario, int line) {
-    while (line < scenario->count && scenario->line[line].statement.kind != STATEMENT_SAY) line++;
+    while (line < scenario->count && scenario->line[line].statement.kind != STATEMENT_SAY)
+        line++;
     return line;
 }
 
@@ -35,7 +36,9 @@ static struct pages find_pages(const struct dashboard *d) {
     const struct player *player = &d->session->player;
     const struct scenario *it = dashboard_scenario(d);
     struct pages at = { .scenario = it };
-    if (it == NULL) return at;
+    if (it == NULL)
+        return at;
+
     at.first = page_from(it, 0);
     at.next = at.current = player->page_lines > 0 ? player->page : at.first;
     if (at.current < it->count)
@@ -56,7 +59,8 @@ int notes_open(const struct tui_options *options) {
     const char *path = options->notes;
     struct err_info info;
     struct stat ours, its;
-    if (path == NULL) return EXIT_HOLDS;
+    if (path == NULL)
+        return EXIT_HOLDS;
     if (output_check(tui_options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
 
@@ -68,21 +72,29 @@ int notes_open(const struct tui_options *options) {
         const char *reason = errno == ENXIO ? "nobody reads it" : strerror(errno);
         return setup_fail(output_refuse(path, ERR_WRITE, reason, &info), &info);
     }
+
     if (isatty(notes_fd) && fstat(notes_fd, &its) == 0 && fstat(STDOUT_FILENO, &ours) == 0)
         visible =
             ours.st_rdev == its.st_rdev || (tcgetpgrp(notes_fd) >= 0 && isatty(STDOUT_FILENO));
-    if (!visible) return EXIT_HOLDS;
+    if (!visible)
+        return EXIT_HOLDS;
+
     return setup_refuse("--notes: the audience sees this terminal; name a file, or what `tty` says "
                         "in another terminal");
 }
 
 void notes_write(struct dashboard *d, const char *place, const struct player_page *shown) {
-    if (notes_fd < 0) return;
+    if (notes_fd < 0)
+        return;
 
     const struct pages at = find_pages(d);
-    if (at.scenario == NULL) return;
+    if (at.scenario == NULL)
+        return;
+
     const struct scenario_line *line = at.scenario->line;
-    if (d->noted == &line[at.current] || (d->noted != NULL && shown == NULL)) return;
+    if (d->noted == &line[at.current] || (d->noted != NULL && shown == NULL))
+        return;
+
     d->noted = &line[at.current];
 
     struct text text = text_local(NOTES_BYTES);
@@ -91,13 +103,16 @@ void notes_write(struct dashboard *d, const char *place, const struct player_pag
     text_addf(&text, "%s%s", *place != '\0' ? ", " : "", at.scenario->header.name);
     if (shown != NULL && at.current < at.scenario->count)
         text_addf(&text, ", page %d of %d", shown->step, shown->steps);
+
     text_add(&text, "\n");
     notes_describe(d, &text);
     if (at.next < at.scenario->count)
         text_addf(&text, "   next: %s\n", line[at.next].statement.text);
     text_add(&text, "\n");
 
-    if (write(notes_fd, text.data, text.length) >= 0 || errno == EAGAIN) return;
+    if (write(notes_fd, text.data, text.length) >= 0 || errno == EAGAIN)
+        return;
+
     answer_refuse(d, "the notes cannot be written any more: %s", strerror(errno));
     close(notes_fd);
     notes_fd = -1;

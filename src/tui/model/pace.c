@@ -21,10 +21,13 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
     const struct timers *timers = &state->elect.timers;
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set reached = state_component(state, node);
-    if (!set_is_empty(set_and(leaders, reached))) return false;
+    if (!set_is_empty(set_and(leaders, reached)))
+        return false;
+
     /* A node that joins the active list may complete the quorum. */
     if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
         return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
+
     const int64_t since_us = time_max(begin_us, state->disturbed_us);
     return set_is_empty(leaders) && now_us <= time_plus(since_us, 2 * timers->hop_timeout_us) &&
            begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
@@ -38,11 +41,15 @@ static bool is_election(const struct state *state, int64_t now_us) {
             is_worth_showing(state, i, state->node[i].tried_us, now_us))
             return true;
     }
+
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
-        if (flight->due_us <= now_us || flight->origin >= state->elect.nodes) continue;
+        if (flight->due_us <= now_us || flight->origin >= state->elect.nodes)
+            continue;
+
         const struct state_node *origin = &state->node[flight->origin];
-        if (flight->message == MESSAGE_RELEASE) return true;
+        if (flight->message == MESSAGE_RELEASE)
+            return true;
         if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
             return true;
@@ -50,6 +57,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
             flight->left_us < origin->changed_us)
             return true;
     }
+
     return false;
 }
 
@@ -59,11 +67,16 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
-        if (!node->live || node->stalled || node->role != ROLE_FOLLOWER) continue;
+        if (!node->live || node->stalled || node->role != ROLE_FOLLOWER)
+            continue;
+
         const int64_t due_us = time_max(state_next_pre_vote_us(state, i), node->changed_us);
-        if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us) continue;
-        if (is_worth_showing(state, i, due_us, due_us)) next_us = due_us;
+        if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us)
+            continue;
+        if (is_worth_showing(state, i, due_us, due_us))
+            next_us = due_us;
     }
+
     return next_us;
 }
 
@@ -82,13 +95,16 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
 
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
-        if (flight->due_us <= now_us || flight->from >= state->elect.nodes) continue;
+        if (flight->due_us <= now_us || flight->from >= state->elect.nodes)
+            continue;
+
         const struct state_node *from = &state->node[flight->from], *to = &state->node[flight->to];
         if (from->role == ROLE_LEADER
                 ? flight->sent_us <= from->changed_us
                 : waiting && (from->role == ROLE_CANDIDATE || to->role == ROLE_CANDIDATE))
             return slow;
     }
+
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
 }
 
@@ -98,20 +114,26 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
     if (!subject_info[state->subject].has_known_rules)
         slow = speed_of_programs(state, now_us, slow);
+
     struct pace pace = { slow, TIME_NEVER, slow };
+
     /* Before the first event, all nodes are about to start an election. */
     if (!subject_info[state->subject].has_known_rules || state->events == 0 ||
         is_election(state, now_us))
         return pace;
 
     const int64_t next_us = next_candidacy_us(state, now_us);
-    if (next_us != TIME_NEVER) pace.change_us = next_us - hop_us;
-    if (pace.change_us <= now_us) return pace;
+    if (next_us != TIME_NEVER)
+        pace.change_us = next_us - hop_us;
+    if (pace.change_us <= now_us)
+        return pace;
 
     bool idle = hurries && next_us != TIME_NEVER &&
                 pace.change_us - state->now_us >= PACE_WAIT_US &&
                 set_is_empty(state_leaders(state, now_us));
-    for (int i = 0; i < state->flight_count; i++) idle &= state->flight[i].due_us <= now_us;
+    for (int i = 0; i < state->flight_count; i++)
+        idle &= state->flight[i].due_us <= now_us;
+
     pace.permille = idle ? HURRIED : NORMAL;
     return pace;
 }

@@ -21,7 +21,10 @@ void past_go_to_event(struct dashboard *d, int64_t t_us, size_t count) {
 }
 
 void past_leave(struct dashboard *d) {
-    if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
-    else if (playhead_now(d->playhead)) dashboard_update_view(d);
-    else past_go_to(d, d->playhead->last_us);
+    if (!d->playhead->past)
+        answer_refuse(d, "this is the present; , goes back in time");
+    else if (playhead_now(d->playhead))
+        dashboard_update_view(d);
+    else
+        past_go_to(d, d->playhead->last_us);
 }

@@ -18,7 +18,9 @@ enum { PLAY_TURN_MAX_US = 250000 };
 static void folds_skip(struct dashboard *d) {
     struct playhead *head = d->playhead;
     const struct fold *fold = folds_before(&head->folds, head->t_us, false);
-    if (fold == NULL || head->t_us >= fold->to_us) return;
+    if (fold == NULL || head->t_us >= fold->to_us)
+        return;
+
     answer_with(d, "%s skipped, in which no leader changed",
                 words_duration(fold->to_us - head->t_us).data);
     playhead_to(head, fold->to_us);
@@ -27,7 +29,9 @@ static void folds_skip(struct dashboard *d) {
 static void advance_playhead(struct dashboard *d, int64_t us) {
     struct playhead *head = d->playhead;
     const int64_t to_us = head->t_us + us;
-    if (to_us >= head->last_us && playhead_now(head)) return;
+    if (to_us >= head->last_us && playhead_now(head))
+        return;
+
     head->playing = to_us < head->last_us || d->reading;
     playhead_to(head, to_us);
     folds_skip(d);
@@ -43,12 +47,15 @@ void playback_advance(struct dashboard *d) {
         int64_t turn_us = real_us;
         if (d->breakpoint.active || d->past_speed_permille == 0)
             turn_us = time_min(real_us, time_max(fine_us, US_PER_MS) * 1000 / permille);
+
         real_us -= turn_us;
 
         advance_playhead(d, turn_us * permille / 1000);
         d->changed = true;
         dashboard_update_view(d);
-        if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us)) continue;
+        if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us))
+            continue;
+
         past_go_to(d, d->breakpoint.true_us);
         breakpoint_answer_hit(d);
     }

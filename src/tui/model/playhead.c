@@ -27,8 +27,11 @@ static enum mark logs_mark_of(const struct event *event) {
         [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
     };
     enum mark kind = 0;
-    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
-    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
+    if (logged_weight(event) < WEIGHT_MARK)
+        return MARK_COUNT;
+
+    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event)))
+        kind++;
     return kind;
 }
 
@@ -36,24 +39,33 @@ static enum mark logs_mark_of(const struct event *event) {
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
     switch (event->kind) {
-    case EVENT_LOG: return logs_mark_of(event);
-    case EVENT_VIOLATION: return MARK_VIOLATION;
-    case EVENT_EXPECT: return event->met ? MARK_COUNT : MARK_VIOLATION;
-    case EVENT_STOP: return MARK_KILL;
+    case EVENT_LOG:
+        return logs_mark_of(event);
+    case EVENT_VIOLATION:
+        return MARK_VIOLATION;
+    case EVENT_EXPECT:
+        return event->met ? MARK_COUNT : MARK_VIOLATION;
+    case EVENT_STOP:
+        return MARK_KILL;
     case EVENT_HANG:
-    case EVENT_STALL: return MARK_STALL;
+    case EVENT_STALL:
+        return MARK_STALL;
     case EVENT_COMMAND:
-        if (command == COMMAND_KILL) return MARK_KILL;
+        if (command == COMMAND_KILL)
+            return MARK_KILL;
         if (command == COMMAND_STALL || (command == COMMAND_DISK && event->command.hangs))
             return MARK_STALL;
-        if (command_info[command].cuts) return MARK_CUT;
+        if (command_info[command].cuts)
+            return MARK_CUT;
         return MARK_OTHER;
     case EVENT_ROLE:
         if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
-        if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED) return MARK_LEADER;
+        if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED)
+            return MARK_LEADER;
         return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;
-    default: return MARK_COUNT;
+    default:
+        return MARK_COUNT;
     }
 }
 
@@ -65,9 +77,12 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
     unsigned found = 1u << MARK_COUNT;
     const int64_t end = bin_from(self, to_us);
-    for (int64_t bin = bin_from(self, from_us); bin < end; bin++) found |= self->kinds[bin];
+    for (int64_t bin = bin_from(self, from_us); bin < end; bin++)
+        found |= self->kinds[bin];
     enum mark kind = 0;
-    while ((found >> kind & 1u) == 0) kind++;
+    while ((found >> kind & 1u) == 0)
+        kind++;
+
     return kind;
 }
 
@@ -88,13 +103,16 @@ void playhead_close(struct playhead *self) {
 
 void playhead_add(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
-    if (self->bad == SIZE_MAX && kind == MARK_VIOLATION) self->bad = self->history.count;
+    if (self->bad == SIZE_MAX && kind == MARK_VIOLATION)
+        self->bad = self->history.count;
     history_add(&self->history, event);
     self->last_us = event->t_us;
-    if (self->past && self->folded < self->history.first) playhead_to(self, 0);
+    if (self->past && self->folded < self->history.first)
+        playhead_to(self, 0);
     if (subject_info[self->header->subject].has_wall_clock)
         folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
-    if (kind == MARK_COUNT) return;
+    if (kind == MARK_COUNT)
+        return;
 
     struct marks *marks = &self->marks;
     const int64_t shown_us = folds_shown_us(&self->folds, event->t_us);
@@ -103,6 +121,7 @@ void playhead_add(struct playhead *self, const struct event *event) {
             marks->kinds[i] = marks->kinds[2 * i] | marks->kinds[2 * i + 1];
         memset(marks->kinds + MARKS_BINS / 2, 0, MARKS_BINS / 2);
     }
+
     marks->kinds[shown_us / marks->bin_us] |= (uint8_t)(1u << kind);
 }
 
@@ -125,14 +144,18 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
     const enum mark kind = playhead_find_mark(marks, from_us, to_us);
     playhead_to(self, folds_real_us(&self->folds, from_us));
-    if (kind == MARK_COUNT) return;
+    if (kind == MARK_COUNT)
+        return;
 
     const int64_t begin_us = folds_real_us(&self->folds, bin_from(marks, from_us) * marks->bin_us);
     const int64_t end_us = folds_real_us(&self->folds, bin_from(marks, to_us) * marks->bin_us);
     for (size_t at = history_until(&self->history, begin_us - 1); at < self->history.count; at++) {
         struct event event;
-        if (history_get(&self->history, at, &event)->t_us >= end_us) return;
-        if (mark_of(&event) != kind) continue;
+        if (history_get(&self->history, at, &event)->t_us >= end_us)
+            return;
+        if (mark_of(&event) != kind)
+            continue;
+
         playhead_to(self, event.t_us);
         return;
     }
@@ -146,7 +169,8 @@ static bool is_target(const struct event *event) {
 /* Is `next` shown together with the event before it?  A new leader comes with its lease, and a line
  * of a log with its violation. */
 static bool belongs_to(const struct event *next, const struct event *event) {
-    if (event->kind == EVENT_LOG) return next->kind == EVENT_VIOLATION;
+    if (event->kind == EVENT_LOG)
+        return next->kind == EVENT_VIOLATION;
     return event->kind == EVENT_ROLE && event->role == ROLE_LEADER && next->kind == EVENT_LEASE &&
            next->node == event->node && next->t_us == event->t_us;
 }
@@ -154,6 +178,7 @@ static bool belongs_to(const struct event *next, const struct event *event) {
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
     const bool logs = subject_info[self->header->subject].has_log_events;
+
     /* In logs the marks of one instant count as one: a death, and the outage that it begins. */
     const bool by_instant = to == JUMP_MARK && logs;
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
@@ -162,16 +187,24 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     size_t at = self->past ? self->folded : history_until(history, present_us);
     if (!forward && at > history->first) /* skip the event that is shown */
         at = self->past && self->folded == self->mark_end ? self->mark : at - 1;
+
     for (;; at += forward) {
         at = history_find(history, wanted, at, forward, &event);
-        if (at == history->count) return false;
-        if (event.kind == EVENT_VIOLATION && logs) continue;
-        if (by_instant && !forward && self->past && event.t_us == self->t_us) continue;
-        if (to == JUMP_EVENT || is_target(&event)) break;
+        if (at == history->count)
+            return false;
+        if (event.kind == EVENT_VIOLATION && logs)
+            continue;
+        if (by_instant && !forward && self->past && event.t_us == self->t_us)
+            continue;
+        if (to == JUMP_EVENT || is_target(&event))
+            break;
     }
+
     for (size_t i = at + 1; by_instant && i < history->count; i++) {
-        if (history_get(history, i, &next)->t_us != event.t_us) break;
-        if (next.kind == EVENT_LOG && is_target(&next)) at = i;
+        if (history_get(history, i, &next)->t_us != event.t_us)
+            break;
+        if (next.kind == EVENT_LOG && is_target(&next))
+            at = i;
     }
 
     const bool with_next =
@@ -189,14 +222,20 @@ static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
     for (event = last; at > history->first; at--) {
-        if (event.kind == EVENT_COMMAND) break;
-        if (event.kind == EVENT_DELIVER && event.message != MESSAGE_HOPACK) break;
-        if (history_get(history, at - 1, &event)->t_us != last.t_us) break;
+        if (event.kind == EVENT_COMMAND)
+            break;
+        if (event.kind == EVENT_DELIVER && event.message != MESSAGE_HOPACK)
+            break;
+        if (history_get(history, at - 1, &event)->t_us != last.t_us)
+            break;
+
         const bool hopack =
             event.message == MESSAGE_HOPACK &&
             (event.kind == EVENT_SEND || event.kind == EVENT_DELIVER || event.kind == EVENT_DROP);
-        if (event.kind != EVENT_COMMAND && event.node != last.node && !hopack) break;
+        if (event.kind != EVENT_COMMAND && event.node != last.node && !hopack)
+            break;
     }
+
     return at;
 }
 
@@ -204,23 +243,31 @@ bool playhead_before_violation(struct playhead *self) {
     const struct history *history = &self->history;
     struct event event;
     size_t at = self->bad;
-    if (!history_has(history, at)) return false;
+    if (!history_has(history, at))
+        return false;
+
     history_get(history, at, &event);
     const bool livelock = self->header->engine == ENGINE_CHECK && event.kind == EVENT_VIOLATION &&
                           property_is_liveness((enum property)event.property);
     do { /* verdicts come after their cause */
-        if (at-- <= history->first + 1) return false;
+        if (at-- <= history->first + 1)
+            return false;
         history_get(history, at, &event);
     } while (event.kind == EVENT_VIOLATION || event.kind == EVENT_EXPECT);
 
-    if (!livelock) at = start_of_step(history, at);
+    if (!livelock)
+        at = start_of_step(history, at);
     for (size_t i = at; livelock && i-- > history->first;) { /* a note marks where it begins */
         history_get(history, i, &event);
-        if (event.kind != EVENT_COMMAND || event.command.kind != COMMAND_NOTE) continue;
+        if (event.kind != EVENT_COMMAND || event.command.kind != COMMAND_NOTE)
+            continue;
         at = i;
         break;
     }
-    if (at == history->first) return false;
+
+    if (at == history->first)
+        return false;
+
     self->past = true;
     self->playing = false;
     self->t_us = history_get(history, at - 1, &event)->t_us;
@@ -229,7 +276,8 @@ bool playhead_before_violation(struct playhead *self) {
 }
 
 bool playhead_now(struct playhead *self) {
-    if (!self->recorded) self->past = self->playing = false;
+    if (!self->recorded)
+        self->past = self->playing = false;
     return !self->recorded;
 }
 

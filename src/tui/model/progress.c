@@ -33,19 +33,26 @@ static const char *read_progress(struct text *others) {
         size_t length;
         const char *line = text_next_line(&at, progress.end, &length);
         text_add_n(&name, line, length);
+
         const struct builtin *scenario = builtin_find(name.data);
-        if (scenario != NULL) done[scenario - builtins] = true;
-        if (scenario != NULL || others == NULL) continue;
+        if (scenario != NULL)
+            done[scenario - builtins] = true;
+        if (scenario != NULL || others == NULL)
+            continue;
+
         text_add_n(others, line, length);
         text_add(others, "\n");
     }
+
     return wrong;
 }
 
 void progress_read(const struct tui_options *options) {
     const char *given = options->progress;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
-    if (given != NULL) text_copy(progress.path, sizeof progress.path, given);
+
+    if (given != NULL)
+        text_copy(progress.path, sizeof progress.path, given);
     else if (options->keys == NULL)
         small_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
@@ -57,7 +64,8 @@ bool progress_has(const struct builtin *scenario) {
 
 int progress_next_lesson(void) {
     for (int i = 0; i < course_count; i++) {
-        if (!progress_has(&builtins[i])) return i;
+        if (!progress_has(&builtins[i]))
+            return i;
     }
     return -1;
 }
@@ -70,8 +78,11 @@ static const char *write_progress(char *path, int how, const struct text *text) 
         (void)mkdir(path, 0700);
         *slash = '/';
     }
+
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | how, 0666);
-    if (fd < 0) return strerror(errno);
+    if (fd < 0)
+        return strerror(errno);
+
     errno = ENOSPC; /* what a short write means */
     const bool whole = write(fd, text->data, text->length) == (ssize_t)text->length;
     return close(fd) == 0 && whole ? NULL : strerror(errno);
@@ -79,11 +90,16 @@ static const char *write_progress(char *path, int how, const struct text *text) 
 
 /* Appends, because another dashboard may be writing the file as well. */
 void progress_add(const struct builtin *scenario) {
-    if (progress_has(scenario)) return;
+    if (progress_has(scenario))
+        return;
+
     done[scenario - builtins] = true;
-    if (progress.path[0] == '\0' || small_file_read(&progress) != NULL) return;
+    if (progress.path[0] == '\0' || small_file_read(&progress) != NULL)
+        return;
+
     struct text line = text_local(NAME_BYTES + 2);
-    if (progress.end > progress.bytes && progress.end[-1] != '\n') text_add(&line, "\n");
+    if (progress.end > progress.bytes && progress.end[-1] != '\n')
+        text_add(&line, "\n");
     text_addf(&line, "%s\n", scenario->name);
     write_progress(progress.path, O_APPEND, &line);
 }
@@ -98,9 +114,14 @@ void progress_forget(struct dashboard *d) {
         char fresh[PATH_MAX + 24];
         (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
         wrong = write_progress(fresh, O_EXCL, &kept);
-        if (wrong == NULL && rename(fresh, progress.path) != 0) wrong = strerror(errno);
-        if (wrong != NULL) unlink(fresh);
+        if (wrong == NULL && rename(fresh, progress.path) != 0)
+            wrong = strerror(errno);
+        if (wrong != NULL)
+            unlink(fresh);
     }
-    if (wrong == NULL) answer_with(d, "forgotten: no lesson is done");
-    else answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
+
+    if (wrong == NULL)
+        answer_with(d, "forgotten: no lesson is done");
+    else
+        answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
 }

@@ -27,7 +27,9 @@ struct old {
 static size_t find_count(const struct dashboard *d, const struct old *old, size_t count) {
     static struct event event;
     const struct history *was = &old->playhead.history, *is = &d->playhead->history;
-    if (!history_has(was, count - 1)) return is->first;
+    if (!history_has(was, count - 1))
+        return is->first;
+
     const int64_t was_us = history_get(was, count - 1, &event)->t_us;
     const int64_t t_us = old->logs.began_us + was_us - d->session->header.logs.began_us;
     const size_t later = history_until(was, was_us) - count;
@@ -50,23 +52,30 @@ static void restore_view(struct dashboard *d, const struct old *old) {
     while (named < header->elect.nodes && d->selected < NODES_MAX &&
            !text_equal(header->logs.name[named], old->logs.name[d->selected]))
         named++;
-    if (named < header->elect.nodes && d->selected < NODES_MAX) d->selected = named;
-    else if (d->selected >= header->elect.nodes) d->selected = 0;
+    if (named < header->elect.nodes && d->selected < NODES_MAX)
+        d->selected = named;
+    else if (d->selected >= header->elect.nodes)
+        d->selected = 0;
+
     (void)find_event(d, old, &d->picked_in_lanes);
     (void)find_event(d, old, &d->picked_in_why);
-    if (!was->past) return;
+    if (!was->past)
+        return;
+
     playhead_to(is, was->t_us + shift_us);
     is->playing = was->playing;
     if (was->folded < history_until(&was->history, was->t_us)) /* within one moment */
         is->folded = find_count(d, old, was->folded);
     is->mark = was->mark;
-    if (was->folded == was->mark_end && find_event(d, old, &is->mark)) is->mark_end = is->folded;
+    if (was->folded == was->mark_end && find_event(d, old, &is->mark))
+        is->mark_end = is->folded;
 }
 
 /* Extends the timeline to the present, however old the last event is. */
 static void reach_present(struct dashboard *d) {
     const int64_t now_us = engine_now_us(&d->session->engine);
-    if (now_us <= d->playhead->last_us) return;
+    if (now_us <= d->playhead->last_us)
+        return;
     d->playhead->last_us = now_us;
     folds_reach(&d->playhead->folds, now_us, false);
 }
@@ -80,6 +89,7 @@ void reread_logs(struct dashboard *d) {
         reach_present(d);
         return;
     }
+
     old.playhead = *d->playhead;
     if (!playhead_open(d->playhead, &session->header, false)) {
         *d->playhead = old.playhead;
@@ -87,9 +97,11 @@ void reread_logs(struct dashboard *d) {
         session->err = ERR_NO_MEMORY;
         return;
     }
+
     d->playhead->history.bytes_max = old.playhead.history.bytes_max;
     playhead_follow(d->playhead, session);
-    while (session_next(session, false, &event) == ENGINE_EVENT) continue;
+    while (session_next(session, false, &event) == ENGINE_EVENT)
+        continue;
     reach_present(d);
     restore_view(d, &old);
     playhead_close(&old.playhead);

@@ -14,12 +14,17 @@ void small_file_find(struct small_file *self, const char *variable, const char *
                      const char *name) {
     const char *folder = getenv(variable);
     struct text path = text_in(self->path, sizeof self->path);
-    if (folder != NULL && *folder == '/') usual = ""; /* XDG: ignore a relative path */
-    else folder = getenv("HOME");
-    if (folder == NULL || *folder != '/') return;
+    if (folder != NULL && *folder == '/')
+        usual = ""; /* XDG: ignore a relative path */
+    else
+        folder = getenv("HOME");
+    if (folder == NULL || *folder != '/')
+        return;
+
     text_add(&path, folder);
     text_addf(&path, "%s/ringleader/%s", usual, name);
-    if (path.cut) self->path[0] = '\0';
+    if (path.cut)
+        self->path[0] = '\0';
 }
 
 const char *small_file_read(struct small_file *self) {
@@ -27,12 +32,18 @@ const char *small_file_read(struct small_file *self) {
     self->end = self->bytes;
     if (stat(self->path, &status) != 0)
         return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
-    if (!S_ISREG(status.st_mode)) return "it is not a file";
-    if (status.st_size > FILE_BYTES_MAX) return "it is too large";
+    if (!S_ISREG(status.st_mode))
+        return "it is not a file";
+    if (status.st_size > FILE_BYTES_MAX)
+        return "it is too large";
+
     const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;
     const char *wrong = count < 0 ? strerror(errno) : NULL;
-    if (fd >= 0) close(fd);
-    if (count > 0) self->end += count;
+    if (fd >= 0)
+        close(fd);
+    if (count > 0)
+        self->end += count;
+
     return wrong;
 }

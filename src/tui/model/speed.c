@@ -39,13 +39,15 @@ static struct pace automatic_pace(const struct dashboard *d, const struct state 
 
 static struct pace wanted_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
-    if (runs_in_real_time(d)) return pace;
+    if (runs_in_real_time(d))
+        return pace;
     if (d->branch->speed_permille != 0)
         return (struct pace){ d->branch->speed_permille, TIME_NEVER, d->branch->speed_permille };
 
     const bool simulated = d->session->header.engine == ENGINE_SIM;
     const bool adapts = !d->session->engine.own_clocks;
-    if (adapts) pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
+    if (adapts)
+        pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
     if (adapts && d->second != NULL) { /* of two worlds the slower one counts */
         const struct state *state = history_newest(&d->second->history)->state;
         const struct pace other = automatic_pace(d, state, d->present_us, simulated);
@@ -53,9 +55,13 @@ static struct pace wanted_pace(const struct dashboard *d) {
             (other.permille == pace.permille && other.change_us < pace.change_us))
             pace = other;
     }
+
     const uint32_t most = lesson_permille(d);
-    if (pace.permille > most) pace.permille = most;
-    if (pace.then > most) pace.then = most;
+    if (pace.permille > most)
+        pace.permille = most;
+    if (pace.then > most)
+        pace.then = most;
+
     return pace;
 }
 
@@ -68,7 +74,8 @@ void speed_apply(struct dashboard *d) {
  * is corrected only when it is near. */
 void speed_update(struct dashboard *d) {
     struct pace *set = &d->pace;
-    if (set->change_us <= d->present_us) *set = (struct pace){ set->then, TIME_NEVER, set->then };
+    if (set->change_us <= d->present_us)
+        *set = (struct pace){ set->then, TIME_NEVER, set->then };
     const struct pace pace = wanted_pace(d);
     const bool soon = set->change_us != TIME_NEVER && set->change_us - d->present_us < SOON_US;
     d->changed |= pace.permille != set->permille;
@@ -78,33 +85,40 @@ void speed_update(struct dashboard *d) {
 }
 
 void speed_set(struct dashboard *d, uint32_t permille) {
-    if (!d->playhead->past && !dashboard_may_act(d)) return; /* even --readonly may play the past */
+    if (!d->playhead->past && !dashboard_may_act(d))
+        return; /* even --readonly may play the past */
     if (subject_info[d->session->header.subject].runs_in_real_time &&
         (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
         return;
     }
+
     if (d->playhead->past) {
         d->past_speed_permille = permille;
     } else {
         d->branch->speed_permille = permille;
         speed_apply(d);
     }
+
     if (permille == 0 && !runs_in_real_time(d))
         answer_with(d, "the clock follows the story: slow while a leader is elected");
 }
 
 uint32_t speed_now(const struct dashboard *d) {
-    if (!d->playhead->past) return d->pace.permille;
-    if (d->past_speed_permille != 0) return d->past_speed_permille;
+    if (!d->playhead->past)
+        return d->pace.permille;
+    if (d->past_speed_permille != 0)
+        return d->past_speed_permille;
     return runs_in_real_time(d) ? 1000
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
 }
 
 void speed_describe(const struct dashboard *d, struct text *out) {
     uint32_t permille = speed_now(d);
-    if (permille != 1000) text_add(out, permille < 1000 ? "slow " : "fast ");
-    if (permille >= SPEED_MIN_PERMILLE) permille -= permille % 10;
+    if (permille != 1000)
+        text_add(out, permille < 1000 ? "slow " : "fast ");
+    if (permille >= SPEED_MIN_PERMILLE)
+        permille -= permille % 10;
     text_addf(out, "%s×", short_decimal(permille, 1000).data);
 }
 
@@ -115,9 +129,11 @@ void speed_set_paused(struct dashboard *d, bool paused) {
         past_go_to(d, d->present_us);
         return;
     }
+
     d->branch->paused = paused;
     engine_pause(&d->session->engine, paused);
-    if (worlds_second(d) != NULL) engine_pause(&worlds_second(d)->session.engine, paused);
+    if (worlds_second(d) != NULL)
+        engine_pause(&worlds_second(d)->session.engine, paused);
 }
 
 /* One hop, unless nothing would be seen in it: without a leader, a step ends shortly before the
@@ -126,16 +142,21 @@ int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);
-    if (pace.permille > 1000) return time_max(hop_us, time_minus(pace.change_us, d->now_us));
+    if (pace.permille > 1000)
+        return time_max(hop_us, time_minus(pace.change_us, d->now_us));
 
     const uint8_t leader = state_leader(state, d->now_us);
     if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
         return hop_us;
+
     for (int i = 0; i < state->flight_count; i++) { /* a token that is almost home does not count */
         const struct state_flight *flight = &state->flight[i];
-        if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us) continue;
-        if (flight->to != leader || flight->due_us > d->now_us + hop_us) return hop_us;
+        if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us)
+            continue;
+        if (flight->to != leader || flight->due_us > d->now_us + hop_us)
+            return hop_us;
     }
+
     const int64_t heartbeat_us =
         state->node[leader].heartbeat_us + state->elect.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);

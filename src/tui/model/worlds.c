@@ -36,8 +36,11 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
         return answer_refuse(d, "no second world: %s",
                              d->live ? "a second cluster cannot catch up: :restart, then W"
                                      : "a real system cannot be simulated; see ringleader compare");
+
     struct second_run *second = second_open(&d->session->header, over, &why);
-    if (second == NULL) return answer_refuse(d, "no second world: %s", why.text);
+    if (second == NULL)
+        return answer_refuse(d, "no second world: %s", why.text);
+
     worlds_close(d);
     d->second = second;
 
@@ -49,16 +52,19 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
 
 bool worlds_choose(struct dashboard *d, const struct settings *over) {
     const bool opened = worlds_open(d, over);
-    if (opened || is_too_late(d)) d->next->second = *over;
+    if (opened || is_too_late(d))
+        d->next->second = *over;
     return opened;
 }
 
 /* After a restart with the second world's quorum or program, both would be the same. */
 static bool equals_first(const struct dashboard *d, const struct settings *over) {
     const struct trace_header *first = &d->session->header;
-    if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time) return false;
+    if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time)
+        return false;
     if (over->given == 1u << SETTING_PROGRAM)
         return text_equal(over->programs.command, first->programs.command);
+
     return over->given == 1u << SETTING_QUORUM && subject_info[first->subject].has_known_quorum &&
            over->quorum == first->elect.policy;
 }
@@ -86,12 +92,15 @@ bool worlds_toggle(struct dashboard *d) {
         over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         worlds_open(d, &over);
     }
+
     return true;
 }
 
 const char *worlds_name(int i) {
     const int programs = gallery_count - GALLERY_HIDDEN;
-    if (i == 0) return "built-in";
-    if (i <= programs) return gallery[i - 1].name;
+    if (i == 0)
+        return "built-in";
+    if (i <= programs)
+        return gallery[i - 1].name;
     return i - 1 - programs < system_count ? systems[i - 1 - programs].name : NULL;
 }

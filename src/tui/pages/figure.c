@@ -11,7 +11,8 @@
 #include "why/words.h"
 
 struct short_text figure_time(int64_t us) {
-    if (us >= US_PER_S) return words_duration(us);
+    if (us >= US_PER_S)
+        return words_duration(us);
     return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 

@@ -27,13 +27,19 @@ struct node_set headline_leaders(const struct state *state, int64_t now_us, bool
 static enum style describe_candidates(const struct scene *self, struct text *out) {
     struct node_set all = SET_EMPTY;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
-        if (self->status[node] == STATUS_CANDIDATE) all = set_with(all, node);
+        if (self->status[node] == STATUS_CANDIDATE)
+            all = set_with(all, node);
     }
-    if (set_is_empty(all)) return STYLE_WARN;
+
+    if (set_is_empty(all))
+        return STYLE_WARN;
+
     const bool one = set_count(all) == 1;
     const uint32_t term = self->state->node[set_first(all)].term;
     text_addf(out, "◆ %s %s\n", short_letters(all).data, one ? "is a candidate" : "are candidates");
-    if (one && term != TERM_NONE) text_addf(out, "in term %s\n", words_term(term).data);
+    if (one && term != TERM_NONE)
+        text_addf(out, "in term %s\n", words_term(term).data);
+
     return STYLE_CANDIDATE;
 }
 
@@ -42,21 +48,29 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     const struct state *state = self->state;
     uint8_t best = NODE_NONE;
     int most = -1;
+
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const bool asks = self->status[node] == STATUS_CANDIDATE;
         const int votes = asks ? state_votes(state, state_votes_for(state, node)) : 0;
-        if (!asks && self->status[node] != STATUS_PRE_CANDIDATE) continue;
-        if (votes <= most || !state_reaches_quorum(state, node)) continue;
+        if (!asks && self->status[node] != STATUS_PRE_CANDIDATE)
+            continue;
+        if (votes <= most || !state_reaches_quorum(state, node))
+            continue;
+
         best = node;
         most = votes;
     }
-    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
+
+    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state)))
+        return STYLE_WARN;
     if (self->status[best] == STATUS_PRE_CANDIDATE)
         text_addf(out, "◇ %s stands for election\nno votes yet\n", node_name(best));
-    else if (self->need == 0) text_addf(out, "◆ %s tells the others\n\n", node_name(best));
+    else if (self->need == 0)
+        text_addf(out, "◆ %s tells the others\n\n", node_name(best));
     else
         text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
                   figure_votes(state, state_votes_for(state, best)).data, self->need);
+
     return look_of_status[self->status[best]].style;
 }
 
@@ -69,13 +83,16 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
         if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
             first = node;
     }
+
     if (!state_is_quorum(self->state, side)) {
         text_addf(out, "no side has %u vote%s\n", self->need, plural(self->need));
     } else if (first == NULL || first->promise_us <= self->now_us) {
         text_add(out, "somebody will stand soon\n");
     } else {
-        if (first->voted == NODE_NONE) text_add(out, "nobody may vote yet\n");
-        else text_addf(out, "votes are promised to %s\n", node_name(first->voted));
+        if (first->voted == NODE_NONE)
+            text_add(out, "nobody may vote yet\n");
+        else
+            text_addf(out, "votes are promised to %s\n", node_name(first->voted));
         text_addf(out, "for another %s\n", figure_time(first->promise_us - self->now_us).data);
     }
 }
@@ -89,10 +106,14 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         const enum style style =
             (self->programs ? describe_candidates : describe_best_candidate)(self, out);
         text_addf(out, "no leader for %s\n", since.data);
-        if (set_is_empty(state_live(state))) text_add(out, "all nodes are down\n");
-        else if (style == STYLE_WARN && !self->programs) describe_obstacle(self, out);
+        if (set_is_empty(state_live(state)))
+            text_add(out, "all nodes are down\n");
+        else if (style == STYLE_WARN && !self->programs)
+            describe_obstacle(self, out);
+
         return style;
     }
+
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
     if (lingers) {
@@ -100,21 +121,27 @@ enum style headline_describe(const struct scene *self, struct text *out) {
                   since.data);
         return STYLE_WARN;
     }
+
     if (set_count(leaders) > 1) {
         text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).data,
                   set_count(leaders) == 2 ? "both" : "all", since.data);
         return STYLE_BAD;
     }
+
     if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
         text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
                   figure_time(node->lease_us - self->now_us).data,
                   figure_votes(state, state_component(state, leader)).data, self->need);
         return STYLE_WARN;
     }
+
     const uint32_t term = self->programs ? node->term : node->lease_term;
-    if (self->programs) since = figure_time(self->now_us - node->changed_us);
+    if (self->programs)
+        since = figure_time(self->now_us - node->changed_us);
     text_addf(out, "★ %s leads\n", node_name(leader));
-    if (!self->programs || term != TERM_NONE) text_addf(out, "term %s\n", words_term(term).data);
+    if (!self->programs || term != TERM_NONE)
+        text_addf(out, "term %s\n", words_term(term).data);
+
     text_addf(out, "for %s\n", since.data);
     return STYLE_LEADER;
 }

@@ -16,10 +16,12 @@ struct story incident_story_of(const struct dashboard *d, const struct view *vie
     story_time(&story, view->state, now_us);
     const int count = story.count;
     story.count = 0;
+
     for (int i = 0; i < count; i++) {
         if (d->second == NULL || story.step[i].kind != STORY_REFUSED)
             story.step[story.count++] = story.step[i];
     }
+
     return story;
 }
 
@@ -33,22 +35,28 @@ static struct story logs_story(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const struct story *begun = &d->view->story;
     const size_t shown = dashboard_shown_events(d);
-    if (begun->count == 0) return *begun;
+    if (begun->count == 0)
+        return *begun;
     if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
         return whole;
+
     run = history->run;
     whole = *begun;
     for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
         const struct story *later = &history_view(history, &moment, end + 1)->story;
-        if (later->step[0].first != begun->step[0].first) break;
-        if (later->count == STORY_STEPS_MAX) break; /* earlier steps would be dropped */
+        if (later->step[0].first != begun->step[0].first)
+            break;
+        if (later->count == STORY_STEPS_MAX)
+            break; /* earlier steps would be dropped */
         whole = *later;
     }
+
     return whole;
 }
 
 struct story incident_story(const struct dashboard *d) {
-    if (d->story_cursor.picked) return d->story_cursor.story;
+    if (d->story_cursor.picked)
+        return d->story_cursor.story;
     return subject_info[d->view->header.subject].has_log_events
                ? logs_story(d)
                : incident_story_of(d, d->view, d->now_us);
@@ -56,13 +64,16 @@ struct story incident_story(const struct dashboard *d) {
 
 int incident_step_in_row(const struct story *story, int picked, int rows, int row) {
     int first = story->count > rows ? story->count - rows + 1 : 1;
-    if (picked > 0 && picked < first) first = picked;
+    if (picked > 0 && picked < first)
+        first = picked;
     return row == 0 ? 0 : first + row - 1;
 }
 
 void incident_pick(struct dashboard *d, int at) {
     d->story_cursor.story = incident_story(d);
     d->story_cursor.picked = d->story_cursor.story.count > 0;
-    if (d->story_cursor.picked) d->story_cursor.at = clamp(at, 0, d->story_cursor.story.count - 1);
-    else answer_refuse(d, "nothing has happened yet");
+    if (d->story_cursor.picked)
+        d->story_cursor.at = clamp(at, 0, d->story_cursor.story.count - 1);
+    else
+        answer_refuse(d, "nothing has happened yet");
 }

@@ -32,23 +32,34 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
                        enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
     bool fits = true;
-    for (int i = 0; i < page->line_count; i++) fits &= text_columns(page->line[i]) <= rect.cols;
+    for (int i = 0; i < page->line_count; i++)
+        fits &= text_columns(page->line[i]) <= rect.cols;
+
     for (int i = 0; i < page->line_count; i++) {
-        if (fits && cells != NULL) cells_text(cells, rect, i, 0, style, page->line[i]);
-        if (fits) pen.row++;
-        else write_wrapped(&pen, style, page->line[i]);
+        if (fits && cells != NULL)
+            cells_text(cells, rect, i, 0, style, page->line[i]);
+        if (fits)
+            pen.row++;
+        else
+            write_wrapped(&pen, style, page->line[i]);
     }
+
     pen_break(&pen);
 
     const bool row_each = pen.row + page->choice_count <= rect.rows;
     for (int i = 0; i < page->choice_count; i++) {
-        if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols) pen_break(&pen);
+        if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols)
+            pen_break(&pen);
         pen.col += 2;
-        if (cells != NULL) cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
+        if (cells != NULL)
+            cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
+
         write_wrapped(&pen, STYLE_KEY, text_temp("%d", i + 1));
         write_wrapped(&pen, style, page->choice[i]);
-        if (cells != NULL) cells_end(cells);
+        if (cells != NULL)
+            cells_end(cells);
     }
+
     pen_break(&pen);
     return pen.row;
 }
@@ -57,9 +68,12 @@ int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
     struct player_page page;
-    if (!dashboard_lesson_page(d, &page)) return 0;
+    if (!dashboard_lesson_page(d, &page))
+        return 0;
+
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
     int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+
     /* A phone has rows to spare for the request and the remark to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
         needed += d->session->player.this_page.remark[0] != '\0' ? 2 : 1;
@@ -68,26 +82,41 @@ int lesson_pane_rows(const struct dashboard *d) {
 
 bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
                                   struct text *out) {
-    if (lesson_off_track(d, out)) return true;
-    if (playlist_describe_last_page(d, out)) return false;
+    if (lesson_off_track(d, out))
+        return true;
+    if (playlist_describe_last_page(d, out))
+        return false;
+
     switch (page->wants) {
-    case PAGE_NOTHING: text_add(out, "..."); break;
-    case PAGE_KEY:
-        if (text_equal(page->text, "Enter")) text_add(out, "Enter to continue");
-        else text_addf(out, "now you: press %s  (Enter does it for you)", page->text);
+    case PAGE_NOTHING:
+        text_add(out, "...");
         break;
-    case PAGE_COMMAND: text_addf(out, "now you: %s  (Enter does it for you)", page->text); break;
+    case PAGE_KEY:
+        if (text_equal(page->text, "Enter"))
+            text_add(out, "Enter to continue");
+        else
+            text_addf(out, "now you: press %s  (Enter does it for you)", page->text);
+        break;
+    case PAGE_COMMAND:
+        text_addf(out, "now you: %s  (Enter does it for you)", page->text);
+        break;
     case PAGE_EVENT:
-        if (page->line_count == 0) text_addf(out, "until: %s", page->text);
-        else if (page->by_itself) text_add(out, "watch ...");
-        else text_addf(out, "until: %s  (Enter skips it)", page->text);
+        if (page->line_count == 0)
+            text_addf(out, "until: %s", page->text);
+        else if (page->by_itself)
+            text_add(out, "watch ...");
+        else
+            text_addf(out, "until: %s  (Enter skips it)", page->text);
         break;
     case PAGE_GUESS:
         text_addf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
                   page->choice_count == 2 ? "or" : "to", page->choice_count);
         break;
-    case PAGE_RIDDLE: text_add(out, "now you, with any keys  (Enter gives you help)"); break;
+    case PAGE_RIDDLE:
+        text_add(out, "now you, with any keys  (Enter gives you help)");
+        break;
     }
+
     return false;
 }
 
@@ -109,7 +138,9 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     const char *remark =
         remarks ? player->this_page.remark : "you changed the ring: the text may be off";
     const enum style tone = remarks && !player->this_page.failed ? STYLE_GOOD : STYLE_WARN;
-    if (off_track || !(remarks || d->lesson.differs)) return;
+    if (off_track || !(remarks || d->lesson.differs))
+        return;
+
     if (spare >= rows && col + text_columns(remark) >= rect.cols) {
         rect.rows = row;
         const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
@@ -122,7 +153,8 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->lesson;
     struct player_page page;
-    if (rect.rows == 0 || !dashboard_scenario_step(d, &page)) return;
+    if (rect.rows == 0 || !dashboard_scenario_step(d, &page))
+        return;
     if (rect.rows == lesson_pane_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
         if (d->branch->played.scenario == NULL && rect.cols >= 60)
@@ -131,15 +163,20 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.data,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }
+
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
     const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
     struct rect shown = words;
     const bool fits = lesson_draw(&page, NULL, words, style) <= words.rows || page.line_count == 0;
-    if (!fits && shown.rows > 0) shown.rows--;
+    if (!fits && shown.rows > 0)
+        shown.rows--;
+
     const int used = lesson_draw(&page, cells, shown, style);
     draw_request(d, &page, cells, rect, shown.rows - used);
-    if (fits) return;
+    if (fits)
+        return;
+
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
     cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
@@ -148,13 +185,19 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
 /* For rehearsing: it covers the top of the page, and all keys keep working. */
 void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct text notes = text_local(NOTES_BYTES);
-    if (!d->rehearsal) return;
+    if (!d->rehearsal)
+        return;
+
     notes_describe(d, &notes);
-    if (notes.length == 0) text_add(&notes, "none here: `speaker TEXT` below a page is one");
+    if (notes.length == 0)
+        text_add(&notes, "none here: `speaker TEXT` below a page is one");
     struct rect rect = layout->body;
-    for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;) *end = ' ';
+    for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;)
+        *end = ' ';
+
     const int rows = 2 + draw_wrapped_rows(notes.data, rect.cols - 4);
-    if (rows < rect.rows) rect.rows = rows;
+    if (rows < rect.rows)
+        rect.rows = rows;
     rect = draw_sheet(cells, rect, "speaker's notes", "N hides them");
     draw_lines(cells, rect, 0, STYLE_PLAIN, notes.data);
 }

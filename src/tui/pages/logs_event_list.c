@@ -29,22 +29,28 @@ void logs_draw_list(const struct dashboard *d, const struct event_list *list, in
     const int rows = list->count < rect.rows ? list->count : rect.rows;
     const int time_cols = rect.cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
     int lowest = cursor > rows / 2 ? cursor - rows / 2 : 0;
-    if (lowest > list->count - rows) lowest = list->count - rows;
+    if (lowest > list->count - rows)
+        lowest = list->count - rows;
+
     for (int row = 0; row < rows; row++) {
         const int at = lowest + rows - 1 - row;
         const struct view_line *line = list->line[at];
         struct text right = text_local(64);
-        if (line->times > 1) text_addf(&right, " ×%u", line->times);
+        if (line->times > 1)
+            text_addf(&right, " ×%u", line->times);
+
         if (!logs_same_day(logs, line->event.t_us, d->now_us) && rect.cols >= WIDE_COLS) {
             text_add(&right, "  ");
             logs_add_date(logs, line->event.t_us, &right);
         }
+
         const struct rect time = { rect.row + row, rect.col, 1, time_cols };
         const struct rect words = { time.row, rect.col + time_cols + 1, 1,
                                     rect.cols - time_cols - 2 - text_columns(right.data) };
         logs_draw_time(d, &line->event, time, cells);
         logs_draw_event(d, &line->event, false, words, cells);
         draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.data);
-        if (at == cursor) cells_mark(cells, rect, row, 0, rect.cols, true);
+        if (at == cursor)
+            cells_mark(cells, rect, row, 0, rect.cols, true);
     }
 }

@@ -45,7 +45,8 @@ struct lanes {
 
 /* Zoom 0 shows the story's steps and messages with both ends; 1 shows all, -1 only the marks. */
 static bool is_shown(const struct event *event) {
-    if (event->kind != EVENT_LOG) return false; /* a violation only repeats its cause */
+    if (event->kind != EVENT_LOG)
+        return false; /* a violation only repeats its cause */
     const bool arrow = event->logged.caused && shown.zoom == 0;
     return arrow || (int)logged_weight(event) >= WEIGHT_STORY - shown.zoom;
 }
@@ -62,7 +63,8 @@ static size_t neighbour(const struct dashboard *d, size_t number, bool forward, 
 static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
-    if (shown.picked && history_has(history, d->picked_in_lanes)) return d->picked_in_lanes;
+    if (shown.picked && history_has(history, d->picked_in_lanes))
+        return d->picked_in_lanes;
     const size_t last = neighbour(d, dashboard_shown_events(d), false, &event);
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
@@ -78,10 +80,13 @@ size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
     size_t number = logs_last_event(d, dashboard_shown_events(d), &event);
-    if (page_on_top(d) == &events_page) number = picked_in_list(d);
-    else if (page_full(d) == &logs_lanes_page) number = cursor_of(d);
+    if (page_on_top(d) == &events_page)
+        number = picked_in_list(d);
+    else if (page_full(d) == &logs_lanes_page)
+        number = cursor_of(d);
     else if (dashboard_is_home(d) && d->story_cursor.picked)
         number = d->story_cursor.story.step[d->story_cursor.at].first;
+
     return history_has(history, number) ? number : history->count;
 }
 
@@ -95,9 +100,13 @@ static int walk(const struct dashboard *d, size_t *number, bool forward, int row
     int64_t t_us = history_get(&d->playhead->history, *number, &event)->t_us;
     for (int gone = 0;; t_us = event.t_us) {
         const size_t next = neighbour(d, *number, forward, &event);
-        if (next == d->playhead->history.count) return gone;
+        if (next == d->playhead->history.count)
+            return gone;
+
         const int step = 1 + (forward ? is_gap(d, t_us, event.t_us) : is_gap(d, event.t_us, t_us));
-        if (gone + step > rows) return gone;
+        if (gone + step > rows)
+            return gone;
+
         gone += step;
         *number = next;
     }
@@ -125,14 +134,18 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
     const int from = col_of(lanes, event->from), to = col_of(lanes, event->node);
     const int step = to > from ? 1 : -1;
     struct text word = text_local(EVENT_WORD_BYTES);
+
     for (int col = from + step; col != to; col += step) {
         if (cells_at(lanes->cells, lanes->rect, row, col) == ' ')
             cells_put(lanes->cells, lanes->rect, row, col, U'─', STYLE_PRE_VOTE);
     }
+
     cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂', STYLE_PRE_VOTE);
     text_addf(&word, "%s", event->topic);
     const int cols = text_columns(word.data);
-    if (cols + 4 > lanes->spacing) return;
+    if (cols + 4 > lanes->spacing)
+        return;
+
     (void)cells_text(lanes->cells, lanes->rect, row, step > 0 ? from + 2 : from - 1 - cols,
                      STYLE_PRE_VOTE, word.data);
 }
@@ -146,7 +159,9 @@ static void draw_time(const struct lanes *lanes, const struct event *event, int 
     const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
                          text_starts(above->data + 1, time.data + 1);
     (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.data);
-    if (coarser) return;
+    if (coarser)
+        return;
+
     *above = text_in(above->data, above->bytes);
     text_add(above, time.data);
 }
@@ -169,6 +184,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);
+
     logs_draw_event(lanes->d, event, number >= dashboard_shown_events(lanes->d),
                     (struct rect){ rect.row + row, rect.col + lanes->words_col, 1,
                                    rect.cols - lanes->words_col },
@@ -187,26 +203,35 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
     size_t number = cursor, last = cursor;
     (void)walk(d, &number, false, rows - 1 - walk(d, &last, true, rows - 1 - rows / 3));
     history_get(history, number, &event);
+
     for (int row = 0; row < rows; row++) {
         const struct state *after = history_view(history, &moment, number + 1)->state;
         const int64_t t_us = event.t_us;
         draw_event(lanes, after, &event, number, row, &above);
-        if (number == cursor) cells_mark(lanes->cells, lanes->rect, row, 0, lanes->time_cols, true);
+        if (number == cursor)
+            cells_mark(lanes->cells, lanes->rect, row, 0, lanes->time_cols, true);
+
         number = neighbour(d, number, true, &event);
-        if (number == history->count) return;
-        if (!is_gap(d, t_us, event.t_us) || ++row == rows) continue;
+        if (number == history->count)
+            return;
+        if (!is_gap(d, t_us, event.t_us) || ++row == rows)
+            continue;
+
         draw_lanes(lanes, after, row);
 
         /* "3 d later, 2026-12-26" */
         const struct logs_header *logs = &lanes->d->view->header.logs;
         struct text words = text_local(WORDS_BYTES);
         const bool same_day = logs_same_day(logs, t_us, event.t_us);
+
         for (int col = 1; col < lanes->time_cols; col++) {
             cells_put(lanes->cells, lanes->rect, row, col, U'╌', STYLE_FRAME);
         }
+
         text_add(&words, words_duration(event.t_us - t_us).data);
         text_add(&words, same_day ? " later" : " later, ");
-        if (!same_day) logs_add_date(logs, event.t_us, &words);
+        if (!same_day)
+            logs_add_date(logs, event.t_us, &words);
         draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
                       lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.data);
     }
@@ -221,9 +246,11 @@ static void place_lanes(struct lanes *lanes) {
     const int wanted = names_cols(&names) + 1;
     lanes->time_cols = cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
     lanes->first_col = lanes->time_cols + 1;
+
     const int most = (cols - lanes->first_col) * 2 / 5 / nodes;
     lanes->spacing = wanted > SPACING_OF_ARROWS ? wanted : SPACING_OF_ARROWS;
-    if (lanes->spacing > most) lanes->spacing = most > SPACING_MIN ? most : SPACING_MIN;
+    if (lanes->spacing > most)
+        lanes->spacing = most > SPACING_MIN ? most : SPACING_MIN;
     lanes->words_col = col_of(lanes, nodes - 1) + (lanes->spacing > 2 ? 3 : 2);
 }
 
@@ -234,7 +261,9 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     const size_t cursor = cursor_of(d);
     const bool any = history_has(&d->playhead->history, cursor);
     struct text heading = text_local(WORDS_BYTES);
-    if (any) history_get(&d->playhead->history, cursor, &event);
+    if (any)
+        history_get(&d->playhead->history, cursor, &event);
+
     logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
@@ -244,12 +273,15 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
                            .cells = cells,
                            .rect = { rect.row + 1, rect.col, rect.rows - 1 - words_rows,
                                      rect.cols } };
-    if (rect.rows < 1) return;
+    if (rect.rows < 1)
+        return;
+
     place_lanes(&lanes);
 
     /* If the names do not fit, each member's key is shown instead. */
     struct names names;
     names_fit(&names, &d->view->header, lanes.spacing - 1);
+
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         const char digit[] = { (char)('0' + (node + 1) % 10), '\0' };
         cells_begin(cells, CLICK_NODE, node);
@@ -257,15 +289,21 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
                          node == d->selected ? STYLE_KEY : STYLE_TITLE,
                          names_cols(&names) < lanes.spacing ? names.of[node] : digit);
     }
+
     cells_end(cells);
-    if (any && lanes.rect.rows > 0) draw_rows(&lanes, cursor);
-    if (words_rows == 0) return;
+    if (any && lanes.rect.rows > 0)
+        draw_rows(&lanes, cursor);
+    if (words_rows == 0)
+        return;
+
     const struct rect words = { rect.row + rect.rows - words_rows, rect.col, 1, rect.cols };
     draw_text_cut(cells, words, 0, 1, rect.cols - 2, STYLE_FRAME,
                   "█ can act  ░ only says so  ┃ candidate  · down  ┊ unknown  ? ~ inferred");
 
     /* The log line that the picked event comes from. */
-    if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0') return;
+    if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0')
+        return;
+
     struct text source = text_local(WORDS_BYTES);
     text_addf(&source, "%s%s:%u  %s", event.logged.inferred ? "inferred from " : "",
               event.logged.file, event.log_line, event.logged.text);
@@ -280,25 +318,31 @@ static void key_lanes_move(struct dashboard *d) {
     const int lines = key_lines(d);
     const size_t from = cursor_of(d), count = d->playhead->history.count;
     size_t at = from;
+
     for (int i = 0; at < count && i < (lines < 0 ? -lines : lines); i++) {
         const size_t next = neighbour(d, at, lines > 0, &event);
-        if (next == count) break;
+        if (next == count)
+            break;
         at = next;
     }
-    if (at == from) answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
+
+    if (at == from)
+        answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
     shown.picked = at < count;
     d->picked_in_lanes = at;
 }
 
 static void key_lanes_zoom(struct dashboard *d) {
     const int zoom = shown.zoom + (d->key == 'X' ? -1 : 1);
-    if (zoom >= -1 && zoom <= 1) shown.zoom = zoom;
+    if (zoom >= -1 && zoom <= 1)
+        shown.zoom = zoom;
     else
         answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_EVENT) return false;
+    if (what.on != CLICK_EVENT)
+        return false;
     shown.picked = history_has(&d->playhead->history, what.number);
     d->picked_in_lanes = what.number;
     return true;
@@ -315,7 +359,8 @@ static void key_follow(struct dashboard *d) {
 
 static void key_go_there(struct dashboard *d) {
     static struct event event;
-    if (!is_picked(d)) return;
+    if (!is_picked(d))
+        return;
     page_open(d, &logs_main_page);
     past_go_to(d, history_get(&d->playhead->history, d->picked_in_lanes, &event)->t_us);
 }

@@ -66,13 +66,17 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     const enum style style = logs_member_looks[member->status].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
-    if (sign_col < cols + 2) sign_col = cols + 2;
+    if (sign_col < cols + 2)
+        sign_col = cols + 2;
+
     const bool fits =
         sign_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
     (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
                      show->names.of[node]);
-    if (selected) cells_mark(show->cells, rect, 0, 1, cols, true);
+    if (selected)
+        cells_mark(show->cells, rect, 0, 1, cols, true);
+
     text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
               fits ? member_status_info[member->status].word : "", fits ? " " : "");
     const int end =
@@ -82,7 +86,8 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
 
 static void add_term(const struct show *show, uint8_t node, struct text *out) {
     const uint32_t term = logs_term(show->view->state, node);
-    if (term == TERM_NONE) return;
+    if (term == TERM_NONE)
+        return;
     text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
     text_add(out, words_term(term).data);
 }
@@ -98,11 +103,13 @@ static void draw_last_seen(const struct show *show, uint8_t node, struct rect re
     static const char last[] = "last ";
     struct text words = text_local(WORDS_BYTES);
     bool shorter = false;
+
     for (uint8_t other = 0; other < show->view->nodes; other++) {
         logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
         shorter |= (int)words.length > rect.cols;
         words = text_in(words.data, words.bytes);
     }
+
     logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
     shorter &= text_starts(words.data, last);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
@@ -122,21 +129,27 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     cells_begin(show->cells, CLICK_NODE, node);
     draw_erase(show->cells, outer);
     (void)draw_frame(show->cells, outer, true, frame, "", "");
+
     for (int col = 1; dashed && col < outer.cols - 1; col++) {
         cells_put(show->cells, outer, 0, col, U'╌', frame);
         cells_put(show->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
+
     if (member->cut_off)
         draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
                         " " LOGS_CUT_OFF " ");
     const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
     if (draw_head(show, node, head, 0) == 0)
         text_add(&first, member_status_info[member->status].word);
+
     add_term(show, node, &first);
     const int row = first.length > 0;
     draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.data);
-    if (row < inside.rows - 1) draw_remark(show, node, inside, row);
-    if (row < inside.rows) draw_last_seen(show, node, inside, inside.rows - 1);
+    if (row < inside.rows - 1)
+        draw_remark(show, node, inside, row);
+    if (row < inside.rows)
+        draw_last_seen(show, node, inside, inside.rows - 1);
+
     cells_end(show->cells);
 }
 
@@ -148,6 +161,7 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
     struct text term = text_local(WORDS_BYTES);
     cells_begin(show->cells, CLICK_NODE, node);
     (void)draw_head(show, node, rect, name_cols + 2);
+
     const int head_cols = name_cols + STATUS_COLS + 5;
     rect.col += head_cols;
     rect.cols -= head_cols;
@@ -157,13 +171,17 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
         rect.col += TERM_COLS;
         rect.cols -= TERM_COLS;
     }
+
     if (show->view->state->logs.member[node].cut_off)
         draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
                       rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
-    else if (rect.cols > 3) draw_remark(show, node, rect, 0);
+    else if (rect.cols > 3)
+        draw_remark(show, node, rect, 0);
+
     rect.col += remark_cols;
     rect.cols -= remark_cols;
-    if (rect.cols >= SEEN_COLS) draw_last_seen(show, node, rect, 0);
+    if (rect.cols >= SEEN_COLS)
+        draw_last_seen(show, node, rect, 0);
     cells_end(show->cells);
 }
 
@@ -205,14 +223,18 @@ static void draw_story(const struct show *show, struct rect rect) {
         (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.data);
         rect = below(rect, 1);
     }
+
     int reached = 0;
     while (reached < story.count && story.step[reached].first < dashboard_shown_events(d))
         reached++;
     const int first = reached - rect.rows * 2 / 3 > 1 ? reached - rect.rows * 2 / 3 : 1;
+
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = incident_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
-        if (!history_has(&d->playhead->history, story.step[at].first)) continue;
+        if (!history_has(&d->playhead->history, story.step[at].first))
+            continue;
+
         history_get(&d->playhead->history, story.step[at].first, &event);
         cells_begin(show->cells, CLICK_STEP, (uint32_t)at);
         logs_draw_time(d, &event, line, show->cells);
@@ -221,7 +243,9 @@ static void draw_story(const struct show *show, struct rect rect) {
         logs_draw_event(d, &event, at >= reached, line, show->cells);
         if (at == reached - 1 && reached < story.count)
             cells_put(show->cells, rect, row, TIME_COLS, U'▸', STYLE_KEY);
-        if (at == picked) cells_mark(show->cells, rect, row, 0, rect.cols, true);
+        if (at == picked)
+            cells_mark(show->cells, rect, row, 0, rect.cols, true);
+
         cells_end(show->cells);
     }
 }
@@ -232,16 +256,20 @@ static void draw_story(const struct show *show, struct rect rect) {
 static bool draw_on_ring(const struct show *show, struct rect rect) {
     enum { STORY_COLS = 42, STORY_ROWS = 6, PANEL_ROWS = 5 };
     static struct scene scene;
-    if (show->view->nodes < NODES_MIN) return false;
+    if (show->view->nodes < NODES_MIN)
+        return false;
+
     scene_compute(&scene, show->d, false, rect, show->cells);
     const struct stage *stage = &scene.stage;
     if (!stage->fits || stage->story.cols < STORY_COLS || stage->story.rows < STORY_ROWS ||
         stage->panel[0].rows < PANEL_ROWS || names_cols(&show->names) > STORY_COLS / 3)
         return false;
+
     main_ring_draw_links(&scene);
     for (uint8_t node = 0; node < show->view->nodes; node++) {
         draw_panel(show, node, scene_rect(&scene, stage->panel[node]));
     }
+
     draw_headline(show, scene_rect(&scene, stage->headline));
     draw_story(show, scene_rect(&scene, stage->story));
     return true;
@@ -253,15 +281,19 @@ static int draw_side_by_side(const struct show *show, struct rect rect) {
     const int nodes = show->view->nodes, name_cols = names_cols(&show->names) + 6;
     const int most = (rect.cols + 1) / ((name_cols > COLS_MIN ? name_cols : COLS_MIN) + 1);
     const int tiers = most > 0 ? (nodes + most - 1) / most : rect.rows;
-    if (tiers * ROWS > rect.rows - STORY_ROWS_MIN) return 0;
+    if (tiers * ROWS > rect.rows - STORY_ROWS_MIN)
+        return 0;
+
     const int per_row = (nodes + tiers - 1) / tiers;
     const int step = (rect.cols + 1) / per_row < COLS_MAX ? (rect.cols + 1) / per_row : COLS_MAX;
     const int left = rect.col + (rect.cols + 1 - per_row * step) / 2;
+
     for (uint8_t node = 0; node < nodes; node++) {
         draw_panel(show, node,
                    (struct rect){ rect.row + node / per_row * ROWS, left + node % per_row * step,
                                   ROWS, step - 1 });
     }
+
     return tiers * ROWS;
 }
 
@@ -271,13 +303,16 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
     struct rect rect = layout->body;
     rect.col++;
     rect.cols -= 2;
-    if (draw_on_ring(&show, rect)) return;
+    if (draw_on_ring(&show, rect))
+        return;
+
     const int rows = draw_side_by_side(&show, rect);
     rect = below(rect, rows > 0 ? rows : draw_lines_of_members(&show, rect));
     if (rect.rows >= AIRY_ROWS) { /* otherwise only the status line has it */
         draw_headline(&show, below(rect, 1));
         rect = below(rect, 1 + HEADLINE_LINES);
     }
+
     draw_story(&show, draw_narrowed(below(rect, rect.rows > 4), STORY_COLS));
 }
 
@@ -292,15 +327,19 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
     struct text words = text_local(2 * WORDS_BYTES);
     if (rect.rows > d->view->nodes)
         rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
+
     int row = draw_lines_of_members(&show, rect);
     row += rect.rows > row + 3;
     why_member(d->view, d->selected, d->now_us, &why);
     text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
-    if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.data);
+    if (row < rect.rows)
+        row = draw_lines(cells, rect, row, STYLE_TITLE, words.data);
+
     words = text_in(words.data, words.bytes);
     text_add(&words, "? marks what is inferred. ");
     logs_add_clocks(&d->view->header, &show.names, &words);
-    if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.data);
+    if (row + 1 < rect.rows)
+        (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.data);
 }
 
 const struct page logs_main_page = {
@@ -334,14 +373,17 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     if (d->playhead->past) {
         words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
         text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead->playing ? "▸" : "‖");
-        if (d->live) text_add(&words, " n now");
+        if (d->live)
+            text_add(&words, " n now");
     } else if (d->live) {
         strip_add(strip, 7, style, "LIVE");
     }
+
     if (speed_now(d) != 1000) {
         words = strip_begin(strip, 6, style);
         speed_describe(d, &words);
     }
+
     words = strip_begin(strip, 19, style);
     logs_add_moment(logs, d->now_us, &words);
     if (text_columns(words.data) > d->cols - 2 || style == STYLE_DIM) {
@@ -364,28 +406,41 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     struct text words;
     logs_situation(d->view, &names, d->now_us, &situation);
     strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
+
     const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
-    if (situation.says[1][0] != '\0') strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
+    if (situation.says[1][0] != '\0')
+        strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
     if (two && situation.says[2][0] != '\0')
         strip_add(&strip, 11, STYLE_PLAIN, "%s", situation.says[2]);
-    if (in_headline && logs->outage.assumed) strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
+    if (in_headline && logs->outage.assumed)
+        strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
+
     if (!in_headline && longest.most_us > 0) {
         words = strip_begin(&strip, 1, STYLE_PLAIN);
         text_add(&words, "longest outage ");
         duration_range_describe(longest, &words);
-        if (longest.assumed) text_add(&words, " if clocks agree");
+        if (longest.assumed)
+            text_add(&words, " if clocks agree");
     }
+
     strip.right = true;
+
     /* Logs can show that a property was violated, but never that it held. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (d->view->property[i].first_us == TIME_PAST) continue;
+        if (d->view->property[i].first_us == TIME_PAST)
+            continue;
+
         words = strip_begin(&strip, 8, STYLE_BAD);
         if (i == PROPERTY_S1)
             text_addf(&words, "✗ one %s won twice at ", d->view->header.logs.term);
-        else text_add(&words, "✗ two could act at ");
+        else
+            text_add(&words, "✗ two could act at ");
+
         logs_add_time(&d->view->header.logs, d->view->property[i].first_us, 0, &words);
     }
-    if (layout->title.rows == 0) add_clock_items(d, &strip, STYLE_DIM);
+
+    if (layout->title.rows == 0)
+        add_clock_items(d, &strip, STYLE_DIM);
     strip_draw(&strip, cells, layout->status);
 }
 
@@ -400,16 +455,20 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
                       d->answer);
         return;
     }
+
     if (!IN_BROWSER && d->live && !d->playhead->past &&
         follow_describe(engine->follow, d->selected, &words)) {
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.data);
         return;
     }
-    if (logs_last_event(d, dashboard_shown_events(d), &event) == d->playhead->history.count) return;
+
+    if (logs_last_event(d, dashboard_shown_events(d), &event) == d->playhead->history.count)
+        return;
     if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
         logs_add_date(&d->view->header.logs, event.t_us, &words);
         text_add_char(&words, ' ');
     }
+
     logged_add_time(&d->view->header.logs, &event, &span);
     text_addf(&words, "%s  ", span.data + (span.data[0] == ' '));
     logged_describe(&d->view->header, &names, &event, false, &words);
@@ -417,6 +476,7 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
     logged_add_span(&d->view->header.logs, &event, &span);
     if (event.logged.inferred)
         text_addf(&words, " (inferred%s%s)", span.length > 0 ? ": " : "", span.data);
+
     draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.data);
 }
 
@@ -430,6 +490,7 @@ void logs_status_draw(struct dashboard *d, const struct layout *layout, struct c
         add_clock_items(d, &title, STYLE_STATUS);
         strip_draw_bar(&title, cells, layout->title, STYLE_STATUS);
     }
+
     draw_status(d, layout, cells);
     draw_message(d, layout->message, cells);
 }

@@ -39,6 +39,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     logs_add_time(logs, d->now_us, 1, &heading);
     text_add(&heading, ", when you asked");
     page_sheet_state(d, &logs_why_page)->top = state.of_member.count = state.of_event.count = 0;
+
     if (node < d->view->nodes) {
         d->selected = node;
         why_node(d->view, node, d->now_us, &state.of_member);
@@ -50,6 +51,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
         text_add(&heading, playhead_none_before(d->playhead, none_yet));
         return;
     }
+
     const struct event event = dashboard_event(d, number);
     why_look(&d->playhead->history, number, &state.of_event);
     text_addf(&heading, "event %" PRIu64 ", ", event.seq);
@@ -67,7 +69,9 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = "what do the logs say?";
     why_add_to_sheet(d, sheet, NULL, &state.of_event);
     sheet_line(sheet, STYLE_DIM, state.event_heading);
-    if (state.of_member.count == 0) return;
+    if (state.of_member.count == 0)
+        return;
+
     sheet->row++;
     why_add_to_sheet(d, sheet, state.member_heading, &state.of_member);
 }
@@ -86,8 +90,10 @@ static void move(struct dashboard *d) {
     } else {
         const size_t found = why_find(history, d->picked_in_why + forward, history->count,
                                       NODE_NONE, forward, steps);
-        if (found < history->count) ask(d, found, dashboard_event(d, found).node);
-        else answer_refuse(d, forward ? "nothing later" : "nothing earlier");
+        if (found < history->count)
+            ask(d, found, dashboard_event(d, found).node);
+        else
+            answer_refuse(d, forward ? "nothing later" : "nothing earlier");
     }
 }
 
@@ -95,7 +101,9 @@ static void move(struct dashboard *d) {
 static void other_member(struct dashboard *d) {
     const size_t end = dashboard_shown_events(d);
     uint8_t node = d->selected;
-    if (!key_to_node(d, &node)) return;
+    if (!key_to_node(d, &node))
+        return;
+
     const size_t last =
         end == 0 ? end : why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     ask(d, last < end ? last : SIZE_MAX, node);

@@ -88,6 +88,7 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
     } else if (whole_us <= 0 || cols < BAR_COLS_MIN) {
         cols = 0;
     }
+
     put_pair(panel, label, STYLE_PLAIN, figure.data);
     draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
 }
@@ -101,7 +102,8 @@ static void put_term(const struct panel *panel) {
                              ? panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE
                              : panel->runs && panel->status != STATUS_CANDIDATE;
     struct text label = text_local(24);
-    if (!node->started) text_add(&label, "not started");
+    if (!node->started)
+        text_add(&label, "not started");
     else if (!scene->programs || node->term != TERM_NONE)
         text_addf(&label, "term %s", words_term(node->term).data);
     else if (listens)
@@ -109,8 +111,10 @@ static void put_term(const struct panel *panel) {
                   subject_info[scene->view->header.subject].sends_packets ? "follows %s"
                                                                           : "hears %s",
                   node_name(node->follows));
-    else if (panel->status == STATUS_LEADER) text_add(&label, "leads");
-    else if (panel->status == STATUS_CANDIDATE) text_add(&label, "asks");
+    else if (panel->status == STATUS_LEADER)
+        text_add(&label, "leads");
+    else if (panel->status == STATUS_CANDIDATE)
+        text_add(&label, "asks");
 
     const char *word = "for";
     int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
@@ -125,6 +129,7 @@ static void put_term(const struct panel *panel) {
     } else if (node->started && panel->status != STATUS_FOLLOWER) {
         since_us = node->changed_us;
     }
+
     const int64_t age_us = time_minus(scene->now_us, since_us);
     put_pair(panel, label.data, age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
              since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).data));
@@ -142,6 +147,7 @@ static void put_vote(const struct panel *panel) {
     const uint8_t voted = panel->state->voted;
     const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
     const int64_t promise_us = time_minus(panel->state->promise_us, scene->now_us);
+
     if (panel->status == STATUS_LEADER) {
         put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
@@ -165,12 +171,15 @@ static void put_quote(const struct panel *panel) {
         scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_CANDIDATE;
     const char *quote =
         text_temp(votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
-    if (!panel->runs) return;
-    if (leader == panel->node) quote = "I am the leader!";
+    if (!panel->runs)
+        return;
+    if (leader == panel->node)
+        quote = "I am the leader!";
     else if (leader == NODE_NONE && panel->status == STATUS_CANDIDATE)
         quote = scene->need > 0 ? "I ask for your votes." : "Follow me.";
     else if (leader == NODE_NONE)
         quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
+
     const struct rect line = panel->line; /* it has margins already */
     draw_lines(scene->cells, (struct rect){ line.row, line.col - 1, line.rows, line.cols + 2 }, 0,
                leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, text_temp("\"%s\"", quote));
@@ -181,12 +190,17 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     const bool brief = panel->line.cols < SHORT_QUOTE_COLS;
     const bool is_polled = subject_info[panel->scene->view->header.subject].is_polled;
     const uint8_t leader = panel->state->follows;
-    if (panel->status == STATUS_LEADER) return brief ? "\"I lead!\"" : "\"I am the leader!\"";
-    if (panel->status == STATUS_CANDIDATE) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
-    if (is_polled && text_equal(panel->report->role, "unknown")) return "does not answer";
-    if (is_polled && panel->state->silent) return "\"I do not lead.\"";
+    if (panel->status == STATUS_LEADER)
+        return brief ? "\"I lead!\"" : "\"I am the leader!\"";
+    if (panel->status == STATUS_CANDIDATE)
+        return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
+    if (is_polled && text_equal(panel->report->role, "unknown"))
+        return "does not answer";
+    if (is_polled && panel->state->silent)
+        return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
+
     return text_format(buffer, 32, brief ? "\"I follow %s.\"" : "\"%s is the leader.\"",
                        node_name(leader));
 }
@@ -196,8 +210,10 @@ static const char *gist_of(const char *error) {
     static const char *const leads[] = { "last words: ", "by itself " };
     for (size_t i = 0; i < COUNT_OF(leads); i++) {
         const char *found = strstr(error, leads[i]);
-        if (found != NULL) return found + strlen(leads[i]);
+        if (found != NULL)
+            return found + strlen(leads[i]);
     }
+
     return error[1] == ':' ? error + 2 : error;
 }
 
@@ -206,16 +222,19 @@ static void put_report(const struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
     const char *gist = gist_of(report->error);
-    if (report->error[0] != '\0') put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
+    if (report->error[0] != '\0')
+        put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
     else if (set_has(panel->scene->state->hung_disks, panel->node))
         put_text(panel, STYLE_WARN, "its disk hangs");
-    else if (panel->status == STATUS_STALLED) put_text(panel, STYLE_PLAIN, "does nothing");
+    else if (panel->status == STATUS_STALLED)
+        put_text(panel, STYLE_PLAIN, "does nothing");
     else if (down && report->stored[0] != '\0')
         put_text(panel, STYLE_PLAIN, text_temp("keeps %s", report->stored));
     else if (down)
         put_text(panel, STYLE_PLAIN,
                  report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
-    else if (report->why[0] != '\0') put_text(panel, STYLE_PLAIN, report->why);
+    else if (report->why[0] != '\0')
+        put_text(panel, STYLE_PLAIN, report->why);
     else
         put_text(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
                  quote_of_program(panel, (char[32]){ 0 }));
@@ -226,7 +245,8 @@ static void put_output(const struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
     const bool present = !d->playhead->past && panel->scene->view == d->view;
     const char *last = present ? output_last_line(d, panel->node) : "";
-    if (last[0] != '\0') put_text(panel, STYLE_DIM, last);
+    if (last[0] != '\0')
+        put_text(panel, STYLE_DIM, last);
     else if (panel->runs && panel->report->stored[0] != '\0')
         put_text(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
 }
@@ -235,7 +255,8 @@ static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct node_set away =
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->cuts, panel->node));
-    if (!scene->programs && panel->line.cols < QUOTE_COLS) return; /* the quote needs this row */
+    if (!scene->programs && panel->line.cols < QUOTE_COLS)
+        return; /* the quote needs this row */
     if (panel->runs && !set_is_empty(away))
         put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).data));
 }
@@ -261,11 +282,13 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     const enum style style = look_of_status[panel->status].style;
     const bool selected = scene->d->selected == scene->in_first[panel->node];
     const char *role = status_word(panel->status);
-    if (panel->status == STATUS_LAPSED) role = "no lease";
+    if (panel->status == STATUS_LAPSED)
+        role = "no lease";
     else if (scene->programs && panel->runs)
         role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
     else if (panel->status == STATUS_CANDIDATE || panel->status == STATUS_PRE_CANDIDATE)
         role = "candidate";
+
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
         name = header_name(&scene->view->header, panel->node);
@@ -274,17 +297,22 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
                                   look_of_status[panel->status].glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
+
     for (int i = 0, col = 2; i < 4; i++) {
-        if (words[i][0] == '\0') continue;
+        if (words[i][0] == '\0')
+            continue;
         col += cells_text(cells, outer, 0, col, styles[i], words[i]);
         cells_put(cells, outer, 0, col++, ' ', frame);
     }
-    if (selected) cells_mark(cells, outer, 0, 2, 1, true);
+
+    if (selected)
+        cells_mark(cells, outer, 0, 2, 1, true);
 }
 
 /* The nodes of a side that can vote and pass tokens on; in the partition dialog, all of them. */
 static struct node_set members_of(const struct scene *self, int side) {
-    if (page_on_top(self->d) == &partition_page) return self->side[side];
+    if (page_on_top(self->d) == &partition_page)
+        return self->side[side];
     return set_and(self->side[side], state_awake(self->state));
 }
 
@@ -306,8 +334,11 @@ static enum style frame_style(const struct panel *panel, int side) {
     if (set_count(leaders) > 1 && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
         return STYLE_BAD;
-    if (panel->status == STATUS_DOWN) return STYLE_DOWN;
-    if (scene->sides > 1) return (enum style)(STYLE_SIDE_1 + side % 4);
+    if (panel->status == STATUS_DOWN)
+        return STYLE_DOWN;
+    if (scene->sides > 1)
+        return (enum style)(STYLE_SIDE_1 + side % 4);
+
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
@@ -315,15 +346,19 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
     int side = 0;
-    while (!set_has(self->side[side], node)) side++;
+    while (!set_has(self->side[side], node))
+        side++;
+
     const enum style frame = frame_style(&panel, side);
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     draw_erase(self->cells, outer);
     draw_frame(self->cells, outer, true, frame, "", "");
+
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
         cells_put(self->cells, outer, 0, col, U'╌', frame);
         cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
+
     put_head(&panel, outer, frame);
     if (self->sides > 1 && set_has(members_of(self, side), node)) {
         bool brief = false; /* on all panels, if the longest label does not fit */
@@ -332,7 +367,9 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
         draw_text_right(self->cells, outer, outer.rows - 1, outer.cols - 2, frame,
                         side_label(self, side, brief).data);
     }
+
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
+
     /* A single row does without the term: the headline has the leader's. */
     for (int line = panel.line.rows > 1 ? 0 : 1; line < PANEL_LINES && panel.line.rows > 0;
          line++) {
@@ -340,6 +377,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
         panel.line.row++;
         panel.line.rows--;
     }
+
     cells_end(self->cells);
 }
 
@@ -350,16 +388,23 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN);
     panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
+
     if (end - panel.line.col >= TERM + GAP + TERM) {
         put_line(&panel, 0);
         panel.line.col += TERM + GAP;
     }
+
     panel.line.cols = end - panel.line.col;
-    if (!self->programs && panel.line.cols > VOTE) panel.line.cols = VOTE;
-    if (self->view->header.has_clients) system_draw_row(self, node, panel.line);
-    else put_line(&panel, 1);
+    if (!self->programs && panel.line.cols > VOTE)
+        panel.line.cols = VOTE;
+    if (self->view->header.has_clients)
+        system_draw_row(self, node, panel.line);
+    else
+        put_line(&panel, 1);
+
     panel.line.col += VOTE + GAP;
     panel.line.cols = end - panel.line.col;
-    if (!self->programs && panel.line.cols >= QUOTE) put_line(&panel, 2);
+    if (!self->programs && panel.line.cols >= QUOTE)
+        put_line(&panel, 2);
     cells_end(self->cells);
 }

@@ -45,12 +45,16 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
     const struct stage_cell at = stage->path[cut];
     const int edge = at.corner ? (at.edge + 3) % 4 : at.edge;
     const int gap = down[edge] != 0 && !at.corner ? 1 : 2;
+
     for (int i = cut - gap; i <= cut + gap; i++) {
         if (i >= stage->first[place] && i < stage->first[place + 1])
             put(self, stage->path[i], ' ', STYLE_LINK);
     }
+
     put(self, at, U'✂', STYLE_CUT);
-    if (forward_ok == back_ok) return;
+    if (forward_ok == back_ok)
+        return;
+
     const int blocked = forward_ok ? (edge + 2) % 4 : edge;
     cells_put(self->cells, self->rect, at.row - down[blocked], at.col - right[blocked],
               U"→↓←↑"[blocked], STYLE_CUT);
@@ -61,13 +65,16 @@ void main_ring_draw_links(const struct scene *self) {
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
         const int place = scene_place(self, node);
+
         for (int i = stage->first[place]; i < stage->first[place + 1]; i++) {
             const struct stage_cell at = stage->path[i];
             put(self, at, (at.corner ? U"╭╮╯╰" : U"─│─│")[at.edge], STYLE_LINK);
         }
+
         const bool forward_ok = cuts_reach(&self->cuts, node, next);
         const bool back_ok = cuts_reach(&self->cuts, next, node);
-        if (!forward_ok || !back_ok) draw_cut(self, place, forward_ok, back_ok);
+        if (!forward_ok || !back_ok)
+            draw_cut(self, place, forward_ok, back_ok);
     }
 }
 
@@ -89,20 +96,26 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
         const bool clockwise = (from + 1) % stage->nodes == to;
         if (clockwise || (to + 1) % stage->nodes == from)
             stage_along(stage, from, to, clockwise, ~0u, out); /* where a cut would be */
-        else stage_across(stage, from, to, out);
+        else
+            stage_across(stage, from, to, out);
         return;
     }
+
     unsigned cut_forward = 0, cut_back = 0;
     for (uint8_t node = 0; node < stage->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
-        if (!state_reaches(self->state, node, next)) cut_forward |= 1u << scene_place(self, node);
-        if (!state_reaches(self->state, next, node)) cut_back |= 1u << scene_place(self, node);
+        if (!state_reaches(self->state, node, next))
+            cut_forward |= 1u << scene_place(self, node);
+        if (!state_reaches(self->state, next, node))
+            cut_back |= 1u << scene_place(self, node);
     }
+
     struct stage_route back;
     stage_along(stage, from, to, true, cut_forward, out);
     stage_along(stage, from, to, false, cut_back, &back);
     const bool whole = out->first_cut < 0, back_whole = back.first_cut < 0;
-    if (whole == back_whole ? back.links < out->links : back_whole) *out = back;
+    if (whole == back_whole ? back.links < out->links : back_whole)
+        *out = back;
 }
 
 /* reason: why it was dropped, or DROP_COUNT while it is under way.  False: it is not shown. */
@@ -113,11 +126,14 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
-    if (flight->from >= self->view->nodes || flight->to >= self->view->nodes) return false;
+    if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
+        return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;
-    if (gone_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000) return false;
-    if (out->routine && too_fast) return false;
+    if (gone_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000)
+        return false;
+    if (out->routine && too_fast)
+        return false;
 
     /* Where it stops: at the receiver, before a cut, or half way. */
     const struct stage_route *route = &out->route;
@@ -127,24 +143,34 @@ static bool place_message(const struct scene *self, const struct state_flight *f
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
     int stop = reason == DROP_LOSS || (cut_off && self->programs) ? end / 2 : end;
-    if (cut_off && route->first_cut > 0) stop = route->first_cut - 1;
+    if (cut_off && route->first_cut > 0)
+        stop = route->first_cut - 1;
 
     const bool held = self->state->node[flight->to].stalled && gone_us >= whole_us;
     out->at = (int)(time_min(gone_us, whole_us) * end / whole_us);
     out->dead = out->at >= stop && (stop < end || reason != DROP_COUNT || held);
-    if (out->routine) out->style = STYLE_DIM;
-    else if (out->dead) out->style = STYLE_BAD;
-    else if (!self->programs) out->style = look_of_token[flight->message].style;
-    else out->style = look_of_status[self->status[flight->from]].style;
+    if (out->routine)
+        out->style = STYLE_DIM;
+    else if (out->dead)
+        out->style = STYLE_BAD;
+    else if (!self->programs)
+        out->style = look_of_token[flight->message].style;
+    else
+        out->style = look_of_status[self->status[flight->from]].style;
+
     if (!out->dead) {
         /* A token may arrive although both ways round are cut; it is hidden between the cuts. */
         return self->programs || stop < end || out->at < route->first_cut ||
                out->at > route->last_cut;
     }
-    if (out->routine && reason == DROP_DOWN) return false; /* the panel says enough */
+
+    if (out->routine && reason == DROP_DOWN)
+        return false; /* the panel says enough */
     out->at = stop;
     int64_t linger_us = LINGER_US / 1000 * speed;
-    if (self->programs && !too_fast) linger_us = time_min(linger_us, 2 * hop_us);
+    if (self->programs && !too_fast)
+        linger_us = time_min(linger_us, 2 * hop_us);
+
     return gone_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
 }
 
@@ -155,7 +181,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
 static bool is_clear(const struct scene *self, int row, int col, int cols) {
     for (int i = col - 1; i <= col + cols; i++) {
         const uint32_t rune = cells_at(self->cells, self->rect, row, i);
-        if (rune != ' ' && rune != U'·' && (rune < U'─' || rune >= U'▀')) return false;
+        if (rune != ' ' && rune != U'·' && (rune < U'─' || rune >= U'▀'))
+            return false;
     }
     return true;
 }
@@ -166,7 +193,8 @@ static void draw_trail(const struct scene *self, const struct moving *message) {
     for (int i = message->at - 1; i >= 0; i--) {
         const struct stage_cell at = message->route.cell[i];
         if (at.edge != EDGE_NONE) {
-            if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1)) return;
+            if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1))
+                return;
             put(self, at, (at.corner ? U"┏┓┛┗" : U"━┃━┃")[at.edge], message->style);
         } else if (at.row != last.row || abs(at.col - last.col) >= 3) {
             last = at;
@@ -190,22 +218,28 @@ static bool draw_label(const struct scene *self, const struct moving *message, c
             stage_is_panel(&self->stage, at.row, col - margin) ||
             stage_is_panel(&self->stage, at.row, col + cols - 1 + margin))
             continue;
+
         for (int row = at.row - large; row <= at.row + large; row++) {
-            if (!is_clear(self, row, col, cols)) continue;
+            if (!is_clear(self, row, col, cols))
+                continue;
+
             const char *text =
                 text_temp(large ? " %-*s " : "%-*s", cols, row == at.row ? label : "");
             const int width =
                 cells_text(self->cells, self->rect, row, col - large, message->style, text);
             cells_mark(self->cells, self->rect, row, col - large, width, large);
         }
+
         return true;
     }
+
     return false;
 }
 
 /* A heartbeat was sent by a leader, even if that has died since; a request for votes stays one. */
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
-    if (self->programs || flight->message != MESSAGE_HEARTBEAT) return false;
+    if (self->programs || flight->message != MESSAGE_HEARTBEAT)
+        return false;
     const struct state_node *origin = &self->state->node[flight->origin];
     return state_leads(self->state, flight->origin, self->now_us) ||
            (origin->role != ROLE_CANDIDATE && origin->leased_us != TIME_PAST &&
@@ -220,14 +254,18 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     message.routine = self->programs &&
                       (flight->routine ||
                        view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
-    if (message.routine != routine || !place_message(self, flight, reason, &message)) return;
+    if (message.routine != routine || !place_message(self, flight, reason, &message))
+        return;
 
     const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
     const uint8_t votes = set_count(flight->votes);
     const char *sign = self->programs ? "•" : look_of_token[flight->message].glyph;
-    if (heartbeat) sign = "♥";
-    if (message.dead) sign = "✗";
-    if (news) draw_trail(self, &message);
+    if (heartbeat)
+        sign = "♥";
+    if (message.dead)
+        sign = "✗";
+    if (news)
+        draw_trail(self, &message);
 
     const bool large = self->d->projector && news && !heartbeat;
     const char *label = self->programs
@@ -240,7 +278,9 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
         if (draw_label(self, &message, dots, large) || draw_label(self, &message, digits, large))
             return;
     }
-    if (!draw_label(self, &message, label, large)) draw_label(self, &message, sign, false);
+
+    if (!draw_label(self, &message, label, large))
+        draw_label(self, &message, sign, false);
 }
 
 /* Who gets the room where labels meet: news before routine; then the oldest that still travels,

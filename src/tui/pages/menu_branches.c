@@ -27,6 +27,7 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     struct text name = text_local(64), help = text_local(ANSWER_BYTES);
     unsigned long long broken = 0;
     text_addf(&name, "%s %d ", i == d->branches.at ? "▸" : " ", i + 1);
+
     if (i == 0) {
         text_add(&name, branch->session->recorded ? "the recording" : "the first");
     } else {
@@ -39,7 +40,9 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     text_addf(&help, leader == NODE_NONE ? "no leader" : "%s leads", node_name(leader));
     if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)
         text_addf(&help, " term %s", short_term(end->node[leader].lease_term).data);
-    for (int p = 0; p < PROPERTY_COUNT; p++) broken += end->broken[p];
+    for (int p = 0; p < PROPERTY_COUNT; p++)
+        broken += end->broken[p];
+
     text_addf(&help, broken == 0 ? ", nothing broken" : ", %llu BROKEN", broken);
     menu_add(menu, name.data, help.data);
 }
@@ -54,12 +57,17 @@ void menu_branches(struct dashboard *d) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
         return;
     }
+
     struct menu *menu = menu_open(d, "branches (choose where to continue)", on_choice, NULL);
-    for (int i = 0; i < branches->count; i++) add_branch(d, menu, i);
+    for (int i = 0; i < branches->count; i++)
+        add_branch(d, menu, i);
     menu->at = branches->at;
-    if (branches->count > 1) return;
+    if (branches->count > 1)
+        return;
+
     /* with a single branch, explain how to get more */
     const char *why_not = dashboard_why_no_branch(d);
-    if (why_not == NULL) why_not = "go back with , and act there: the run branches";
+    if (why_not == NULL)
+        why_not = "go back with , and act there: the run branches";
     menu_add(menu, "", why_not)->kind = MENU_NOTE;
 }

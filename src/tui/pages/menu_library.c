@@ -28,9 +28,13 @@ static void open_scenario(struct dashboard *d, const struct menu *menu) {
 static bool add_row(struct menu *menu, const char *search, const struct builtin *it,
                     const char *mark, const char **section) {
     const char *text = text_temp("%s\n%s\n%s", it->name, it->title, it->section);
-    if (*search != '\0' && text_find(text, strlen(text), search) < 0) return true;
-    if (menu->count + 3 > MENU_ROWS_MAX) return false;
-    if (!text_equal(*section, it->section)) menu_add(menu, it->section, "")->kind = MENU_HEADING;
+    if (*search != '\0' && text_find(text, strlen(text), search) < 0)
+        return true;
+    if (menu->count + 3 > MENU_ROWS_MAX)
+        return false;
+    if (!text_equal(*section, it->section))
+        menu_add(menu, it->section, "")->kind = MENU_HEADING;
+
     *section = it->section;
     text_copy(sources[menu->count], TYPED_BYTES, it->name);
     menu_add(menu, text_temp("%s %s", mark, it->name), it->title);
@@ -41,7 +45,9 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
 static void add_own_files(struct menu *menu, const char *search) {
     const char *section = "";
     glob_t files;
-    if (glob("*.ring", 0, NULL, &files) != 0) return;
+    if (glob("*.ring", 0, NULL, &files) != 0)
+        return;
+
     for (size_t i = 0; i < files.gl_pathc; i++) {
         const char *path = files.gl_pathv[i];
         char line[sizeof(struct menu_row)] = "";
@@ -50,13 +56,17 @@ static void add_own_files(struct menu *menu, const char *search) {
         if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
             setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
             continue;
+
         line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
         const struct builtin it = { path, text_temp("%s", line + strspn(line, "# ")),
                                     .section = "your files" };
-        if (add_row(menu, search, &it, " ", &section)) continue;
+        if (add_row(menu, search, &it, " ", &section))
+            continue;
+
         menu_add(menu, "  and more: / finds them", "")->kind = MENU_NOTE;
         break;
     }
+
     globfree(&files);
 }
 
@@ -65,15 +75,20 @@ static void fill(struct menu *menu, const char *search) {
     const char *section = "";
     const int next = progress_next_lesson();
     int at = 0;
+
     for (int i = 0; i < builtin_count; i++) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
-        if (IN_BROWSER && text_equal(builtins[i].section, "exercises")) continue; /* grade */
+        if (IN_BROWSER && text_equal(builtins[i].section, "exercises"))
+            continue; /* grade */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
-        if (at == 0 && !done && *search == '\0') at = menu->count - 1;
+        if (at == 0 && !done && *search == '\0')
+            at = menu->count - 1;
     }
+
     add_own_files(menu, search);
-    if (menu->count == 0) menu_add(menu, "no match", "")->kind = MENU_NOTE;
+    if (menu->count == 0)
+        menu_add(menu, "no match", "")->kind = MENU_NOTE;
     menu->at = at > 0 ? at : menu->count > 1;
 }
 

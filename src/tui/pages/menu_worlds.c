@@ -20,23 +20,28 @@
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
-    if (menu->at == menu->count - 1) prompt_begin(d, "beside ");
-    else if (second_parse(&over, menu->row[menu->at].name, &error)) worlds_choose(d, &over);
+    if (menu->at == menu->count - 1)
+        prompt_begin(d, "beside ");
+    else if (second_parse(&over, menu->row[menu->at].name, &error))
+        worlds_choose(d, &over);
 }
 
 void menu_worlds(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
     if (d->session->header.subject == SUBJECT_SYSTEM) {
-        for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
+        for (int i = 0; i < system_count; i++)
+            menu_add(menu, systems[i].name, systems[i].title);
         menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");
         return;
     }
+
     for (int i = 0; i < QUORUM_COUNT; i++)
         menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
                  text_temp("The built-in election: %s", quorum_table[i].help));
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
+
     menu_add(menu, "another...",
              IN_BROWSER ? "Type its settings: lease 4s, nodes 3"
                         : "Type a program's command, or settings: python3 node.py, lease 4s");

@@ -57,6 +57,7 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     t.link_cols = clamp(t.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
     t.has_words = NAME_COLS + view->nodes * t.link_cols + 1 + EXTRA_COLS <= rect.cols;
     t.link_col = NAME_COLS + (t.has_words ? WORD_COLS : 0);
+
     int used = t.link_col + view->nodes * t.link_cols + 1;
 
     /* programs make no promises, do not report their votes, and may have no leases */
@@ -64,15 +65,19 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
         [LEADER] = true, [HEARD] = subject->reports_roles && !subject->sends_packets
     };
     wanted[PROMISE] = wanted[LEASE] = wanted[VOTE] = subject->has_promises;
+
     for (uint8_t i = 0; i < view->nodes; i++) {
         const int64_t lease_us = view->state->node[i].lease_us;
         wanted[LEASE] |= lease_us != TIME_NEVER && lease_us != TIME_PAST;
     }
+
     for (int field = 0; field < FIELDS; field++) {
-        if (!wanted[field] || used + FIELD_COLS > rect.cols) continue;
+        if (!wanted[field] || used + FIELD_COLS > rect.cols)
+            continue;
         t.col[field] = used;
         used += FIELD_COLS;
     }
+
     return t;
 }
 
@@ -82,12 +87,19 @@ static enum style add_leader(const struct dashboard *d, uint8_t node, struct tex
     const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
     const bool lapsed = !reports_roles && n->live && n->role == ROLE_LEADER && leader != node;
     uint32_t term = leader == NODE_NONE ? TERM_NONE : n->follows_term;
-    if (leader == node) term = n->lease_term;
-    if (reports_roles || lapsed) term = n->term;
-    if (leader == node || lapsed) text_add(out, lapsed ? "(me)" : "me");
-    else text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
-    if (term != TERM_NONE) text_addf(out, " t%s", short_term(term).data);
-    if (leader == node || lapsed) return lapsed ? STYLE_WARN : STYLE_LEADER;
+    if (leader == node)
+        term = n->lease_term;
+    if (reports_roles || lapsed)
+        term = n->term;
+    if (leader == node || lapsed)
+        text_add(out, lapsed ? "(me)" : "me");
+    else
+        text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
+    if (term != TERM_NONE)
+        text_addf(out, " t%s", short_term(term).data);
+    if (leader == node || lapsed)
+        return lapsed ? STYLE_WARN : STYLE_LEADER;
+
     return leader == NODE_NONE ? STYLE_DIM : STYLE_PLAIN;
 }
 
@@ -96,27 +108,33 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
                             struct text *out) {
     const struct state *state = d->view->state;
     const struct state_node *n = &state->node[node];
-    if (field == LEADER) return add_leader(d, node, out);
+    if (field == LEADER)
+        return add_leader(d, node, out);
     if (field == HEARD) {
         if (n->live && n->follows != NODE_NONE && n->follows != node &&
             n->heartbeat_us != TIME_PAST)
             text_add(out, words_duration(time_minus(d->now_us, n->heartbeat_us)).data);
         return STYLE_PLAIN;
     }
+
     if (field == PROMISE && n->live) {
         if (d->now_us < n->promise_us)
             text_add(out, words_duration(time_minus(n->promise_us, d->now_us)).data);
-        else text_add(out, "free");
+        else
+            text_add(out, "free");
         return d->now_us < n->promise_us ? STYLE_PLAIN : STYLE_GOOD;
     }
+
     if (field == LEASE && state_leads(state, node, d->now_us)) {
         text_add(out, words_duration(time_minus(n->lease_us, d->now_us)).data);
         return STYLE_LEADER;
     }
+
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {
         text_add(out, "over");
         return STYLE_WARN;
     }
+
     if (field == VOTE && n->voted != NODE_NONE)
         text_addf(out, "%s t%s", n->voted == node ? "me" : node_name(n->voted),
                   short_term(n->term).data);
@@ -128,15 +146,20 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
                       struct cells *cells) {
     const struct state *state = d->view->state;
     const bool there = state_reaches(state, from, to), back = state_reaches(state, to, from);
-    if (!there) cells_put(cells, rect, 0, 0, U'✂', back ? STYLE_WARN : STYLE_CUT);
-    else if (!back) cells_put(cells, rect, 0, 0, U'→', STYLE_WARN);
-    else if (state->delay_us[from][to] > 0) cells_put(cells, rect, 0, 0, '~', STYLE_WARN);
-    else cells_put(cells, rect, 0, 0, U'·', STYLE_DIM);
+    if (!there)
+        cells_put(cells, rect, 0, 0, U'✂', back ? STYLE_WARN : STYLE_CUT);
+    else if (!back)
+        cells_put(cells, rect, 0, 0, U'→', STYLE_WARN);
+    else if (state->delay_us[from][to] > 0)
+        cells_put(cells, rect, 0, 0, '~', STYLE_WARN);
+    else
+        cells_put(cells, rect, 0, 0, U'·', STYLE_DIM);
 
     const bool leads = state_leads(state, to, d->now_us);
     if (state_acknowledged(state, from, d->now_us) == to)
         cells_put(cells, rect, 0, 1, leads ? U'★' : U'☆', leads ? STYLE_LEADER : STYLE_WARN);
-    else if (state->node[from].voted == to) cells_put(cells, rect, 0, 1, 'v', STYLE_DIM);
+    else if (state->node[from].voted == to)
+        cells_put(cells, rect, 0, 1, 'v', STYLE_DIM);
 }
 
 static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t node,
@@ -145,22 +168,32 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const struct look look = look_of_status[status];
     const bool here = node == d->selected;
-    if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
+    if (here)
+        cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
+
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
     cells_text(cells, rect, 0, 3, look.style, look.glyph);
-    if (t->has_words) cells_text(cells, rect, 0, NAME_COLS, look.style, status_word(status));
+    if (t->has_words)
+        cells_text(cells, rect, 0, NAME_COLS, look.style, status_word(status));
+
     for (uint8_t to = 0; to < d->view->nodes; to++) {
         const int col = t->link_col + to * t->link_cols;
-        if (to == node) cells_text(cells, rect, 0, col, look.style, look.glyph);
-        else draw_link(d, node, to, (struct rect){ rect.row, rect.col + col, 1, 2 }, cells);
-        if (here && to == beliefs_cursor) cells_mark(cells, rect, 0, col, 2, true);
+        if (to == node)
+            cells_text(cells, rect, 0, col, look.style, look.glyph);
+        else
+            draw_link(d, node, to, (struct rect){ rect.row, rect.col + col, 1, 2 }, cells);
+        if (here && to == beliefs_cursor)
+            cells_mark(cells, rect, 0, col, 2, true);
     }
+
     for (int field = 0; field < FIELDS; field++) {
         struct text text = text_local(32);
-        if (t->col[field] == 0) continue;
+        if (t->col[field] == 0)
+            continue;
         const enum style style = add_field(d, node, (enum field)field, &text);
         cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.data : "–");
     }
+
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
 
@@ -180,10 +213,13 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     struct beliefs beliefs;
     struct text link = text_local(ANSWER_BYTES);
     beliefs_explain(state, d->now_us, &beliefs);
+
     int row = draw_lines(cells, rect, airy, styles[beliefs.is], beliefs.says);
-    if (rect.rows >= 4) row = draw_lines(cells, rect, row, STYLE_PLAIN, beliefs.means);
+    if (rect.rows >= 4)
+        row = draw_lines(cells, rect, row, STYLE_PLAIN, beliefs.means);
     row = draw_lines(cells, rect, row, STYLE_PLAIN, text_temp("groups: %s", beliefs.groups));
-    if (airy && row < rect.rows - 2) row++;
+    if (airy && row < rect.rows - 2)
+        row++;
 
     /* the link under the cursor, and the legend */
     if (from != beliefs_cursor) {
@@ -193,6 +229,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
                       node_name(from), node_name(beliefs_cursor));
     }
+
     row = draw_lines(cells, rect, row, STYLE_TITLE, link.data);
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
@@ -200,7 +237,9 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                                           : "★ acknowledges  ☆ its lease is over  v vote"));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */
-    if (row + nodes < rect.rows) row++;
+    if (row + nodes < rect.rows)
+        row++;
+
     for (uint8_t i = row + nodes <= rect.rows ? 0 : from; i < nodes; i++, row++) {
         const struct look look = look_of_status[state_status(state, i, d->now_us)];
         why_node(d->view, i, d->now_us, &why);
@@ -218,6 +257,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         draw_explanation(d, rect, cells);
         return;
     }
+
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           "who believes what", "");
@@ -225,13 +265,16 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct columns t = fit_table(d->view, rect);
     cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
     for (int field = 0; field < FIELDS; field++) {
-        if (t.col[field] > 0) cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
+        if (t.col[field] > 0)
+            cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
     }
+
     for (uint8_t i = 0; i < d->view->nodes; i++) {
         cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
                    i == beliefs_cursor ? STYLE_KEY : STYLE_TITLE, node_name(i));
         draw_row(d, &t, i, cells);
     }
+
     rect.row += table_rows;
     rect.rows -= table_rows;
     draw_explanation(d, rect, cells);
@@ -242,8 +285,10 @@ static void move(struct dashboard *d) {
 }
 
 static void toggle_link(struct dashboard *d) {
-    if (d->selected != beliefs_cursor) links_toggle(d, d->selected, beliefs_cursor);
-    else answer_refuse(d, "a node always reaches itself: choose a link with the arrows");
+    if (d->selected != beliefs_cursor)
+        links_toggle(d, d->selected, beliefs_cursor);
+    else
+        answer_refuse(d, "a node always reaches itself: choose a link with the arrows");
 }
 
 static const struct key keys[] = {

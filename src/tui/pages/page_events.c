@@ -40,8 +40,10 @@ static void add_line(const struct view *view, const struct view_line *line, stru
         event_describe_broken(event, view->header.elect.broken, out);
     } else if (subject_info[view->header.subject].names_messages) {
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
-        if (set_count(line->to) == view->nodes - 1) text_add(out, "all others");
-        else text_add(out, short_set(line->to).data);
+        if (set_count(line->to) == view->nodes - 1)
+            text_add(out, "all others");
+        else
+            text_add(out, short_set(line->to).data);
     } else {
         text_addf(out, "%s asks the others directly: %s", node_name(event->from),
                   event->message == MESSAGE_PRE_VOTE ? "round the ring nobody was elected"
@@ -62,15 +64,19 @@ const struct event_list *events_matching(const struct view *view, const char *fi
     static struct event_list list;
     list.view = view;
     list.count = 0;
+
     for (int back = 0; back < view_log_count(view); back++) {
         const struct view_line *line = view_log_at(view, back);
-        if (filter[0] == '\0' || matches(view, line, filter)) list.line[list.count++] = line;
+        if (filter[0] == '\0' || matches(view, line, filter))
+            list.line[list.count++] = line;
     }
+
     return &list;
 }
 
 static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
-    if (!d->story_cursor.picked || line->event.seq == 0) return false;
+    if (!d->story_cursor.picked || line->event.seq == 0)
+        return false;
     const struct story_step *step = &d->story_cursor.story.step[d->story_cursor.at];
     return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
@@ -78,7 +84,8 @@ static bool is_in_picked_step(const struct dashboard *d, const struct view_line 
 /* "12.345", or "2:46:40" where that would be too long. */
 static struct short_text time_of(int64_t t_us) {
     const int64_t ms = time_max(t_us, 0) / US_PER_MS;
-    if (ms >= 10000000) return words_hours(t_us);
+    if (ms >= 10000000)
+        return words_hours(t_us);
     return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
@@ -95,11 +102,13 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
     add_line(view, line, &text);
     if (line->times > 1)
         text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).data);
+
     if (cells != NULL) {
         draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).data);
         cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
         draw_lines(cells, words, row, whole ? sign.style : STYLE_PLAIN, text.data);
     }
+
     return draw_wrapped_rows(text.data, words.cols - 2);
 }
 
@@ -109,7 +118,9 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
     int row = 0;
     for (int i = back; i < list->count && row < rect.rows; i++)
         row += draw_entry(list->view, list->line[i], rect, 0, NULL);
-    if (row > rect.rows) row = rect.rows;
+    if (row > rect.rows)
+        row = rect.rows;
+
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         draw_entry(list->view, list->line[i], rect, row, cells);
@@ -136,23 +147,30 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     /* new lines must not move old ones that are being read */
     const uint64_t added = d->view->notable_count - seen;
-    if (at->top > 0 && !filtered && added <= VIEW_NOTABLE_MAX) at->top += (int)added;
+    if (at->top > 0 && !filtered && added <= VIEW_NOTABLE_MAX)
+        at->top += (int)added;
     seen = d->view->notable_count;
+
     /* it scrolls until the oldest line is at the top; the cursor of logs goes on to that line */
     int top_max = list->count - (logs && list->count > 0);
     for (int rows = 0; !logs && top_max > 0; top_max--) {
         rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
-        if (rows > inner.rows) break;
+        if (rows > inner.rows)
+            break;
     }
+
     const int top = clamp(at->top, 0, top_max);
     at->top = top;
 
     if (filtered)
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
-    if (top > 0) text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
+    if (top > 0)
+        text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
-    if (logs) logs_draw_list(d, list, top, rect, cells);
-    else draw_list(d, list, top, rect, cells);
+    if (logs)
+        logs_draw_list(d, list, top, rect, cells);
+    else
+        draw_list(d, list, top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? "no line contains this; Esc shows all again"
@@ -165,7 +183,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 static void speak(const struct dashboard *d, struct text *out) {
     const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
-    if (at->top >= list->count) return;
+    if (at->top >= list->count)
+        return;
     text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).data);
     add_line(d->view, list->line[at->top], out);
 }

@@ -26,7 +26,8 @@ static struct {
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
-    if (state.status < 0) state.status = exec_job_status(state.job);
+    if (state.status < 0)
+        state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
     sheet->title = state.title;
     output_add_tail(sheet, path.data, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
@@ -52,13 +53,18 @@ bool exec_command(struct dashboard *d, const char *line) {
     const bool named = command == line + 1 && node < d->view->nodes;
     struct err_info info;
     command += strspn(command, " ");
-    if (text_starts(command, "-- ")) command += 3;
-    if (IN_BROWSER) why_not = "the browser version has no real systems; " PAGE_ADVICE;
+    if (text_starts(command, "-- "))
+        command += 3;
+    if (IN_BROWSER)
+        why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!subject_info[d->view->header.subject].has_sandbox)
         why_not = "only the nodes of a real system can be entered";
-    else if (worlds_second(d) != NULL) why_not = "two clusters are running: use :beside off first";
-    else if (!d->live) why_not = "this is a recording: nothing runs";
-    else if (d->branch->paused) why_not = "all members are frozen: resume the clock first";
+    else if (worlds_second(d) != NULL)
+        why_not = "two clusters are running: use :beside off first";
+    else if (!d->live)
+        why_not = "this is a recording: nothing runs";
+    else if (d->branch->paused)
+        why_not = "all members are frozen: resume the clock first";
 
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);
@@ -68,8 +74,11 @@ bool exec_command(struct dashboard *d, const char *line) {
         text_format(state.title, sizeof state.title, "exec %s", line);
         state.status = -1;
         state.job = exec_job_open(node, command, &info);
-        if (state.job != NULL) page_open(d, &exec_page);
-        else answer_refuse(d, "%s", info.text);
+        if (state.job != NULL)
+            page_open(d, &exec_page);
+        else
+            answer_refuse(d, "%s", info.text);
     }
+
     return true;
 }

@@ -49,14 +49,16 @@ static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYT
     struct text text = text_in(out, HELP_TEXT_BYTES);
     text_add_n(&text, *at, strcspn(*at, ends));
     *at += text.length + ((*at)[text.length] != '\n');
-    while (text.length > 0 && out[text.length - 1] == ' ') out[--text.length] = '\0';
+    while (text.length > 0 && out[text.length - 1] == ' ')
+        out[--text.length] = '\0';
 }
 
 bool help_next_line(const char **at, struct help_line *out) {
 #define X(symbol, ...) #symbol,
     static const char *const styles[] = { STYLES(X) };
 #undef X
-    if (strcspn(*at, "\n") == 0) return false;
+    if (strcspn(*at, "\n") == 0)
+        return false;
     take_until(at, " \n", out->label);
     for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
@@ -89,6 +91,7 @@ static void add(struct help *help, const char *label, enum style style, const ch
         sheet_line(help->sheet, STYLE_TITLE, help->heading);
         help->heading = NULL;
     }
+
     help->found++;
     sheet_add(help->sheet, style, label, STYLE_PLAIN, text);
 }
@@ -110,12 +113,15 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
     const bool narrow = help->sheet->outer.cols - help->sheet->label_cols - 5 < NARROW_COLS;
     struct help_line line;
     char heading[HELP_TEXT_BYTES];
+
     for (const char *at = help_section(d, name); help_next_line(&at, &line);) {
         const char *text = text_temp("%s%s", line.text, narrow ? "" : line.more);
-        if (line.style == STYLE_TITLE) help->heading = memcpy(heading, line.label, sizeof heading);
+        if (line.style == STYLE_TITLE)
+            help->heading = memcpy(heading, line.label, sizeof heading);
         else if (!IN_BROWSER || !text_equal(line.label, "q"))
             add(help, line.label, line.style, text, "");
     }
+
     help->heading = NULL;
 }
 
@@ -127,6 +133,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
                             ? "no line shows it broken so far"
                             : "holds so far";
     help->heading = "What is judged";
+
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *name = property_name(i), *title = property_info[i].title;
         if (d->view->property[i].first_us != TIME_PAST)
@@ -148,7 +155,8 @@ static void add_statements(struct help *help) {
 #undef X
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];
-        if (text_starts(syntax, "expect")) add_syntax(help, "expect", syntax, statement_help[i][1]);
+        if (text_starts(syntax, "expect"))
+            add_syntax(help, "expect", syntax, statement_help[i][1]);
     }
     help->heading = "Conditions: of expect, wait and until";
 #define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
@@ -165,7 +173,9 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
     const struct trace_header *header = &d->view->header;
     if (which == FIRST_SCREEN) {
         add_prose(d, help, "first screen");
-        if (!IN_BROWSER) return;
+        if (!IN_BROWSER)
+            return;
+
         help->sheet->row++;
         add(help, "Not here", STYLE_DIM,
             "threads, programs in other languages, real systems, and commands such as "
@@ -174,18 +184,22 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
     } else if (which == SHARED_KEYS) {
         add_keys_of(d, help, d->page_set->pages[0]);
     } else if (which == GLOSSARY) {
-        if (!subject_info[header->subject].has_known_rules) add_properties(d, help);
-        else add_prose(d, help, "glossary");
+        if (!subject_info[header->subject].has_known_rules)
+            add_properties(d, help);
+        else
+            add_prose(d, help, "glossary");
     } else if (which == PAGE_KEYS) {
         for (int i = 1; d->page_set->pages[i] != NULL; i++)
             add_keys_of(d, help, d->page_set->pages[i]);
     } else if (which == PROMPT_WORDS) {
         help->heading = "After : the words of the dashboard";
+
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
             if (own->help == NULL ||
                 (!subject_info[header->subject].takes_faults && !own->for_logs))
                 continue;
-            if (IN_BROWSER && own->run == exec_command) continue;
+            if (IN_BROWSER && own->run == exec_command)
+                continue;
             add_syntax(help, own->word, own->syntax, own->help);
         }
     } else {
@@ -198,9 +212,13 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     const int section = page_sheet_state(d, &help_page)->section;
     struct help help = { .sheet = sheet };
     for (int i = 0; i < section_count(d); i++) {
-        if (sheet->highlight != NULL ? i != FIRST_SCREEN : i == section) add_section(d, &help, i);
+        if (sheet->highlight != NULL ? i != FIRST_SCREEN : i == section)
+            add_section(d, &help, i);
     }
-    if (sheet->highlight == NULL) return;
+
+    if (sheet->highlight == NULL)
+        return;
+
     sheet->note = short_format("%d of %d match", help.found, help.entries);
     if (help.found == 0)
         sheet_line(sheet, STYLE_WARN, text_temp("nothing here contains \"%s\"", sheet->highlight));
@@ -215,10 +233,15 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool typing = page_on_top(d) == &search_page, searching = search->length > 0;
     const char *prompt = typing ? "search the help /" : "help /";
     struct sheet sheet = { .outer = { 0, 0, layout->footer.row, cells->cols }, .margin = 2 };
-    if (cells->cols >= HELP_COLS + 8) sheet.outer = draw_narrowed(sheet.outer, HELP_COLS);
+    if (cells->cols >= HELP_COLS + 8)
+        sheet.outer = draw_narrowed(sheet.outer, HELP_COLS);
+
     sheet.label_cols = sheet.outer.cols < NARROW_COLS ? 12 : 17;
-    if (searching) sheet.highlight = search->text;
-    else if (section == FIRST_SCREEN) sheet.label_cols = 9;
+    if (searching)
+        sheet.highlight = search->text;
+    else if (section == FIRST_SCREEN)
+        sheet.label_cols = 9;
+
     sheet.shrinks = !typing && !searching;
     sheet.title = sheet.shrinks ? text_temp("help %d/%d", section + 1, section_count(d))
                                 : text_temp("%s%s", prompt, search->text);
@@ -250,8 +273,10 @@ static void turn_section(struct dashboard *d) {
 
 /* Esc ends the search first. */
 static void leave(struct dashboard *d) {
-    if (page_sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER) page_close(d);
-    else search_for(d, "");
+    if (page_sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER)
+        page_close(d);
+    else
+        search_for(d, "");
 }
 
 static const struct key keys[] = {

@@ -58,7 +58,8 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
         return toggle_commands(state, cut.other, d->selected, true, out);
     if (page_on_top(d) == &cut_page)
         return toggle_commands(state, d->selected, cut.other, cut.direction == TO_OTHER, out);
-    if (page_on_top(d) != &partition_page) return 0;
+    if (page_on_top(d) != &partition_page)
+        return 0;
 
     out[0] = command_for(COMMAND_PARTITION, SET_EMPTY);
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
@@ -69,7 +70,10 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
         }
         left = set_minus(left, *members);
     }
-    if (out[0].group_count > 1) return 1;
+
+    if (out[0].group_count > 1)
+        return 1;
+
     out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
     return cuts_any(&state->cuts) ? 1 : 0;
 }
@@ -78,8 +82,10 @@ static void apply(struct dashboard *d) {
     struct command commands[LINK_COMMANDS_MAX];
     const int count = links_commands(d, commands);
     page_close(d);
-    if (count == 0) answer_refuse(d, "all nodes are in one group: nothing to cut");
-    else if (dashboard_may_act(d)) act_on_ring(d, commands, count);
+    if (count == 0)
+        answer_refuse(d, "all nodes are in one group: nothing to cut");
+    else if (dashboard_may_act(d))
+        act_on_ring(d, commands, count);
 }
 
 /* The statement and what it means, in the row of answers unless a refusal is shown there. */
@@ -87,8 +93,11 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect = layout->message;
     struct command commands[LINK_COMMANDS_MAX];
     struct text statement = text_local(96), meaning = text_local(80);
-    if (d->answer_bad && d->answer[0] != '\0') return;
-    if (page_on_top(d) != &cut_page && page_on_top(d) != &partition_page) return;
+    if (d->answer_bad && d->answer[0] != '\0')
+        return;
+    if (page_on_top(d) != &cut_page && page_on_top(d) != &partition_page)
+        return;
+
     if (links_commands(d, commands) == 0) {
         text_add(&statement, "nothing to cut:");
         text_add(&meaning, "all are in one group; 2 puts the selected node into another");
@@ -103,12 +112,16 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", x, both ? " " : " > ", y);
         if (both)
             text_add(&meaning, cuts ? "neither hears the other" : "both hear each other again");
-        else text_addf(&meaning, "%s hears %s from %s", y, cuts ? "nothing" : "again", x);
+        else
+            text_addf(&meaning, "%s hears %s from %s", y, cuts ? "nothing" : "again", x);
     }
+
     draw_erase(cells, rect);
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
-    if (rect.rows > 1) draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.data);
-    else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
+    if (rect.rows > 1)
+        draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.data);
+    else
+        draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
 }
 
 /* ---- a partition ----------------------------------------------------------------------------- */
@@ -123,6 +136,7 @@ static bool open_partition(struct dashboard *d) {
     struct node_set side[NODES_MAX];
     if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
         cuts_command(&cuts, &asked[0]);
+
     if (cuts_sides(&cuts, side) == 1) {
         const uint8_t leader = state_leader(state, d->now_us);
         const uint8_t first = leader != NODE_NONE ? leader : d->selected;
@@ -130,32 +144,44 @@ static bool open_partition(struct dashboard *d) {
         const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
         const struct node_set live = state_live(state);
         side[0] = set_of(first);
+
         for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
             const struct node_set rest = set_minus(live, set_with(side[0], node));
-            if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest)) break;
+            if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest))
+                break;
             side[0] = set_with(side[0], node);
         }
+
         side[1] = set_minus(set_all(elect->nodes), side[0]);
     }
+
     for (uint8_t node = 0; node < elect->nodes; node++) {
-        for (links_group[node] = 0; !set_has(side[links_group[node]], node);) links_group[node]++;
+        for (links_group[node] = 0; !set_has(side[links_group[node]], node);)
+            links_group[node]++;
     }
+
     return true;
 }
 
 static void to_group(struct dashboard *d) {
     uint8_t number = 0;
-    if (key_to_node(d, &number)) links_group[d->selected] = number;
-    else answer_refuse(d, "there cannot be more groups than nodes");
+    if (key_to_node(d, &number))
+        links_group[d->selected] = number;
+    else
+        answer_refuse(d, "there cannot be more groups than nodes");
 }
 
 /* Cycles through the groups that exist, at least two. */
 static void to_next_group(struct dashboard *d) {
     uint8_t last = 1;
-    if (d->key != ' ' && !key_to_node(d, &d->selected)) return;
+    if (d->key != ' ' && !key_to_node(d, &d->selected))
+        return;
+
     for (uint8_t node = 0; node < d->view->nodes; node++) {
-        if (links_group[node] > last) last = links_group[node];
+        if (links_group[node] > last)
+            last = links_group[node];
     }
+
     links_group[d->selected] = (uint8_t)((links_group[d->selected] + 1) % (last + 1));
 }
 
@@ -184,7 +210,8 @@ static bool open_cut(struct dashboard *d) {
     cut.direction = BOTH_WAYS;
     cut.other =
         page_full(d) == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
-    if (cut.other == d->selected) cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
+    if (cut.other == d->selected)
+        cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
     return true;
 }
 
@@ -196,15 +223,20 @@ static void turn(struct dashboard *d) {
 static void choose_other(struct dashboard *d) {
     const bool is_step = d->key < '0' || d->key > 'j'; /* these pass over the selected node */
     uint8_t other = cut.other;
-    if (!key_to_node(d, &other)) return;
-    if (other == d->selected && is_step) key_to_node(d, &other);
-    if (other != d->selected) cut.other = other;
-    else answer_refuse(d, "a link has two ends: choose another node");
+    if (!key_to_node(d, &other))
+        return;
+    if (other == d->selected && is_step)
+        key_to_node(d, &other);
+    if (other != d->selected)
+        cut.other = other;
+    else
+        answer_refuse(d, "a link has two ends: choose another node");
 }
 
 static bool click_other(struct dashboard *d, struct click click) {
     d->key = 'a' + (int)click.number; /* the node's letter does the same */
-    if (click.on == CLICK_NODE) choose_other(d);
+    if (click.on == CLICK_NODE)
+        choose_other(d);
     return click.on == CLICK_NODE;
 }
 

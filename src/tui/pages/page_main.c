@@ -53,15 +53,20 @@ static void draw_story(const struct scene *self, struct rect rect) {
     const struct story story =
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
     const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
+
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = incident_step_in_row(&story, picked, rect.rows, row);
         const struct story_step *step = &story.step[at];
         const bool ahead = step->t_us > self->now_us;
         const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
         struct text time = text_local(24), text = text_local(64);
-        if (tenths < 100) text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
-        else if (tenths < 100000) text_addf(&time, "+%lld", tenths / 10);
-        else text_addf(&time, "+%lldh", tenths / 36000);
+        if (tenths < 100)
+            text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
+        else if (tenths < 100000)
+            text_addf(&time, "+%lld", tenths / 10);
+        else
+            text_addf(&time, "+%lldh", tenths / 36000);
+
         story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
@@ -69,7 +74,9 @@ static void draw_story(const struct scene *self, struct rect rect) {
                    story_step_sign(step));
         draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
                       text.data);
-        if (at == picked) cells_mark(self->cells, rect, row, 0, rect.cols, true);
+        if (at == picked)
+            cells_mark(self->cells, rect, row, 0, rect.cols, true);
+
         cells_end(self->cells);
     }
 }
@@ -83,11 +90,13 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
     if (!self->d->first_start || rect.rows < (int)COUNT_OF(lines) ||
         state_leader(self->state, self->now_us) == NODE_NONE || !writes_ready(&self->state->writes))
         return false;
+
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
         cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
         cells_text(self->cells, rect, i, 2, STYLE_KEY, lines[i][0]);
         cells_text(self->cells, rect, i, 5, STYLE_PLAIN, lines[i][1]);
     }
+
     cells_end(self->cells);
     return true;
 }
@@ -100,10 +109,13 @@ static void draw_list(const struct scene *self, char *headline, enum style style
     const int spare = rect.rows - self->view->nodes;
     for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
         const char *line = strsep(&headline, "\n");
-        if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols)) break;
-        if (i > 0) col += cells_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
+        if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
+            break;
+        if (i > 0)
+            col += cells_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
         col += cells_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
     }
+
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->nodes; node++)
         main_panels_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
@@ -119,10 +131,12 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const bool system = self->view->header.subject == SUBJECT_SYSTEM;
     const enum style style =
         (system ? system_describe_headline : headline_describe)(self, &headline);
+
     if (!stage->fits) {
         draw_list(self, headline.data, style);
         return;
     }
+
     main_ring_draw_links(self);
     for (int i = 0; i < HEADLINE_LINES && headline.data != NULL; i++) {
         const char *line = strsep(&headline.data, "\n");
@@ -130,13 +144,17 @@ static void draw_scene(const struct scene *self, struct rect rect) {
             draw_narrowed(scene_rect(self, stage->headline), text_columns(line));
         draw_text_cut(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN, line);
     }
+
     const struct rect story = scene_rect(self, stage->story);
-    if (!draw_first_steps(self, story)) draw_story(self, story);
+    if (!draw_first_steps(self, story))
+        draw_story(self, story);
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
     if (!IN_BROWSER || !display_is_calm() || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
-    for (uint8_t node = 0; node < self->view->nodes; node++) main_panels_draw_node(self, node);
+    for (uint8_t node = 0; node < self->view->nodes; node++)
+        main_panels_draw_node(self, node);
+
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     system_draw_writes(self, rect);
@@ -155,7 +173,9 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         [SIDE_KEPT] = { "✓", "confirmed write kept", "kept", STYLE_GOOD },
         [SIDE_LOST] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
     };
-    if (set_is_empty(client->side)) return;
+    if (set_is_empty(client->side))
+        return;
+
     const struct short_text side = short_letters(client->side);
     const char *sign = looks[client->write].sign;
     const char *full =
@@ -169,8 +189,11 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
 /* What a world's clients were told, and for how long nobody could act or two did harm. */
 static void draw_costs(const struct scene *self, struct rect rect) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
-    if (self->view->header.has_clients) system_draw_costs(self, rect);
-    if (self->view->header.has_clients && rect.rows == 1) return;
+    if (self->view->header.has_clients)
+        system_draw_costs(self, rect);
+    if (self->view->header.has_clients && rect.rows == 1)
+        return;
+
     for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
     const struct short_text outage = figure_time(self->availability.unable_us);
@@ -182,7 +205,9 @@ static void draw_costs(const struct scene *self, struct rect rect) {
         text_temp("harm %s", harm.data),
     };
     size_t i = 0;
-    while (i + 1 < COUNT_OF(texts) && text_columns(texts[i]) > rect.cols) i++;
+    while (i + 1 < COUNT_OF(texts) && text_columns(texts[i]) > rect.cols)
+        i++;
+
     draw_text_cut(self->cells, rect, rect.rows - 1, 0, rect.cols,
                   self->availability.harm_us > 0 ? STYLE_BAD : STYLE_PLAIN, texts[i]);
 }
@@ -197,11 +222,14 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
     const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
+
     for (int second = 0; second < 2; second++) {
         struct scene scene;
         const bool right = (second != 0) != d->second->left;
         struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
-        if (stacked) rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
+        if (stacked)
+            rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
+
         const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
         scene_compute(&scene, d, second, ring, cells);
@@ -209,6 +237,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         draw_scene(&scene, ring);
         draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
     }
+
     if (stacked) /* lessons speak of left and right */
         draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
                    "↑ left world, ↓ right world");
@@ -227,12 +256,15 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
         const uint64_t event = cursor->story.step[cursor->at].first;
         cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
         cursor->story = now;
-        while (cursor->at > 0 && now.step[cursor->at].first > event) cursor->at--;
+        while (cursor->at > 0 && now.step[cursor->at].first > event)
+            cursor->at--;
     }
+
     if (d->second != NULL) {
         draw_worlds(d, layout, cells);
         return;
     }
+
     struct scene scene;
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, false, rect, cells);
@@ -245,20 +277,27 @@ static void key_move(struct dashboard *d) {
 }
 
 static void key_go(struct dashboard *d) {
-    if (d->story_cursor.picked) past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
-    else key_read_on(d);
+    if (d->story_cursor.picked)
+        past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
+    else
+        key_read_on(d);
 }
 
 /* Leaves what was begun last. */
 static void key_leave(struct dashboard *d) {
-    if (d->playhead->past && d->live) past_leave(d);
-    else if (d->story_cursor.picked) d->story_cursor.picked = false;
-    else if (dashboard_scenario_step(d, NULL)) library_stop(d);
-    else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
+    if (d->playhead->past && d->live)
+        past_leave(d);
+    else if (d->story_cursor.picked)
+        d->story_cursor.picked = false;
+    else if (dashboard_scenario_step(d, NULL))
+        library_stop(d);
+    else
+        answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
 
 bool main_click(struct dashboard *d, struct click click) {
-    if (click.on != CLICK_STEP) return false;
+    if (click.on != CLICK_STEP)
+        return false;
     incident_pick(d, (int)click.number);
     key_go(d);
     return true;

@@ -34,7 +34,8 @@ static struct menu *const menu = &state.rows;
 static void refill(struct dashboard *d) {
     (void)d;
     menu->count = menu->at = 0;
-    if (state.fill != NULL) state.fill(menu, state.search.text);
+    if (state.fill != NULL)
+        state.fill(menu, state.search.text);
 }
 
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
@@ -70,10 +71,13 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.outer.row = layout->status.row;
         out.outer.rows = layout->message.row - layout->status.row;
     }
+
     for (int i = 0; i < menu->count; i++) {
         const int width = text_columns(menu->row[i].name);
-        if (width > out.name_cols) out.name_cols = width;
+        if (width > out.name_cols)
+            out.name_cols = width;
     }
+
     out.help_cols = cols - out.name_cols - 4;
     if (out.help_cols < HELP_COLS_MIN) {
         out.help_cols = 0;
@@ -85,13 +89,16 @@ static struct menu_layout lay_out(const struct layout *layout) {
         const char *help = menu->row[i].help;
         const int rows =
             text_columns(help) > out.help_cols ? 1 + draw_wrapped_rows(help, cols - 2) : 0;
-        if (menu->row[i].kind == MENU_CHOICE && rows > out.detail_rows) out.detail_rows = rows;
+        if (menu->row[i].kind == MENU_CHOICE && rows > out.detail_rows)
+            out.detail_rows = rows;
     }
+
     const int wanted = menu->count + out.detail_rows + 2;
     if (out.outer.rows > wanted && state.fill == NULL) {
         out.outer.row += (out.outer.rows - wanted) / 2;
         out.outer.rows = wanted;
     }
+
     const int rows = out.outer.rows - 2;
     out.list_rows =
         clamp(rows - out.detail_rows, rows < LIST_ROWS_MIN ? rows : LIST_ROWS_MIN, rows);
@@ -105,6 +112,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     };
     const struct menu_layout at = lay_out(layout);
     const bool typing = search_lies_on(d, &menu_page);
+
     /* show the cursor and a few rows below it */
     const int ahead = menu->at + at.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
@@ -112,7 +120,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
     const struct rect rect =
         draw_sheet(cells, at.outer, title, first + at.list_rows < menu->count ? "more ↓" : "");
-    if (typing) cells_mark(cells, at.outer, 0, 11 + state.search.cursor, 1, true);
+    if (typing)
+        cells_mark(cells, at.outer, 0, 11 + state.search.cursor, 1, true);
 
     for (int i = 0; i < at.list_rows && first + i < menu->count; i++) {
         const struct menu_row *row = &menu->row[first + i];
@@ -122,11 +131,15 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                       row->name);
         draw_text_cut(cells, rect, i, 3 + at.name_cols, at.help_cols,
                       here ? STYLE_PLAIN : STYLE_DIM, row->help);
-        if (here) cells_mark(cells, rect, i, 0, rect.cols, true);
+        if (here)
+            cells_mark(cells, rect, i, 0, rect.cols, true);
     }
+
     cells_end(cells);
 
-    if (at.detail_rows == 0 || menu->at >= menu->count) return;
+    if (at.detail_rows == 0 || menu->at >= menu->count)
+        return;
+
     const struct rect detail = { rect.row + at.list_rows, rect.col, at.detail_rows, rect.cols };
     draw_lines(cells, draw_frame(cells, detail, false, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
                menu->row[menu->at].help);
@@ -135,27 +148,32 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 static void speak(const struct dashboard *d, struct text *out) {
     const struct menu_row *row = &menu->row[menu->at];
     (void)d;
-    if (menu->at < menu->count) text_addf(out, "%s: %s", row->name, row->help);
+    if (menu->at < menu->count)
+        text_addf(out, "%s: %s", row->name, row->help);
 }
 
 /* To the first choice that is far enough, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
     const int rows = key_lines(d), step = rows < 0 ? -1 : 1, from = menu->at;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
-        if (menu->row[at].kind != MENU_CHOICE) continue;
+        if (menu->row[at].kind != MENU_CHOICE)
+            continue;
         menu->at = at;
-        if ((at - from) * step >= rows * step) break;
+        if ((at - from) * step >= rows * step)
+            break;
     }
 }
 
 static void choose_row(struct dashboard *d) {
-    if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE) return;
+    if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE)
+        return;
     page_home(d);
     state.on_choice(d, menu);
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_ROW) return false;
+    if (what.on != CLICK_ROW)
+        return false;
     menu->at = (int)what.number;
     choose_row(d);
     return true;
@@ -167,8 +185,10 @@ static bool is_searchable(const struct dashboard *d) {
 }
 
 static void search(struct dashboard *d) {
-    if (is_searchable(d)) input_open(d, &search_page, &state.search, refill);
-    else answer_refuse(d, "this menu is too short for a search");
+    if (is_searchable(d))
+        input_open(d, &search_page, &state.search, refill);
+    else
+        answer_refuse(d, "this menu is too short for a search");
 }
 
 static const struct key keys[] = {

@@ -39,10 +39,14 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
         struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
         engine_stderr(&d->session->engine, node, &line, &path);
-        if (subject_info[d->view->header.subject].has_sandbox) system_log_message(line.data, &last);
-        else text_add(&last, line.data);
+        if (subject_info[d->view->header.subject].has_sandbox)
+            system_log_message(line.data, &last);
+        else
+            text_add(&last, line.data);
+
         last_lines[node].read_us = d->real_us;
     }
+
     return last_lines[node].text;
 }
 
@@ -50,12 +54,17 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
 static const char *read_tail(const char *path) {
     static char tail[TAIL_BYTES + 1];
     FILE *file = fopen(path, "re");
-    if (file == NULL) return "";
+    if (file == NULL)
+        return "";
+
     const bool cut = fseek(file, -(long)TAIL_BYTES, SEEK_END) == 0;
-    if (!cut) rewind(file);
+    if (!cut)
+        rewind(file);
     size_t length = fread(tail, 1, TAIL_BYTES, file);
     fclose(file);
-    while (length > 0 && tail[length - 1] == '\n') length--;
+    while (length > 0 && tail[length - 1] == '\n')
+        length--;
+
     tail[length] = '\0';
     const char *newline = strchr(tail, '\n');
     return cut && newline != NULL ? newline + 1 : tail;
@@ -65,8 +74,11 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     static char line[TAIL_BYTES];
     const char *const tail = read_tail(path);
     sheet->follows = true;
-    if (sheet->cells == NULL) sheet->row++;
-    else draw_lines(sheet->cells, sheet->inner, sheet->inner.rows - 1, style, status);
+    if (sheet->cells == NULL)
+        sheet->row++;
+    else
+        draw_lines(sheet->cells, sheet->inner, sheet->inner.rows - 1, style, status);
+
     sheet->inner.rows--;
     for (const char *at = tail; *at != '\0'; at += *at == '\n') {
         const int length = (int)strcspn(at, "\n");
@@ -75,13 +87,15 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
         sheet_line(sheet, STYLE_PLAIN, line);
         at += length;
     }
+
     return *tail != '\0';
 }
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     static char title[16];
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
-    if (d->live) engine_stderr(&d->session->engine, d->selected, &last, &path);
+    if (d->live)
+        engine_stderr(&d->session->engine, d->selected, &last, &path);
     sheet->title = text_format(title, sizeof title, "%s of %s",
                                subject_info[d->view->header.subject].has_sandbox ? "log" : "stderr",
                                node_name(d->selected));

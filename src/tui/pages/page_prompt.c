@@ -77,10 +77,15 @@ static bool run_restart(struct dashboard *d, const char *rest) {
 static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
-    if (text_equal(rest, "off")) worlds_close(d);
-    else if (*rest == '\0') menu_worlds(d);
-    else if (second_parse(&over, rest, &error)) return worlds_choose(d, &over);
-    else return refuse(d, &error);
+    if (text_equal(rest, "off"))
+        worlds_close(d);
+    else if (*rest == '\0')
+        menu_worlds(d);
+    else if (second_parse(&over, rest, &error))
+        return worlds_choose(d, &over);
+    else
+        return refuse(d, &error);
+
     return true;
 }
 
@@ -100,9 +105,13 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     (void)rest;
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(d, &error);
+
     d->theme = choices.theme;
-    if (choices.speed_permille != UINT32_MAX) speed_set(d, choices.speed_permille);
-    else d->theme_chosen = true;
+    if (choices.speed_permille != UINT32_MAX)
+        speed_set(d, choices.speed_permille);
+    else
+        d->theme_chosen = true;
+
     return true;
 }
 
@@ -154,7 +163,8 @@ static bool begins_with_word(const char *text, const char *word) {
 /* The word that the text begins with; NULL: none of ours. */
 static const struct prompt_word *find_word(const char *text) {
     const struct prompt_word *own = prompt_words;
-    while (own->word != NULL && !begins_with_word(text, own->word)) own++;
+    while (own->word != NULL && !begins_with_word(text, own->word))
+        own++;
     return own->word != NULL ? own : NULL;
 }
 
@@ -165,14 +175,17 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
                           uint8_t nodes, struct candidates *out) {
     if (own->run == run_until) {
         candidates_find(SYNTAX_CONDITION, rest, typed, nodes, out);
-        if (out->start == 0) candidates_offer(out, "off", rest, typed);
+        if (out->start == 0)
+            candidates_offer(out, "off", rest, typed);
     } else if (own->run == run_beside || own->run == run_restart) {
         candidates_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
-        if (out->start > 0 || typed == 0) return;
+        if (out->start > 0 || typed == 0)
+            return;
     } else {
         text_format(out->hint, sizeof out->hint, "%s: %s", own->syntax,
                     own->help != NULL ? own->help : "quit");
     }
+
     for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
         candidates_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
@@ -187,26 +200,36 @@ static void find_candidates(const struct dashboard *d, struct candidates *out) {
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
     const struct prompt_word *own = find_word(text + begin);
     memset(out, 0, sizeof *out);
+
     if (own != NULL && cursor > begin + strlen(own->word)) {
         size_t rest = begin + strlen(own->word);
-        while (rest < cursor && text[rest] == ' ') rest++;
+        while (rest < cursor && text[rest] == ' ')
+            rest++;
         if (!logs || own->for_logs)
             complete_rest(own, text + rest, cursor - rest, d->view->nodes, out);
+
         out->start += rest;
         return;
     }
-    if (logs) out->start = begin < cursor ? begin : cursor;
-    else candidates_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
+
+    if (logs)
+        out->start = begin < cursor ? begin : cursor;
+    else
+        candidates_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
-        if (out->count == 0) candidates_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
+        if (out->count == 0)
+            candidates_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
+
     for (own = prompt_words; own->word != NULL; own++) {
         if (own->help != NULL && (!logs || own->for_logs))
             candidates_offer(out, own->word, text, cursor);
     }
+
     for (int i = 0; !logs && i < SETTING_COUNT; i++) {
-        if (i != SETTING_NAME) candidates_offer(out, setting_word((enum setting)i), text, cursor);
+        if (i != SETTING_NAME)
+            candidates_offer(out, setting_word((enum setting)i), text, cursor);
     }
 }
 
@@ -220,11 +243,15 @@ static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
     struct candidates candidates;
     find_candidates(d, &candidates);
-    if (candidates.count == 0) return;
+    if (candidates.count == 0)
+        return;
+
     size_t common = strlen(candidates.word[0]);
     for (int i = 1; i < candidates.count; i++) {
-        while (strncmp(candidates.word[0], candidates.word[i], common) != 0) common--;
+        while (strncmp(candidates.word[0], candidates.word[i], common) != 0)
+            common--;
     }
+
     if (candidates.start + common >= (size_t)line->cursor)
         line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
@@ -236,18 +263,22 @@ static void complete(struct dashboard *d) {
 
 static void add_to_history(void) {
     const int last = prompt.history_count - 1;
-    if (last >= 0 && text_equal(prompt.history[last], prompt.line.text)) return;
+    if (last >= 0 && text_equal(prompt.history[last], prompt.line.text))
+        return;
     if (prompt.history_count == HISTORY_MAX)
         memmove(prompt.history, prompt.history + 1, (size_t)--prompt.history_count * TYPED_BYTES);
+
     memcpy(prompt.history[prompt.history_count++], prompt.line.text, TYPED_BYTES);
     prompt.history_at = prompt.history_count;
 }
 
 static void recall(struct dashboard *d) {
     const int at = prompt.history_at + (d->key == CODE_UP || d->key == CONTROL('P') ? -1 : 1);
-    if (at < 0 || at > prompt.history_count) return;
+    if (at < 0 || at > prompt.history_count)
+        return;
     if (prompt.history_at == prompt.history_count)
         memcpy(prompt.history[prompt.history_count], prompt.line.text, TYPED_BYTES);
+
     prompt.history_at = at;
     line_set(&prompt.line, prompt.history[at]);
     changed(d);
@@ -278,7 +309,9 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     if (d->playhead->past)
         return answer_refuse(d, "expect is about what comes: %s",
                              d->playhead->recorded ? "act here first" : "n returns to now");
-    if (!session_expect(d->session, statement, &why)) return answer_refuse(d, "%s", why.text);
+    if (!session_expect(d->session, statement, &why))
+        return answer_refuse(d, "%s", why.text);
+
     answer_with(d, "watching...");
     statement_print(statement, &printed);
     actions_note(d, printed.data);
@@ -296,7 +329,9 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
     if (statement->kind >= STATEMENT_SAY)
         return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
-    if (!dashboard_may_act(d)) return false;
+    if (!dashboard_may_act(d))
+        return false;
+
     add_to_history();
     if (statement->kind == STATEMENT_EXPECT) {
         prompt_expect(d, statement);
@@ -308,9 +343,11 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     const int count = statement_commands(statement, &whom, commands);
     if (count == 0 && leader == NODE_NONE)
         return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");
-    if (count == 0) return answer_refuse(d, "that names no node at the moment");
+    if (count == 0)
+        return answer_refuse(d, "that names no node at the moment");
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.data);
+
     act_on_ring(d, commands, count);
     return true;
 }
@@ -321,10 +358,12 @@ static bool is_settings(const char *text) {
     struct statement_error error;
     for (int i = 0; i < SETTING_COUNT; i++) {
         const char *word = setting_word((enum setting)i);
-        if (i == SETTING_NAME || !begins_with_word(text, word)) continue;
+        if (i == SETTING_NAME || !begins_with_word(text, word))
+            continue;
         /* `drift 5000` is a setting, but `drift A 5000` is a command */
         return command_by_word(word) == COMMAND_COUNT || settings_parse(&over, text, &error);
     }
+
     return false;
 }
 
@@ -335,12 +374,16 @@ static bool run_line(struct dashboard *d) {
     struct statement_error error;
     int64_t us;
     memcpy(line, prompt.line.text, sizeof line);
-    for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--) line[end - 1] = '\0';
+    for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--)
+        line[end - 1] = '\0';
+
     const char *text = line + strspn(line, " ");
+
     /* `stop`, `pause` and `restart` are the prompt's own words, but not with nodes behind them. */
     const struct prompt_word *own = statement_is_misnamed_command(text) ? NULL : find_word(text);
     prompt.error_at = 0;
-    if (*text == '\0') return true;
+    if (*text == '\0')
+        return true;
     if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
 
@@ -348,26 +391,36 @@ static bool run_line(struct dashboard *d) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");
         add_to_history();
         prompt.error_at = (int)(rest - line);
-        if (own->run != NULL) return own->run(d, rest);
-        if (*rest != '\0') return answer_refuse(d, "expected nothing more");
+        if (own->run != NULL)
+            return own->run(d, rest);
+        if (*rest != '\0')
+            return answer_refuse(d, "expected nothing more");
+
         own->action(d);
         return true;
     }
+
     if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes, &statement,
                         &error))
         return run_statement(d, &statement);
+
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
-    if (!has_time && !is_settings(text)) return refuse(d, &error);
+    if (!has_time && !is_settings(text))
+        return refuse(d, &error);
+
     prompt.error_at = (int)(text - line);
-    if (has_time) return answer_refuse(d, "no time here: a statement is carried out at once");
+    if (has_time)
+        return answer_refuse(d, "no time here: a statement is carried out at once");
+
     return run_restart(d, text);
 }
 
 /* A line with a mistake comes back to be corrected. */
 static void accept(struct dashboard *d) {
     page_close(d);
-    if (run_line(d)) return;
+    if (run_line(d))
+        return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
     answer_begin(d, false);
     page_open(d, &prompt_page);
@@ -388,15 +441,20 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         else
             draw_text_cut(cells, rect, 0, width + 2 <= col ? col - 1 - width : 1, col - 2,
                           STYLE_ERROR, prompt.error);
+
         return;
     }
+
     struct candidates candidates;
     struct text hints = text_local(ANSWER_BYTES);
     find_candidates(d, &candidates);
     for (int i = 0; i < candidates.count; i++)
         text_addf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
-    if (candidates.count == 0) text_add(&hints, candidates.hint);
-    if (hints.length == 0) return;
+    if (candidates.count == 0)
+        text_add(&hints, candidates.hint);
+    if (hints.length == 0)
+        return;
+
     draw_erase(cells, rect);
     draw_text_cut(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.data);
 }

@@ -33,10 +33,13 @@ static bool is_on_menu(const struct dashboard *d) {
 static void pass_down(struct dashboard *d) {
     const bool ends = d->key == CODE_ENTER && !is_on_menu(d);
     page_close(d);
-    if (ends) return;
+    if (ends)
+        return;
+
     const struct page *sheet = page_on_top(d);
     keymap_find(d, d->key)->press(d);
-    if (page_on_top(d) == sheet) page_open(d, &search_page);
+    if (page_on_top(d) == sheet)
+        page_open(d, &search_page);
 }
 
 static const struct key keys[] = {

@@ -86,8 +86,11 @@ static int default_scale(const struct view *view, int rows) {
     int at = 0;
     if (subject_info[view->header.subject].runs_in_real_time)
         return SCALES - 2; /* its elections take seconds, not hops */
-    while (at + 1 < SCALES && scales_us[at] < wanted_us) at++;
-    while (at > 0 && scales_us[at] > timers->hop_us / 2) at--;
+    while (at + 1 < SCALES && scales_us[at] < wanted_us)
+        at++;
+    while (at > 0 && scales_us[at] > timers->hop_us / 2)
+        at--;
+
     return at;
 }
 
@@ -100,11 +103,15 @@ static int64_t last_row_us(const struct canvas *c) {
     const uint8_t leader = state_leader(ring, d->now_us);
     const bool is_snapshot = !d->live && !d->playhead->past;
     int64_t us = d->now_us;
-    if (state.newest || is_snapshot || story->count == 0) return us;
-    if (subject_info[ring->subject].is_polled) us = system_election_us(d, c->rect.rows, c->row_us);
-    else if (story->over && leader != NODE_NONE) us = ring->node[leader].changed_us + c->row_us;
+    if (state.newest || is_snapshot || story->count == 0)
+        return us;
+    if (subject_info[ring->subject].is_polled)
+        us = system_election_us(d, c->rect.rows, c->row_us);
+    else if (story->over && leader != NODE_NONE)
+        us = ring->node[leader].changed_us + c->row_us;
     else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
         us = story->step[story->count - 1].last_us + c->rect.rows / 2 * c->row_us;
+
     return time_min(us, d->now_us);
 }
 
@@ -113,8 +120,11 @@ static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas c = { .d = d };
     struct layout layout;
-    if (state.run != history->run) state.held = state.picked = false;
-    if (!history_has(history, state.pick)) state.picked = false;
+    if (state.run != history->run)
+        state.held = state.picked = false;
+    if (!history_has(history, state.pick))
+        state.picked = false;
+
     state.run = history->run;
 
     screen_layout(d, &layout);
@@ -122,6 +132,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
     int cols = in.cols, rows = in.rows - 1;
+
     if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->nodes + 1)) {
         cols -= DETAIL_COLS;
         c.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
@@ -130,6 +141,7 @@ static struct canvas lay_out(const struct dashboard *d) {
         rows -= words;
         c.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
     }
+
     c.head = (struct rect){ in.row, in.col, 1, cols };
     c.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
     c.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
@@ -139,6 +151,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     const int64_t last_us = last_row_us(&c);
     c.stays = last_us < d->now_us;
     c.top_us = state.held ? state.top_us : last_us - (rows - 1) * c.row_us;
+
     /* a young run grows downwards, and what is forgotten is not shown */
     c.top_us = time_max(c.top_us, history_from_us(history)) / c.row_us * c.row_us;
     return c;
@@ -167,10 +180,14 @@ static void draw_times(const struct canvas *c) {
     const bool fine = c->row_us < US_PER_MS;
     for (int row = 0; row < c->rect.rows; row++) {
         const int64_t t_us = c->top_us + row * c->row_us, seconds = t_us / US_PER_S;
-        if (row > 0 && t_us % (2 * c->row_us) != 0) continue;
+        if (row > 0 && t_us % (2 * c->row_us) != 0)
+            continue;
+
         struct text text = text_local(32);
-        if (seconds < (fine ? 1000 : 10000)) text_add_int(&text, seconds);
-        else text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
+        if (seconds < (fine ? 1000 : 10000))
+            text_add_int(&text, seconds);
+        else
+            text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
         text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
         draw_text_right(c->cells, c->rect, row, GUTTER - 2, STYLE_DIM, text.data);
     }
@@ -182,20 +199,25 @@ static void draw_lane(const struct canvas *c, int lane) {
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const int col = lane_col(c, lane);
     cells_begin(c->cells, CLICK_NODE, node);
+
     if (lane == d->view->nodes) {
         cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
         const char *word = c->spacing >= 11 ? status_word(status) : "";
-        if (selected) cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
+        if (selected)
+            cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
+
         cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE, node_name(node));
         cells_text(c->cells, c->head, 0, col + 1, look_of_status[status].style,
                    text_temp("%s%s", look_of_status[status].glyph, word));
     }
+
     for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(c, row, col, look_of_status[cell->status].line, look_of_status[cell->status].style);
-        if (cell->promised) put(c, row, col + 1, U'┊', STYLE_BAR);
+        if (cell->promised)
+            put(c, row, col + 1, U'┊', STYLE_BAR);
     }
 }
 
@@ -213,13 +235,19 @@ static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow
     const struct view *view = c->d->view;
     const struct state_flight *sent = &arrow->sent;
     int from = view->place[sent->from], to = view->place[sent->to];
+
     /* the first node has two lanes: use the nearer one */
-    if (to == 0 && view->nodes - from <= from) to = view->nodes;
-    else if (from == 0 && view->nodes - to < to) from = view->nodes;
+    if (to == 0 && view->nodes - from <= from)
+        to = view->nodes;
+    else if (from == 0 && view->nodes - to < to)
+        from = view->nodes;
+
     struct stroke s = { arrow, lane_col(c, from), lane_col(c, to), .step = to >= from ? 1 : -1 };
     s.until_us = arrow->fate == FATE_UNDER_WAY ? c->d->now_us : arrow->end_us;
     s.look = look_of_token[sent->message];
-    if (sent->word[0] == '\0') return s;
+    if (sent->word[0] == '\0')
+        return s;
+
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
     s.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return s;
@@ -241,7 +269,8 @@ static int corner_col(const struct canvas *c, const struct stroke *s, int row) {
 static void put_line(const struct canvas *c, const struct stroke *s, int row, int col,
                      uint32_t rune) {
     const uint32_t lane = is_lane(c, col) ? cells_at(c->cells, c->rect, row, col) : ' ';
-    if (lane == ' ' || lane == U'·') put(c, row, col, rune, s->look.style);
+    if (lane == ' ' || lane == U'·')
+        put(c, row, col, rune, s->look.style);
     else if (rune != U'·' && (lane == U'│' || lane == U'┼'))
         put(c, row, col, rune == U'═' ? U'╪' : U'┼', s->look.style);
 }
@@ -254,17 +283,22 @@ static void draw_line_row(const struct canvas *c, const struct stroke *s, int ro
     const bool last = row >= row_at(c, s->until_us);
     int enter = first ? s->from : corner_col(c, s, row);
     int leave = last ? col_at(s, s->until_us) : corner_col(c, s, row + 1);
-    if (enter == s->from) enter += s->step;
-    if (leave == s->to) leave -= s->step;
+    if (enter == s->from)
+        enter += s->step;
+    if (leave == s->to)
+        leave -= s->step;
+
     for (int col = enter; (leave - col) * s->step >= 0; col += s->step) {
         uint32_t rune = s->look.line;
         if (s->look.line == U'·') {
-            if (col % 2 != 0) continue;
+            if (col % 2 != 0)
+                continue;
         } else if (!first && col == enter) {
             rune = !last && enter == leave ? U'│' : corner[0];
         } else if (!last && col == leave) {
             rune = corner[1];
         }
+
         put_line(c, s, row, col, rune);
     }
 }
@@ -274,14 +308,21 @@ static void draw_head(const struct canvas *c, const struct stroke *s) {
     const int row = row_at(c, s->until_us), end = s->to - s->step;
     int col = col_at(s, s->until_us);
     switch (s->arrow->fate) {
-    case FATE_LOST: put(c, row, end, U'✗', STYLE_BAD); break;
-    case FATE_DISCARDED: put(c, row, end, U'×', STYLE_WARN); break;
+    case FATE_LOST:
+        put(c, row, end, U'✗', STYLE_BAD);
+        break;
+    case FATE_DISCARDED:
+        put(c, row, end, U'×', STYLE_WARN);
+        break;
     case FATE_ARRIVED:
-        if (s->look.line == U'·') put(c, row, end, U'·', s->look.style);
-        else put(c, row, end, s->step > 0 ? U'▸' : U'◂', s->look.style);
+        if (s->look.line == U'·')
+            put(c, row, end, U'·', s->look.style);
+        else
+            put(c, row, end, s->step > 0 ? U'▸' : U'◂', s->look.style);
         break;
     case FATE_UNDER_WAY:
-        if (col == s->from) col += s->step;
+        if (col == s->from)
+            col += s->step;
         cells_text(c->cells, c->rect, row, col == s->to ? end : col, s->look.style, s->look.glyph);
     }
 }
@@ -295,28 +336,39 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
             put(c, row, s->from + 2 * s->step, (uint32_t)node_letter(sent->origin), s->look.style);
         return;
     }
+
     const char *word = text_temp("%s", sent->word);
     const int cols = text_columns(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
     for (int i = -1; i <= cols && subject_info[c->d->view->header.subject].sends_packets; i++) {
         const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
-        if (rune >= '0' && rune <= 'z') return; /* another label */
+        if (rune >= '0' && rune <= 'z')
+            return; /* another label */
     }
-    if (cols <= c->spacing - 4) cells_text(c->cells, c->rect, row, col, s->look.style, word);
+
+    if (cols <= c->spacing - 4)
+        cells_text(c->cells, c->rect, row, col, s->look.style, word);
 }
 
 static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool picked) {
     const struct view *view = c->d->view;
-    if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes) return;
+    if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes)
+        return;
+
     struct stroke s = stroke_of(c, arrow);
-    if (s.from == s.to) return;
-    if (picked) s.look.style = STYLE_SELECTED;
-    if (picked && s.look.line != U'·') s.look.line = U'═';
+    if (s.from == s.to)
+        return;
+    if (picked)
+        s.look.style = STYLE_SELECTED;
+    if (picked && s.look.line != U'·')
+        s.look.line = U'═';
+
     cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
     const int first = row_at(c, arrow->sent.sent_us), last = row_at(c, s.until_us);
     for (int row = first > 0 ? first : 0; row <= last && row < c->rect.rows; row++)
         draw_line_row(c, &s, row);
     draw_head(c, &s);
-    if (!subject_info[view->header.subject].sends_packets) draw_label(c, &s);
+    if (!subject_info[view->header.subject].sends_packets)
+        draw_label(c, &s);
 }
 
 /* What matters more is drawn later, on top.  picked: may be NULL. */
@@ -324,20 +376,28 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
     static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_PRE_VOTE,
                                                MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
+
     for (size_t i = 0; i < COUNT_OF(order); i++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
-            if (arrow->sent.message == order[i]) draw_arrow(c, arrow, false);
+            if (arrow->sent.message == order[i])
+                draw_arrow(c, arrow, false);
         }
     }
-    if (picked != NULL) draw_arrow(c, picked, true);
+
+    if (picked != NULL)
+        draw_arrow(c, picked, true);
+
     /* Many packets of a real system share a row: votes get their labels first, routine last. */
     for (int rank = 0; rank < 3 && subject_info[c->d->view->header.subject].sends_packets; rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
-            if (rank != (arrow->sent.routine ? 2 : !vote)) continue;
+            if (rank != (arrow->sent.routine ? 2 : !vote))
+                continue;
+
             const struct stroke s = stroke_of(c, arrow);
             cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
-            if (arrow->fate != FATE_UNDER_WAY) draw_head(c, &s);
+            if (arrow->fate != FATE_UNDER_WAY)
+                draw_head(c, &s);
             draw_label(c, &s);
         }
     }
@@ -350,15 +410,18 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    if (event.kind != EVENT_VIOLATION) event_describe(&event, &text);
+    if (event.kind != EVENT_VIOLATION)
+        event_describe(&event, &text);
     else
         text_addf(&text, "%s: %s %s", property_info[event.property].breach,
                   property_name((enum property)event.property),
                   event.expected ? "broken, as expected" : "BROKEN");
+
     for (int col = GUTTER - 1; col <= end; col++) {
         if (!is_lane(c, col) && cells_at(c->cells, c->rect, row, col) == ' ')
             put(c, row, col, bad ? U'═' : U'╌', style);
     }
+
     draw_text_cut(c->cells, c->rect, row, GUTTER + 1, end - GUTTER - 1, style,
                   text_temp(" %s ", text.data));
 }
@@ -370,14 +433,18 @@ static void draw_marks(const struct canvas *c) {
             const struct diagram_mark *mark = &diagram.mark[i];
             cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
             if (mark->node == NODE_NONE) {
-                if (pass == 0) draw_across(c, mark);
+                if (pass == 0)
+                    draw_across(c, mark);
                 continue;
             }
+
             const struct sign sign = mark->sign;
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
             if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
                 cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style, sign.word);
-            if (pass <= 0 || pass != sign.weight) continue;
+            if (pass <= 0 || pass != sign.weight)
+                continue;
+
             for (int at = lane; at <= c->d->view->nodes; at += c->d->view->nodes) /* lane 0 twice */
                 cells_text(c->cells, c->rect, row, lane_col(c, at), sign.style, sign.glyph);
         }
@@ -392,6 +459,7 @@ static void draw_legend(const struct canvas *c) {
     struct pen pen = { c->cells, draw_narrowed(c->detail, c->detail.cols - 2), 0, 0 };
     for (struct help_line line; help_next_line(&at, &line);)
         pen_write(&pen, line.style, line.label, 2);
+
     draw_lines(c->cells, c->detail, pen.row + 1, STYLE_DIM,
                "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
@@ -402,15 +470,19 @@ static void draw_event(const struct canvas *c, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
     event_describe_broken(event, c->d->view->header.elect.broken, &what);
-    if (event->kind == EVENT_SEND && event->body[0] != '\0') text_addf(&what, ": %s", event->body);
+    if (event->kind == EVENT_SEND && event->body[0] != '\0')
+        text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
     if (event->membership_version > 0)
         text_addf(&when, ", active list %u", event->membership_version);
+
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
         text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
                   short_duration(arrow->end_us - event->t_us).data);
-        if (arrow->fate != FATE_ARRIVED) text_addf(&when, ": %s", drop_table[arrow->reason].words);
+        if (arrow->fate != FATE_ARRIVED)
+            text_addf(&when, ": %s", drop_table[arrow->reason].words);
     }
+
     const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.data);
     draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.data);
 }
@@ -429,29 +501,39 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.rows = c.rect.rows;
     diagram.acks = state.acks;
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
+
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(c.row_us).data);
-    if (state.acks) text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
-    if (diagram.crowded) text_add(&heading, ", not all shown");
-    if (state.held) text_add(&heading, ", held: End follows");
+    if (state.acks)
+        text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
+    if (diagram.crowded)
+        text_add(&heading, ", not all shown");
+    if (state.held)
+        text_add(&heading, ", held: End follows");
     else if (c.stays)
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || sends_packets ? "the last election" : "nothing since");
-    else if (d->playhead->past) text_add(&heading, ", up to the playhead");
+    else if (d->playhead->past)
+        text_add(&heading, ", up to the playhead");
+
     draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
-    if (c.rect.rows == 0) return;
+    if (c.rect.rows == 0)
+        return;
 
     draw_times(&c);
-    for (int lane = 0; lane <= d->view->nodes; lane++) draw_lane(&c, lane);
+    for (int lane = 0; lane <= d->view->nodes; lane++)
+        draw_lane(&c, lane);
     draw_arrows(&c, message);
     draw_marks(&c);
     cells_end(cells);
+
     if (!state.picked) {
         draw_legend(&c);
         return;
     }
+
     const int row = row_at(&c, event.t_us);
     cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
     put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
@@ -486,8 +568,10 @@ static void follow(struct dashboard *d) {
 }
 
 static void toggle_acks(struct dashboard *d) {
-    if (!subject_info[d->view->header.subject].speaks_node_protocol) state.acks = !state.acks;
-    else answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
+    if (!subject_info[d->view->header.subject].speaks_node_protocol)
+        state.acks = !state.acks;
+    else
+        answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
 }
 
 /* The picked event, or else the middle, stays on the screen. */
@@ -499,10 +583,13 @@ static void zoom(struct dashboard *d) {
         answer_refuse(d, d->key == 'X' ? "as far as it goes" : "as near as it goes");
         return;
     }
+
     state.zoom = wanted;
-    if (state.picked) middle_us = dashboard_event(d, state.pick).t_us;
+    if (state.picked)
+        middle_us = dashboard_event(d, state.pick).t_us;
     c = lay_out(d);
-    if (state.held) hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
+    if (state.held)
+        hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
 }
 
 /* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
@@ -514,7 +601,9 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
     state.picked = state.held = true;
     state.pick = number;
     const int64_t span_us = c.rect.rows * c.row_us, margin_us = c.rect.rows > 6 ? 2 * c.row_us : 0;
-    if (clicked) return;
+    if (clicked)
+        return;
+
     state.top_us = time_min(state.top_us, t_us - margin_us);
     if (t_us >= state.top_us + span_us - margin_us)
         state.top_us = t_us - span_us + margin_us + c.row_us;
@@ -527,19 +616,28 @@ static void pick_next(struct dashboard *d) {
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
     size_t at = history_until(history, c.top_us - 1 + (forward ? 0 : c.rect.rows * c.row_us));
-    if (forward && at > history->first) at--;
-    if (at > end) at = end;
-    if (state.picked && state.pick < end) at = state.pick;
-    if (diagram_step(history, end, d->selected, state.acks, forward, &at)) pick(d, at, false);
-    else if (forward) answer_refuse(d, "nothing later on this node's lane; End follows");
-    else answer_none_earlier(d, "nothing earlier on this node's lane");
+    if (forward && at > history->first)
+        at--;
+    if (at > end)
+        at = end;
+    if (state.picked && state.pick < end)
+        at = state.pick;
+    if (diagram_step(history, end, d->selected, state.acks, forward, &at))
+        pick(d, at, false);
+    else if (forward)
+        answer_refuse(d, "nothing later on this node's lane; End follows");
+    else
+        answer_none_earlier(d, "nothing earlier on this node's lane");
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number)) return false;
+    if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number))
+        return false;
+
     const struct event event = dashboard_event(d, what.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
-    if (node < d->view->nodes) d->selected = node;
+    if (node < d->view->nodes)
+        d->selected = node;
     pick(d, what.number, true);
     return true;
 }
@@ -559,14 +657,20 @@ static void go_there(struct dashboard *d) {
 }
 
 static void write_link(const struct dashboard *d, struct text *out) {
-    if (state.zoom != 0) actions_add(out, text_temp("zoom %d", state.zoom));
-    if (state.held || state.newest) actions_add(out, "top");
-    if (state.held) text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).data);
+    if (state.zoom != 0)
+        actions_add(out, text_temp("zoom %d", state.zoom));
+    if (state.held || state.newest)
+        actions_add(out, "top");
+    if (state.held)
+        text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).data);
+
     if (is_picked(d)) {
         actions_add(out, "pick");
         actions_add_event(d, state.pick, out);
     }
-    if (state.acks) actions_add(out, "acks");
+
+    if (state.acks)
+        actions_add(out, "acks");
 }
 
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
@@ -584,6 +688,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     } else {
         return reader_fail_with(in, "expected steps nearer, such as 2, or farther, such as -1");
     }
+
     return true;
 }
 

@@ -54,7 +54,8 @@ static void ask_status(struct dashboard *d, uint8_t node) {
               playhead_none_before(d->playhead, none_yet));
     if (!subject_info[d->view->header.subject].has_known_rules)
         text_addf(&question, "what does %s say?", node_name(node));
-    else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
+    else
+        text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
 static void ask_event(struct dashboard *d, size_t number) {
@@ -66,17 +67,22 @@ static void ask_event(struct dashboard *d, size_t number) {
     state.number = number;
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
               words_moment(event.t_us).data);
-    if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).data);
-    if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
+    if (apart_us >= US_PER_MS)
+        text_addf(&heading, ", %s later", short_time(apart_us).data);
+    if (apart_us <= -US_PER_MS)
+        text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
 /* With the last thing that happened to it. */
 static void ask_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_events(d);
     ask_status(d, node);
-    if (end == 0) return;
+    if (end == 0)
+        return;
+
     const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
-    if (last < end) ask_event(d, last);
+    if (last < end)
+        ask_event(d, last);
 }
 
 /* Two leaders: about the one with the later term, and the violation that it caused. */
@@ -87,10 +93,13 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
                 words_names(leaders).data);
     state.split = true;
     size_t at = end;
+
     do {
         at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
-        if (at == end) return;
+        if (at == end)
+            return;
     } while (dashboard_event(d, at).kind != EVENT_VIOLATION);
+
     ask_event(d, at);
 }
 
@@ -98,20 +107,24 @@ static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     if (set_count(leaders) > 1 && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
+
     /* why a dead node does not lead is obvious; the question is why its successor does */
     else if (set_count(leaders) == 1 && !dashboard_selected(d)->live)
         ask_node(d, set_first(leaders));
-    else ask_node(d, d->selected);
+    else
+        ask_node(d, d->selected);
     return true;
 }
 
 /* The answer belongs to the moment at which it was asked for. */
 static void write_link(const struct dashboard *d, struct text *out) {
     const bool earlier = state.shown_us != d->now_us;
-    if (earlier) actions_add(out, text_temp("back %s", actions_time(state.shown_us).data));
+    if (earlier)
+        actions_add(out, text_temp("back %s", actions_time(state.shown_us).data));
     actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
     actions_add_event(d, state.number, out);
-    if (earlier) actions_add_now(d, out);
+    if (earlier)
+        actions_add_now(d, out);
 }
 
 /* "why [NODE] [MOMENT]" */
@@ -119,10 +132,15 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
     reader_node(in, &node);
-    if (reader_more(in) && !actions_read_event(d, in, &number)) return false;
+    if (reader_more(in) && !actions_read_event(d, in, &number))
+        return false;
+
     page_open_named(d, word);
-    if (node != NODE_NONE) ask_node(d, node);
-    if (history_has(&d->playhead->history, number)) ask_event(d, number);
+    if (node != NODE_NONE)
+        ask_node(d, node);
+    if (history_has(&d->playhead->history, number))
+        ask_event(d, number);
+
     return true;
 }
 
@@ -135,15 +153,21 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
     };
     sheet->label_cols = 9;
     sheet->shrinks = d->cols > SHEET_COLS;
-    if (heading != NULL) sheet_line(sheet, STYLE_DIM, heading);
+    if (heading != NULL)
+        sheet_line(sheet, STYLE_DIM, heading);
+
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
         const char *label = why_kind_info[line->kind].label;
-        if (!d->ascii && line->kind == WHY_IS_HELD) label = "✓";
-        if (!d->ascii && line->kind == WHY_IS_FAILED) label = "✗";
-        if (line->kind == WHY_IS_SAYS) sheet_line(sheet, STYLE_TITLE, line->text);
+        if (!d->ascii && line->kind == WHY_IS_HELD)
+            label = "✓";
+        if (!d->ascii && line->kind == WHY_IS_FAILED)
+            label = "✗";
+        if (line->kind == WHY_IS_SAYS)
+            sheet_line(sheet, STYLE_TITLE, line->text);
         else if (line->label != NULL)
             sheet_add(sheet, STYLE_DIM, line->label, STYLE_PLAIN, line->text);
-        else sheet_add(sheet, styles[line->kind], label, STYLE_PLAIN, line->text);
+        else
+            sheet_add(sheet, styles[line->kind], label, STYLE_PLAIN, line->text);
     }
 }
 
@@ -166,21 +190,28 @@ static void other_event(struct dashboard *d) {
     const bool forward = d->key == CODE_RIGHT || d->key == '.';
     const enum why_steps steps =
         d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
-    if (!has_event(d)) return;
+    if (!has_event(d))
+        return;
+
     const size_t found =
         why_find(history, state.number + forward, history->count, state.node, forward, steps);
-    if (found < history->count) ask_event(d, found);
-    else if (forward) answer_refuse(d, "nothing later happened to this node");
-    else answer_none_earlier(d, "nothing earlier happened to this node");
+    if (found < history->count)
+        ask_event(d, found);
+    else if (forward)
+        answer_refuse(d, "nothing later happened to this node");
+    else
+        answer_none_earlier(d, "nothing earlier happened to this node");
 }
 
 static void other_node(struct dashboard *d) {
     uint8_t node = d->selected;
-    if (key_to_node(d, &node)) ask_node(d, node);
+    if (key_to_node(d, &node))
+        ask_node(d, node);
 }
 
 static void go_there(struct dashboard *d) {
-    if (!has_event(d)) return;
+    if (!has_event(d))
+        return;
     page_home(d);
     past_go_to(d, dashboard_event(d, state.number).t_us);
 }

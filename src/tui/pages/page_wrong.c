@@ -51,21 +51,29 @@ static bool open_wrong(struct dashboard *d) {
         return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
     if (dashboard_why_no_branch(d) != NULL)
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
-    if (!dashboard_may_act(d)) return false;
+    if (!dashboard_may_act(d))
+        return false;
+
     struct fault_search *ways = calloc(1, sizeof *ways);
-    if (ways == NULL) return answer_refuse(d, "no search: out of memory");
+    if (ways == NULL)
+        return answer_refuse(d, "no search: out of memory");
+
     ways->parent = d->session;
     ways->past = &d->playhead->history;
     ways->count = dashboard_shown_events(d);
     ways->t_us = d->now_us;
     struct event last = { .kind = EVENT_START }; /* a kill that does not show yet is left out */
-    if (ways->count > ways->past->first) (void)history_get(ways->past, ways->count - 1, &last);
+    if (ways->count > ways->past->first)
+        (void)history_get(ways->past, ways->count - 1, &last);
     if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
         ways->count -= !state_reflects(d->view->state, &last.command);
+
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const int64_t first_us = dashboard_present(d)->property[i].first_us;
-        if (first_us != TIME_PAST && first_us <= d->now_us) ways->ignored |= 1u << i;
+        if (first_us != TIME_PAST && first_us <= d->now_us)
+            ways->ignored |= 1u << i;
     }
+
     state = (struct search){ .ways = ways, .began_us = d->real_us };
     return true;
 }
@@ -84,36 +92,48 @@ static void make_branch(struct dashboard *d, const struct fault_search *ways) {
     text_format(note.note, sizeof note.note, "what if: %.150s%s", way.data,
                 way.length > 150 ? "..." : "");
     past_go_to_event(d, ways->t_us, ways->count);
-    if (!act_on_ring(d, &note, 1)) return;
-    if (!dashboard_shows_lesson(d)) library_stop(d);
+    if (!act_on_ring(d, &note, 1))
+        return;
+    if (!dashboard_shows_lesson(d))
+        library_stop(d);
+
     speed_set_paused(d, true);
     for (int i = 0; i <= ways->best.count; i++) {
         const struct fault *next = i < ways->best.count ? &ways->best.fault[i] : NULL;
         engine_jump(&d->session->engine, next ? ways->t_us + next->at_us + i + 1 : ways->broken_us);
-        do intake_events(d);
+        do
+            intake_events(d);
         while (!d->up_to_date && !d->ended);
-        if (next != NULL) act_on_ring(d, &next->command, 1);
+        if (next != NULL)
+            act_on_ring(d, &next->command, 1);
     }
-    if (ways->silent) act_on_ring(d, &note, 1); /* the judges look at the time at each event */
+
+    if (ways->silent)
+        act_on_ring(d, &note, 1); /* the judges look at the time at each event */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (d->view->property[i].first_us == TIME_PAST || (ways->ignored >> i & 1) != 0) continue;
+        if (d->view->property[i].first_us == TIME_PAST || (ways->ignored >> i & 1) != 0)
+            continue;
         text_addf(&way, ": %s (%s)", property_info[i].breach, property_info[i].name);
         text_copy(state.detail, sizeof state.detail, d->view->property[i].detail);
         answer_with(d, "branch %d: %s", d->branches.count, way.data);
         return;
     }
+
     answer_refuse(d, "the programs did not do the same on the branch");
 }
 
 bool wrong_continue(struct dashboard *d) {
     struct fault_search *ways = state.ways;
-    if (ways == NULL || state.over) return false;
+    if (ways == NULL || state.over)
+        return false;
+
     const int64_t spent_us = d->real_us - state.began_us, until_us = clock_now_us() + TURN_US;
     const bool late =
         spent_us >= SEARCH_US + (ways->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
     while (!late && ways->stage < FAULT_SEARCH_FOUND &&
            (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < until_us))
         fault_search_try(ways);
+
     d->changed = true;
     state.over = late || ways->stage >= FAULT_SEARCH_FOUND;
     if (state.over && (ways->stage == FAULT_SEARCH_SHRINKING || ways->stage == FAULT_SEARCH_FOUND))
@@ -129,19 +149,26 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         text_addf(&says, "No answer: %s", ways->session.info.text);
     else if (ways->stage != FAULT_SEARCH_SEARCHING)
         text_addf(&says, "Yes: %s", state.over ? state.way : "looking for a shorter way...");
-    else if (!state.over) text_addf(&says, "Searching at depth %d... Esc cancels.", ways->depth);
-    else if (steps > 0) text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
-    else text_add(&says, "None so far: the time was too short to try every first step.");
+    else if (!state.over)
+        text_addf(&says, "Searching at depth %d... Esc cancels.", ways->depth);
+    else if (steps > 0)
+        text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
+    else
+        text_add(&says, "None so far: the time was too short to try every first step.");
+
     sheet->shrinks = true;
     sheet_line(sheet, ways->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
-    if (ways->stage == FAULT_SEARCH_FAILED) return;
+    if (ways->stage == FAULT_SEARCH_FAILED)
+        return;
     if (ways->ignored != 0)
         sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
+
     if (state.detail[0] != '\0') {
         sheet_line(sheet, STYLE_PLAIN, state.detail);
         sheet_line(sheet, STYLE_DIM, "This is a new branch. Esc, then y asks why; Left goes back.");
         return;
     }
+
     sheet_line(sheet, STYLE_PLAIN,
                text_temp("Ways tried from %s: %s, of them long and random: %s.",
                          words_moment(ways->t_us).data, short_count(ways->tried).data,

@@ -42,25 +42,32 @@ bool save_scenario(struct dashboard *d, const char *path) {
     /* The scenario's name is one word: that of the file without folder and extension. */
     const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
     size_t length = strcspn(base, " \t#");
-    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0) length -= 5;
-    if (length == 0) text_copy(name, sizeof name, "recorded");
-    else text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
+    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0)
+        length -= 5;
+    if (length == 0)
+        text_copy(name, sizeof name, "recorded");
+    else
+        text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
 
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
     if (out != NULL)
         command_log_write(d->branch->command_log, dashboard_present(d)->state, header, name, out);
-    if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
+    if (!output_close_new(out, file, &info))
+        return answer_refuse(d, "%s", info.text);
+
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
     if (subject_info[header->subject].runs_command)
         text_addf(&words, " -- %s", header->programs.command);
+
     return true;
 }
 
 void save_by_key(struct dashboard *d) {
-    if (!link_to_page(d)) save_scenario(d, "");
+    if (!link_to_page(d))
+        save_scenario(d, "");
 }
 
 bool save_screen(struct dashboard *d, const char *path) {
@@ -69,11 +76,15 @@ bool save_screen(struct dashboard *d, const char *path) {
     name_file(path, ".svg", file);
     if (!picture_format(file, &format))
         return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
+
     screen_draw(d); /* without the line that asked for it */
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
-    if (out != NULL) picture_write(d->cells, format, d->theme, out);
-    if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
+    if (out != NULL)
+        picture_write(d->cells, format, d->theme, out);
+    if (!output_close_new(out, file, &info))
+        return answer_refuse(d, "%s", info.text);
+
     answer_with(d, "saved the screen as %s", file);
     return true;
 }

@@ -32,18 +32,24 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
     stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
     out->rect = rect;
-    if (out->stage.fits) out->rect.rows -= bars; /* else each node's row has its bar */
+    if (out->stage.fits)
+        out->rect.rows -= bars; /* else each node's row has its bar */
 
     /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
     struct partners partners;
     struct command planned[LINK_COMMANDS_MAX];
-    for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
-    if (second) partners = second_partners(d->second, d->view->state, view->state, d->now_us);
-    for (uint8_t i = 0; i < NODES_MAX; i++) out->in_first[partners.of[i]] = i;
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        partners.of[i] = i;
+    if (second)
+        partners = second_partners(d->second, d->view->state, view->state, d->now_us);
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        out->in_first[partners.of[i]] = i;
+
     out->cuts = view->state->cuts;
     for (int i = 0, count = links_commands(d, planned); i < count; i++) {
         partners_apply(&partners, &planned[i]);
         cuts_command(&out->cuts, &planned[i]);
     }
+
     out->sides = cuts_sides(&out->cuts, out->side);
 }

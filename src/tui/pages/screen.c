@@ -32,12 +32,15 @@ static int draw_key(const struct key *key, int code, struct rect rect, int col,
     col += cells_text(cells, rect, 0, col, STYLE_KEY, key->label) + 1;
     col += cells_text(cells, rect, 0, col, STYLE_DIM, key->word);
     cells_end(cells);
+
     for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
         const size_t length = strcspn(at, " ");
         const int named = code_by_name(at, length);
         place.cols = (int)length + (at[length] == ' ');
-        if (named != CODE_NONE) cells_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
+        if (named != CODE_NONE)
+            cells_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
     }
+
     return col;
 }
 
@@ -48,21 +51,29 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     int codes[KEYS_MAX], cols = 0;
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     const bool few = d->projector && page_on_top(d) == d->page_set->pages[0];
+
     for (int pinned = 1; pinned >= 0; pinned--) {
         bool full = cols > rect.cols;
         for (int i = 0; i < count; i++) {
             const struct key *key = keys[i];
-            if (((key->flags & KEY_PINNED) != 0) != pinned) continue;
+            if (((key->flags & KEY_PINNED) != 0) != pinned)
+                continue;
+
             const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
             codes[i] = wanted && !full ? keymap_if_useful(d, key) : CODE_NONE;
-            if (codes[i] == CODE_NONE) continue;
+            if (codes[i] == CODE_NONE)
+                continue;
+
             cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
             full = cols > rect.cols;
-            if (full) codes[i] = CODE_NONE;
+            if (full)
+                codes[i] = CODE_NONE;
         }
     }
+
     for (int i = 0, col = 1; i < count; i++) {
-        if (codes[i] != CODE_NONE) col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
+        if (codes[i] != CODE_NONE)
+            col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
     }
 }
 
@@ -74,8 +85,10 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
             struct cell *cell = &cells->cell[row][col];
             const bool grey =
                 cell->style == STYLE_DIM || cell->style == STYLE_LINK || cell->style == STYLE_FRAME;
-            if (d->projector && cell->style == STYLE_PLAIN) cell->style = STYLE_SELECTED;
-            if (d->projector && grey) cell->style = STYLE_PLAIN;
+            if (d->projector && cell->style == STYLE_PLAIN)
+                cell->style = STYLE_SELECTED;
+            if (d->projector && grey)
+                cell->style = STYLE_PLAIN;
             if (d->ascii)
                 *cell = (struct cell){ (unsigned char)theme_ascii(cell->rune), .style = cell->style,
                                        .reverse = cell->reverse };
@@ -85,8 +98,11 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
 
 void screen_layout(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
-    if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
-    if (!d->projector) return;
+    if (IN_BROWSER)
+        out->message.rows += out->footer.rows; /* it has buttons instead */
+    if (!d->projector)
+        return;
+
     out->body.rows += out->timeline.rows;
     out->lesson.row += out->timeline.rows;
     out->timeline.rows = 0;
@@ -96,6 +112,7 @@ void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = d->cells;
     REQUIRE(d->selected < d->view->nodes);
+
     cells_clear(cells, d->rows, d->cols);
     screen_layout(d, &layout);
     d->too_small = layout.too_small;
@@ -115,17 +132,23 @@ void screen_draw(struct dashboard *d) {
             status_draw(d, &layout, cells);
             lesson_pane_draw(d, &layout, cells);
         }
+
         page_full(d)->draw(d, &layout, cells);
         lesson_pane_draw_notes(d, &layout, cells);
         timeline_draw(d, &layout, cells);
-        if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */
+        if (!IN_BROWSER)
+            draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
             const struct page *page = d->on_top[i];
             struct sheet usual = { page->title, draw_narrowed(layout.body, SHEET_COLS), .margin = 1,
                                    .label_cols = 12 };
-            if (page->draw != NULL) page->draw(d, &layout, cells);
-            else if (page->fill != NULL) sheet_draw(d, page, &usual);
+            if (page->draw != NULL)
+                page->draw(d, &layout, cells);
+            else if (page->fill != NULL)
+                sheet_draw(d, page, &usual);
         }
     }
-    if (d->projector || d->ascii) adapt_to_display(d, cells);
+
+    if (d->projector || d->ascii)
+        adapt_to_display(d, cells);
 }

@@ -17,7 +17,8 @@
 #include "tui/widgets/key.h"
 
 static void toggle_worlds(struct dashboard *d) {
-    if (!worlds_toggle(d)) menu_worlds(d);
+    if (!worlds_toggle(d))
+        menu_worlds(d);
 }
 
 const struct key shared_keys_full[] = {

@@ -43,7 +43,8 @@
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
-    if (us >= 3600 * US_PER_S) return short_format("%s.%03d", words_hours(us).data, ms);
+    if (us >= 3600 * US_PER_S)
+        return short_format("%s.%03d", words_hours(us).data, ms);
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
@@ -59,11 +60,14 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     } else if (d->ended || d->branch->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
+
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
     if (past && dashboard_why_not_act(d) == NULL)
         strip_add(strip, 1, style, "a fault here makes a branch");
-    if (past && !d->live) return;
+    if (past && !d->live)
+        return;
+
     const bool exact = past || (d->branch->paused && !d->ended);
     strip_add(strip, 6, style, "%s",
               (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).data);
@@ -75,17 +79,22 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     const struct elect_config *config = &d->view->header.elect;
     struct text names = text_local(STRIP_TEXT_BYTES);
     int broken = 0;
+
     for (int i = 0; i < RULE_COUNT; i++) {
-        if (!rule_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED) continue;
+        if (!rule_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
+            continue;
         text_addf(&names, "%s%s", broken > 1 ? ", " : "",
                   broken > RULES_NAMED ? "..." : rule_table[i].name);
     }
+
     if (broken > 0)
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
     if (subject_info[d->view->header.subject].has_known_rules &&
         timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
-    if (!d->breakpoint.active) return;
+    if (!d->breakpoint.active)
+        return;
+
     struct text text = strip_begin(strip, 7, style);
     text_add(&text, "stops at: ");
     condition_print(&d->breakpoint.condition, &text);
@@ -98,32 +107,42 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
     struct strip strip = { .separator = "   " };
-    if (rect.rows == 0) return;
+    if (rect.rows == 0)
+        return;
+
     strip_add(&strip, 5, style, "ringleader");
     system_add_name(d, 20, style, &strip);
     add_setup(d, behind ? style : STYLE_TITLE, &strip);
     strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
-    if (details) strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
+    if (details)
+        strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
     /* The nodes' command without its folders: "python3 raft.py". */
     struct text text = strip_begin(&strip, 4, style);
     for (const char *word = header->programs.command; *word != '\0';) {
         const size_t length = strcspn(word, " /");
         if (word[length] != '/') {
-            if (text.length > 0) text_add_char(&text, ' ');
+            if (text.length > 0)
+                text_add_char(&text, ' ');
             text_add_n(&text, word, length);
         }
+
         word += length + strspn(word + length, " /");
     }
-    if (details) strip_add(&strip, 1, style, "%s", engine_name(header->engine));
+
+    if (details)
+        strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
     text = strip_begin(&strip, 7, style);
     playlist_describe_place(d, &text);
     strip.right = true;
-    if (d->readonly) strip_add(&strip, 7, style, "read-only");
+    if (d->readonly)
+        strip_add(&strip, 7, style, "read-only");
+
     add_clock(d, style, &strip);
     strip_draw_bar(&strip, cells, rect, style);
-    if (behind) cells_mark(cells, rect, 0, 0, rect.cols, true);
+    if (behind)
+        cells_mark(cells, rect, 0, 0, rect.cols, true);
 }
 
 /* ---- the status line ---- */
@@ -157,10 +176,14 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     if (subject_info[d->view->header.subject]
             .has_known_quorum) { /* the quorum of programs is unknown */
         struct text text = strip_begin(strip, 10, STYLE_PLAIN);
-        if (elect->policy == QUORUM_NONE) text_add(&text, "no votes needed");
-        else if (voters == 0) text_add(&text, "nobody may vote");
-        else text_addf(&text, "%u of %u votes needed", state_quorum_size(state), voters);
+        if (elect->policy == QUORUM_NONE)
+            text_add(&text, "no votes needed");
+        else if (voters == 0)
+            text_add(&text, "nobody may vote");
+        else
+            text_addf(&text, "%u of %u votes needed", state_quorum_size(state), voters);
     }
+
     if (voters > 0 && voters < elect->nodes)
         strip_add(strip, 9, STYLE_PLAIN, "the dead are struck off");
     strip_add(strip, 8, STYLE_PLAIN, "%u live", set_count(state_live(state)));
@@ -181,13 +204,18 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
     }; /* S3 goes with S1; the others are always judged */
     const struct unjudged unjudged = monitor_unjudged(monitor, now_us);
     struct text names = text_local(40);
+
     for (unsigned i = 0; i < PROPERTY_L1; i++) {
         if (unjudged.why[i] != UNJUDGED_NOT && about[i] != NULL)
             text_addf(&names, "%s%s", names.length > 0 ? ", " : "", about[i]);
     }
-    if (names.length == 0) strip_add(strip, 15, STYLE_GOOD, "safe ✓");
-    else if (monitor->state.elections == 0) strip_add(strip, 15, STYLE_PLAIN, "no violation");
-    else strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
+
+    if (names.length == 0)
+        strip_add(strip, 15, STYLE_GOOD, "safe ✓");
+    else if (monitor->state.elections == 0)
+        strip_add(strip, 15, STYLE_PLAIN, "no violation");
+    else
+        strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
 }
 
 /* "lease exclusivity broken at 3.1 s +1 · UNSAFE ✗".  Expected violations count only if there are
@@ -198,17 +226,23 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     int count = 0, first = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const struct view_property *property = &view->property[i];
-        if (property->first_us == TIME_PAST || (!expected && property->unexpected == 0)) continue;
-        if (count++ == 0 || property->first_us < view->property[first].first_us) first = i;
+        if (property->first_us == TIME_PAST || (!expected && property->unexpected == 0))
+            continue;
+        if (count++ == 0 || property->first_us < view->property[first].first_us)
+            first = i;
     }
+
     strip->right = true;
     if (count > 0) {
         const enum style style = expected ? STYLE_WARN : STYLE_BAD;
         struct text text = strip_begin(strip, 2, style);
         text_addf(&text, "%s broken %s", property_info[first].title,
                   expected ? "as expected" : "at ");
-        if (!expected) text_add(&text, words_clock(view->property[first].first_us).data);
-        if (count > 1) text_addf(&text, " +%d", count - 1);
+        if (!expected)
+            text_add(&text, words_clock(view->property[first].first_us).data);
+        if (count > 1)
+            text_addf(&text, " +%d", count - 1);
+
         strip_add(strip, 15, style, "UNSAFE ✗");
     } else if (subject_info[view->header.subject].has_start_up) {
         system_add_verdict(view->state, now_us, strip);
@@ -227,6 +261,7 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                 &strip);
     strip_draw(&strip, self->cells, rect);
+
     const int end = strip.count > 1 ? strip.item[strip.count - 1].col : rect.cols;
     if (strip.item[0].cols == 0)
         draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
@@ -236,13 +271,18 @@ void status_draw_world(const struct scene *self, struct rect rect) {
 
 /* "; h heals the ring", "; 4 r revives D". */
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
-    if (remedy == REMEDY_ASK_WHY) text_add(out, "; y says why");
-    if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY) return;
-    if (!d->live || d->readonly || d->ended || d->playhead->past) return;
+    if (remedy == REMEDY_ASK_WHY)
+        text_add(out, "; y says why");
+    if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
+        return;
+    if (!d->live || d->readonly || d->ended || d->playhead->past)
+        return;
+
     if (remedy == REMEDY_HEAL) {
         text_add(out, "; h heals the ring");
         return;
     }
+
     const struct state *state = d->view->state;
     struct node_set faulty = set_minus(set_all(state->elect.nodes), state_live(state));
     const char *action = "r revives";
@@ -253,13 +293,18 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         faulty = state->hung_disks;
         action = "d frees";
     }
+
     /* Prefer the leader, then the selected node, then one whose vote counts. */
     const struct node_set voters = set_and(faulty, state_voters(state));
     uint8_t node = state_leader(state, d->now_us);
-    if (node == NODE_NONE || !set_has(faulty, node)) node = d->selected;
-    if (!set_has(faulty, node)) node = set_first(set_is_empty(voters) ? faulty : voters);
-    if (node == d->selected) text_addf(out, "; %s %s", action, node_name(node));
-    else text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
+    if (node == NODE_NONE || !set_has(faulty, node))
+        node = d->selected;
+    if (!set_has(faulty, node))
+        node = set_first(set_is_empty(voters) ? faulty : voters);
+    if (node == d->selected)
+        text_addf(out, "; %s %s", action, node_name(node));
+    else
+        text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
 }
 
 static enum style explain(const struct dashboard *d, struct text *out) {
@@ -268,31 +313,39 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         [TONE_CALM] = STYLE_PLAIN, [TONE_WARN] = STYLE_WARN, [TONE_BAD] = STYLE_BAD
     };
     const struct view *view = d->view;
+
     if (d->ended && set_is_empty(state_live(view->state))) {
         text_add(out, "the run is over");
         return STYLE_PLAIN;
     }
+
     if (view->error[0] != '\0' && time_minus(d->now_us, view->error_us) <= ERROR_SHOWN_US) {
         const char *own = view->reported[d->selected].error;
         text_addf(out, "%s", own[0] != '\0' ? own : view->error);
         return STYLE_BAD;
     }
+
     if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
+
     struct summary summary, other;
     beliefs_summary(view->state, d->now_us, &summary);
     if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
         const struct state *state = second_view(d->second, d->now_us)->state;
         beliefs_summary(state, second_time_us(d->second, d->now_us), &other);
+
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
         const bool second = other.tone > summary.tone || (other.tone == summary.tone && elects);
-        if (second) summary = other;
+        if (second)
+            summary = other;
+
         second_label(d->second, second, out);
         text_add(out, ": ");
     }
+
     text_add(out, summary.says);
     add_remedy(d, summary.remedy, out);
     return styles[summary.tone];
@@ -308,6 +361,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
         else if (d->ended || d->branch->paused)
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
+
     add_leader(d, &strip);
     add_counts(d, &strip);
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
@@ -320,5 +374,6 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
     if (d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news))
         draw_lines(cells, layout->message, 0, d->answer_bad ? STYLE_ERROR : STYLE_TITLE, d->answer);
-    else draw_lines(cells, layout->message, 0, style, sentence.data);
+    else
+        draw_lines(cells, layout->message, 0, style, sentence.data);
 }

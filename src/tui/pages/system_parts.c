@@ -27,8 +27,10 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
         text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).data);
         return STYLE_WARN;
     }
+
     if (stopped_us == 0 || set_count(self->availability.leaders) > 1)
         return headline_describe(self, out);
+
     text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
     headline_describe(self, out);
     return STYLE_BAD;
@@ -43,15 +45,19 @@ static const char *figure_writes(uint64_t acknowledged, uint64_t gone) {
 
 /* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
 static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect) {
-    if (rect.cols <= 0) return;
+    if (rect.cols <= 0)
+        return;
+
     const int64_t cell_us = 60 * US_PER_S / rect.cols, last = self->now_us / cell_us;
     const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
     for (int64_t i = first; i <= last; i++) {
         const int col = (int)(i - first);
         const enum write_fate fate =
             writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
-        if (fate == WRITES_KEPT) cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
-        else if (fate == WRITES_LOST) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
+        if (fate == WRITES_KEPT)
+            cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
+        else if (fate == WRITES_LOST)
+            cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
         else if (i * cell_us <= self->now_us - WRITES_LAG_US)
             cells_put(self->cells, rect, 0, col, U'·', STYLE_DIM);
     }
@@ -78,6 +84,7 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
         col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ confirmed");
         cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ gone");
     }
+
     for (uint8_t node = 0; row < rect.rows; node++, row++) {
         const struct node_writes *writes = &self->state->writes.node[node];
         cells_text(self->cells, rect, row, 0, STYLE_TITLE, node_name(node));
@@ -96,6 +103,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
     if (stopped_us > 0)
         strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
                   (long)(stopped_us / US_PER_S));
+
     strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
               figure_writes(writes->acknowledged, writes->gone));
 }
@@ -110,23 +118,30 @@ void system_add_verdict(const struct state *state, int64_t now_us, struct strip 
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) {
     const struct state *state = d->view->state;
     int64_t us = 0;
-    if (state_leader(state, d->now_us) == NODE_NONE) return d->now_us;
+    if (state_leader(state, d->now_us) == NODE_NONE)
+        return d->now_us;
+
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (state_leads(state, i, d->now_us)) us = time_max(us, state->node[i].changed_us);
+        if (state_leads(state, i, d->now_us))
+            us = time_max(us, state->node[i].changed_us);
     }
+
     return us + rows / 4 * row_us;
 }
 
 /* "Redis 7.0.15, short time-outs"; a long name is shortened until all of it fits. */
 void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip) {
-    if (d->view->header.programs.system[0] == '\0') return;
+    if (d->view->header.programs.system[0] == '\0')
+        return;
+
     struct trace_header header = d->view->header;
     struct text text = strip_begin(strip, weight, style);
     for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
         text_copy(header.programs.system, bytes, d->view->header.programs.system);
         text = text_in(text.data, text.bytes);
         header_add_system(&header, &text);
-        if (!text.cut && text_columns(text.data) <= d->cols - 2) return;
+        if (!text.cut && text_columns(text.data) <= d->cols - 2)
+            return;
     }
 }
 
@@ -138,12 +153,16 @@ void system_log_message(const char *line, struct text *out) {
         text_add_n(out, at + strlen(key), strcspn(at + strlen(key), "\""));
         return;
     }
+
     for (at = line; *at != '\0'; at++) {
-        if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':') break;
+        if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':')
+            break;
     }
+
     while (*at != '\0' && (strchr("0123456789[<*#-", *at) != NULL || text_starts(at, "UTC "))) {
         at += strcspn(at, " \t");
         at += strspn(at, " \t");
     }
+
     text_add(out, *at != '\0' ? at : line);
 }

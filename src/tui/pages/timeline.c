@@ -34,7 +34,9 @@ static int64_t timeline_us(int col) {
 static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     static const int steps_s[] = { 10, 20, 30, 60, 120, 180, 300, 600, 1200, 1800, 3600 };
     int64_t span_us = 0;
-    if (!d->live && !d->reading) return time_max(end_us, 1);
+    if (!d->live && !d->reading)
+        return time_max(end_us, 1);
+
     for (size_t i = 0; span_us < time_max(end_us, 1); i++)
         span_us = i < COUNT_OF(steps_s) ? steps_s[i] * US_PER_S : 2 * span_us;
     return span_us;
@@ -43,13 +45,17 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
 /* Writes the length of each fold into the timeline in `rect`, where it fits: "//3 d//". */
 static void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
     for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
-        if (cells_at(cells, rect, 0, col) == '/') continue;
+        if (cells_at(cells, rect, 0, col) == '/')
+            continue;
+
         const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
         if (col > from && fold != NULL) {
             const struct short_text length = words_duration(fold->to_us - fold->from_us);
             const int first = from + (col - from - text_columns(length.data)) / 2;
-            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.data);
+            if (first > from)
+                cells_text(cells, rect, 0, first, STYLE_DIM, length.data);
         }
+
         from = col + 1;
     }
 }
@@ -64,7 +70,9 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         [MARK_LAPSE] = { U'☆', STYLE_LEADER }, [MARK_STALL] = { U'‖', STYLE_STALLED },
         [MARK_OTHER] = { U'·', STYLE_PLAIN },
     };
-    if (layout->timeline.rows == 0) return;
+    if (layout->timeline.rows == 0)
+        return;
+
     const struct folds *folds = &d->playhead->folds;
     const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead->history));
     const int64_t now_us = folds_shown_us(folds, d->now_us);
@@ -73,23 +81,30 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     int forgotten = 0, playhead = 0;
     line.rect = rect;
     line.span_us = span_for(d, end_us);
+
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
         const enum mark mark =
             playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
-        if (to_us <= first_us) cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
+        if (to_us <= first_us)
+            cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
         else if (folds_within(folds, from_us, to_us) != NULL)
             cells_put(cells, rect, 0, col, '/', STYLE_DIM);
-        else if (from_us < now_us) cells_put(cells, rect, 0, col, U'━', STYLE_BAR);
-        else cells_put(cells, rect, 0, col, from_us < end_us ? U'╌' : ' ', STYLE_BAR_EMPTY);
-        if (from_us <= now_us) playhead = col;
+        else if (from_us < now_us)
+            cells_put(cells, rect, 0, col, U'━', STYLE_BAR);
+        else
+            cells_put(cells, rect, 0, col, from_us < end_us ? U'╌' : ' ', STYLE_BAR_EMPTY);
+        if (from_us <= now_us)
+            playhead = col;
     }
+
     logs_label_folds(folds, rect, cells);
     if (forgotten > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
-    if (d->playhead->past) cells_mark(cells, rect, 0, playhead, 1, true);
+    if (d->playhead->past)
+        cells_mark(cells, rect, 0, playhead, 1, true);
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);

@@ -20,19 +20,27 @@ const struct code_name code_names[] = { { "Enter", CODE_ENTER },
 const char *code_name(int code) {
     static char name[3];
     for (int i = 0; i < CODE_NAME_COUNT; i++) {
-        if (code_names[i].code == code) return code_names[i].name;
+        if (code_names[i].code == code)
+            return code_names[i].name;
     }
-    if (code < ' ') snprintf(name, sizeof name, "^%c", code + '@');
-    else snprintf(name, sizeof name, "%c", code);
+
+    if (code < ' ')
+        snprintf(name, sizeof name, "^%c", code + '@');
+    else
+        snprintf(name, sizeof name, "%c", code);
     return name;
 }
 
 int code_by_name(const char *name, size_t length) {
-    if (length == 1 && *name > ' ' && *name <= '~') return *name;
-    if (length == 2 && *name == '^' && name[1] >= 'A' && name[1] <= '_') return CONTROL(name[1]);
+    if (length == 1 && *name > ' ' && *name <= '~')
+        return *name;
+    if (length == 2 && *name == '^' && name[1] >= 'A' && name[1] <= '_')
+        return CONTROL(name[1]);
+
     for (int i = 0; i < CODE_NAME_COUNT; i++) {
         if (strlen(code_names[i].name) == length && memcmp(code_names[i].name, name, length) == 0)
             return code_names[i].code;
     }
+
     return CODE_NONE;
 }

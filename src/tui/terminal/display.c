@@ -69,22 +69,28 @@ static void define_style(enum style style, enum theme theme) {
     const struct theme_look look = theme_look(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
 
-    if (look.attributes & THEME_BOLD) rendition.attributes |= A_BOLD;
-    if (look.attributes & THEME_DIM) rendition.attributes |= A_DIM;
-    if (look.attributes & THEME_REVERSE) rendition.attributes |= A_REVERSE;
-    if (look.attributes & THEME_UNDERLINE) rendition.attributes |= A_UNDERLINE;
+    if (look.attributes & THEME_BOLD)
+        rendition.attributes |= A_BOLD;
+    if (look.attributes & THEME_DIM)
+        rendition.attributes |= A_DIM;
+    if (look.attributes & THEME_REVERSE)
+        rendition.attributes |= A_REVERSE;
+    if (look.attributes & THEME_UNDERLINE)
+        rendition.attributes |= A_UNDERLINE;
 
     if (look.fg != THEME_DEFAULT || look.bg != THEME_DEFAULT) {
         rendition.colour_pair = (short)(1 + style);
         init_pair(rendition.colour_pair, look.fg, look.bg);
     }
+
     renditions[style] = rendition;
 }
 
 /* Empties the screen and assumes nothing about what the terminal shows. */
 static void start_afresh(const struct cells *cells, enum theme theme) {
     resize_term(terminal_rows, terminal_cols);
-    for (int style = 0; style < STYLE_COUNT; style++) define_style((enum style)style, theme);
+    for (int style = 0; style < STYLE_COUNT; style++)
+        define_style((enum style)style, theme);
 
     terminfo_queue_reset(LINES);
     erase();
@@ -94,6 +100,7 @@ static void start_afresh(const struct cells *cells, enum theme theme) {
     last_frame.rows = cells->rows;
     last_frame.cols = cells->cols;
     last_frame.theme = theme;
+
     for (int row = 0; row < cells->rows; row++) {
         for (int col = 0; col < cells->cols; col++)
             last_frame.cell[row][col] = (struct cell){ .rune = ' ' };
@@ -101,14 +108,18 @@ static void start_afresh(const struct cells *cells, enum theme theme) {
 }
 
 static void draw_cell(const struct cell *cell, int row, int col) {
-    if (cell->rune == RUNE_RIGHT_HALF) return; /* curses has filled it with the left half */
+    if (cell->rune == RUNE_RIGHT_HALF)
+        return; /* curses has filled it with the left half */
 
     wchar_t text[1 + CELL_MARKS_MAX + 1] = { (wchar_t)cell->rune };
-    for (int i = 0; i < CELL_MARKS_MAX; i++) text[1 + i] = cell->mark[i];
+    for (int i = 0; i < CELL_MARKS_MAX; i++)
+        text[1 + i] = cell->mark[i];
 
     const int width = wcwidth(text[0]);
-    if (width < 1) text[0] = L'?';          /* newer than the C library: curses would hide it */
-    if (col + width > COLS) text[0] = L' '; /* the terminal's edge cuts it in half */
+    if (width < 1)
+        text[0] = L'?'; /* newer than the C library: curses would hide it */
+    if (col + width > COLS)
+        text[0] = L' '; /* the terminal's edge cuts it in half */
 
     const struct rendition rendition = renditions[cell->style];
     const attr_t attributes = rendition.attributes ^ (cell->reverse ? A_REVERSE : A_NORMAL);
@@ -134,25 +145,31 @@ enum pass { PLAIN_CELLS, ALL_CELLS };
 /* Draws those of the first `cols` cells of a row that have changed and belong to the pass. */
 static void draw_row(const struct cell *cells, int row, int cols, enum pass pass) {
     struct cell *last = last_frame.cell[row];
-    if (memcmp(cells, last, (size_t)cols * sizeof *cells) == 0) return;
+    if (memcmp(cells, last, (size_t)cols * sizeof *cells) == 0)
+        return;
 
     bool follows_foreign = false;
     for (int col = 0; col < cols; col++) {
         /* The terminal may disagree about the width of foreign text.  That must not shift the rest
          * of the row. */
         const bool is_foreign = cell_is_foreign(&cells[col]);
-        if (follows_foreign && !is_foreign) anchor_cursor(row);
+        if (follows_foreign && !is_foreign)
+            anchor_cursor(row);
+
         follows_foreign = is_foreign;
 
-        if (memcmp(&cells[col], &last[col], sizeof *cells) == 0) continue;
-        if (pass == PLAIN_CELLS && cells[col].style != STYLE_PLAIN) continue;
+        if (memcmp(&cells[col], &last[col], sizeof *cells) == 0)
+            continue;
+        if (pass == PLAIN_CELLS && cells[col].style != STYLE_PLAIN)
+            continue;
 
         draw_cell(&cells[col], row, col);
         last[col] = cells[col];
     }
 
     /* Most terminals that call themselves `ansi` do not wrap as early as its terminfo says. */
-    if (follows_foreign || terminfo_wraps_at_once()) anchor_cursor(row);
+    if (follows_foreign || terminfo_wraps_at_once())
+        anchor_cursor(row);
 }
 
 static void draw_pass(const struct cells *cells, enum pass pass) {
@@ -160,18 +177,23 @@ static void draw_pass(const struct cells *cells, enum pass pass) {
     const int rows = clamp(cells->rows, 1, LINES);
     const int cols = clamp(cells->cols, 1, COLS);
 
-    for (int row = 0; row < rows; row++) draw_row(cells->cell[row], row, cols, pass);
+    for (int row = 0; row < rows; row++)
+        draw_row(cells->cell[row], row, cols, pass);
     refresh();
 }
 
 bool display_draw(const struct cells *cells, enum theme theme) {
-    if (!has_terminal) return true;
+    if (!has_terminal)
+        return true;
 
-    if (output_queue_is_waiting()) output_queue_send(tty_output_fd());
-    if (output_queue_is_waiting()) return false;
+    if (output_queue_is_waiting())
+        output_queue_send(tty_output_fd());
+    if (output_queue_is_waiting())
+        return false;
 
     const bool same_size = cells->rows == last_frame.rows && cells->cols == last_frame.cols;
-    if (!last_frame.is_valid || !same_size || theme != last_frame.theme) start_afresh(cells, theme);
+    if (!last_frame.is_valid || !same_size || theme != last_frame.theme)
+        start_afresh(cells, theme);
 
     /* Plain cells go first, for switching colours off and on takes more bytes than moving twice. */
     draw_pass(cells, PLAIN_CELLS);
@@ -198,7 +220,8 @@ void display_size(int *rows, int *cols) {
     tty_size(&terminal_rows, &terminal_cols);
     terminal_rows = clamp(terminal_rows, 1, SCREEN_SIDE_MAX);
     terminal_cols = clamp(terminal_cols, 1, SCREEN_SIDE_MAX);
-    if (is_term_resized(terminal_rows, terminal_cols)) display_redraw();
+    if (is_term_resized(terminal_rows, terminal_cols))
+        display_redraw();
 
     *rows = clamp(terminal_rows, 1, CELLS_ROWS_MAX);
     *cols = clamp(terminal_cols, 1, CELLS_COLS_MAX);
@@ -208,8 +231,10 @@ void display_size(int *rows, int *cols) {
 
 static enum err open_terminal(struct err_info *info) {
     enum err err = output_queue_open(info);
-    if (err == ERR_NONE) err = terminfo_open(&sequences, info);
-    if (err != ERR_NONE) return err;
+    if (err == ERR_NONE)
+        err = terminfo_open(&sequences, info);
+    if (err != ERR_NONE)
+        return err;
 
     if (!tty_open(sequences.leave)) {
         return err_describe(info, ERR_NO_TERMINAL,
@@ -228,9 +253,11 @@ static enum err open_terminal(struct err_info *info) {
 
 enum err display_open(bool terminal, struct err_info *info) {
     enum err err = signal_pipe_open(info); /* first, so that curses installs no handlers */
-    if (err == ERR_NONE && terminal) err = open_terminal(info);
+    if (err == ERR_NONE && terminal)
+        err = open_terminal(info);
 
-    if (err != ERR_NONE) display_close();
+    if (err != ERR_NONE)
+        display_close();
     return err;
 }
 
@@ -248,11 +275,13 @@ void display_suspend(void) {
 }
 
 void display_resume(void) {
-    if (!has_terminal) return;
+    if (!has_terminal)
+        return;
 
     /* After SIGSTOP the screen was never given back, but others have written on it. */
     output_queue_clear();
-    if (tty_is_taken()) output_queue_add(sequences.leave);
+    if (tty_is_taken())
+        output_queue_add(sequences.leave);
     output_queue_add(sequences.enter);
 
     tty_take();
@@ -269,7 +298,8 @@ bool display_has_terminal(void) {
 }
 
 bool display_is_unicode(void) {
-    if (!has_terminal) return true;
+    if (!has_terminal)
+        return true;
 
     const bool curses_writes_utf8 = strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
     return curses_writes_utf8 && tty_is_unicode();
@@ -278,7 +308,8 @@ bool display_is_unicode(void) {
 /* ---- waiting for keys and signals ---- */
 
 bool display_wait(int ms) {
-    if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX)) ms = WAIT_MS_MAX;
+    if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))
+        ms = WAIT_MS_MAX;
     const bool is_simulated = !has_terminal && clock_is_still();
 
     enum { KEYS, OUTPUT, SIGNALS };
@@ -289,9 +320,11 @@ bool display_wait(int ms) {
     };
     const bool polled = poll(wait, COUNT_OF(wait), is_simulated ? 0 : ms) >= 0;
     ENSURE(polled || errno == EINTR);
-    if (is_simulated) clock_pass(ms * US_PER_MS);
+    if (is_simulated)
+        clock_pass(ms * US_PER_MS);
 
-    if (polled && wait[OUTPUT].revents != 0) output_queue_send(tty_output_fd());
+    if (polled && wait[OUTPUT].revents != 0)
+        output_queue_send(tty_output_fd());
 
     const int key_events = polled ? wait[KEYS].revents : 0;
     keyboard_note_poll(key_events);

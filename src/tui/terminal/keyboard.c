@@ -26,7 +26,8 @@ static int poll_events; /* what poll() said of stdin */
 static int empty_reads;
 
 void keyboard_open(void) {
-    if (getenv("ESCDELAY") == NULL) set_escdelay(ESCAPE_DELAY_MS);
+    if (getenv("ESCDELAY") == NULL)
+        set_escdelay(ESCAPE_DELAY_MS);
     noecho();
     keypad(stdscr, TRUE);
     nodelay(stdscr, TRUE);
@@ -55,27 +56,38 @@ void keyboard_note_poll(int revents) {
 
 static struct term_key mouse_key(void) {
     MEVENT event;
-    if (getmouse(&event) != OK) return (struct term_key){ .code = CODE_OTHER };
+    if (getmouse(&event) != OK)
+        return (struct term_key){ .code = CODE_OTHER };
 
     struct term_key key = { CODE_OTHER, event.y, event.x };
-    if (event.bstate & BUTTON4_PRESSED) key.code = CODE_WHEEL_UP;
-    else if (event.bstate & WHEEL_DOWN) key.code = CODE_WHEEL_DOWN;
-    else if (event.bstate & (BUTTON1_PRESSED | BUTTON1_CLICKED)) key.code = CODE_MOUSE;
+    if (event.bstate & BUTTON4_PRESSED)
+        key.code = CODE_WHEEL_UP;
+    else if (event.bstate & WHEEL_DOWN)
+        key.code = CODE_WHEEL_DOWN;
+    else if (event.bstate & (BUTTON1_PRESSED | BUTTON1_CLICKED))
+        key.code = CODE_MOUSE;
+
     return key;
 }
 
 static int code_of(int key) {
     switch (key) {
 #define X(symbol, name, curses)                                                                    \
-    case curses: return CODE_##symbol;
+    case curses:                                                                                   \
+        return CODE_##symbol;
         FUNCTION_KEYS(X)
 #undef X
-    case KEY_BACKSPACE: return CODE_BACKSPACE;
+    case KEY_BACKSPACE:
+        return CODE_BACKSPACE;
     case '\n':
-    case KEY_ENTER: return CODE_ENTER;
-    case KEY_PASTE_BEGIN: return CODE_PASTE_BEGIN;
-    case KEY_PASTE_END: return CODE_PASTE_END;
-    default: return key > 0 && key <= 127 ? key : CODE_OTHER;
+    case KEY_ENTER:
+        return CODE_ENTER;
+    case KEY_PASTE_BEGIN:
+        return CODE_PASTE_BEGIN;
+    case KEY_PASTE_END:
+        return CODE_PASTE_END;
+    default:
+        return key > 0 && key <= 127 ? key : CODE_OTHER;
     }
 }
 
@@ -88,7 +100,8 @@ struct term_key keyboard_read(void) {
     }
 
     /* Curses answers ERR both for "no key yet" and for "never again". */
-    if ((poll_events & POLLIN) != 0) empty_reads++;
+    if ((poll_events & POLLIN) != 0)
+        empty_reads++;
     const bool hung_up = (poll_events & (POLLHUP | POLLERR | POLLNVAL)) != 0;
     const bool lost = hung_up || empty_reads >= EMPTY_READS_MAX;
     return (struct term_key){ .code = lost ? CODE_LOST : CODE_NONE };

@@ -28,12 +28,14 @@ static FILE *open_memory_file(void) {
     const int fd = memfd_create("frames", MFD_CLOEXEC);
     if (fd >= 0) {
         FILE *const stream = fdopen(fd, "w");
-        if (stream == NULL) close(fd);
+        if (stream == NULL)
+            close(fd);
         return stream;
     }
 #endif
     FILE *const stream = tmpfile();
-    if (stream != NULL) (void)fcntl(fileno(stream), F_SETFD, FD_CLOEXEC);
+    if (stream != NULL)
+        (void)fcntl(fileno(stream), F_SETFD, FD_CLOEXEC);
     return stream;
 }
 
@@ -56,7 +58,8 @@ enum err output_queue_open(struct err_info *info) {
 }
 
 void output_queue_close(void) {
-    if (file != NULL) (void)fclose(file);
+    if (file != NULL)
+        (void)fclose(file);
     file = NULL;
     is_waiting = false;
 }
@@ -66,12 +69,14 @@ FILE *output_queue_file(void) {
 }
 
 void output_queue_add(const char *bytes) {
-    if (write(fileno(file), bytes, strlen(bytes)) > 0) is_waiting = true;
+    if (write(fileno(file), bytes, strlen(bytes)) > 0)
+        is_waiting = true;
 }
 
 void output_queue_clear(void) {
     const int fd = fileno(file);
-    if (ftruncate(fd, 0) == 0) (void)lseek(fd, 0, SEEK_SET);
+    if (ftruncate(fd, 0) == 0)
+        (void)lseek(fd, 0, SEEK_SET);
 
     sent_bytes = lseek(fd, 0, SEEK_CUR);
     is_waiting = false;
@@ -92,13 +97,15 @@ void output_queue_send(int fd) {
     const ssize_t taken = count > 0 ? write(fd, chunk, (size_t)count) : count;
     if (taken < 0) {
         is_waiting = errno == EAGAIN || errno == EINTR;
-        if (!is_waiting) output_queue_clear();
+        if (!is_waiting)
+            output_queue_clear();
         return;
     }
 
     sent_bytes += taken;
     is_waiting = taken < count || count == CHUNK_BYTES;
-    if (!is_waiting && sent_bytes >= REWIND_BYTES) output_queue_clear();
+    if (!is_waiting && sent_bytes >= REWIND_BYTES)
+        output_queue_clear();
 }
 
 bool output_queue_is_waiting(void) {

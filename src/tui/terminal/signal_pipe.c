@@ -21,7 +21,8 @@ static struct sigaction saved_actions[NSIG];
 static void on_signal(int number) {
     const int saved_errno = errno;
     const unsigned char byte = (unsigned char)number;
-    if (write(signal_pipe[1], &byte, 1) < 0) errno = saved_errno;
+    if (write(signal_pipe[1], &byte, 1) < 0)
+        errno = saved_errno;
 }
 
 /* SA_RESETHAND has restored the default action, so the shell and a core dump see the true cause. */
@@ -38,8 +39,10 @@ enum err signal_pipe_open(struct err_info *info) {
     for (int number = 1; number < NSIG; number++) {
         struct sigaction action = { .sa_handler = on_signal };
         sigemptyset(&action.sa_mask);
-        if (sigaction(number, NULL, &saved_actions[number]) != 0) continue;
-        if (saved_actions[number].sa_handler == SIG_IGN) continue;
+        if (sigaction(number, NULL, &saved_actions[number]) != 0)
+            continue;
+        if (saved_actions[number].sa_handler == SIG_IGN)
+            continue;
 
         switch (number) {
 #ifdef SIGINFO /* Ctrl-T on BSD */
@@ -48,7 +51,8 @@ enum err signal_pipe_open(struct err_info *info) {
         case SIGCHLD:
         case SIGURG:
         case SIGTTIN:
-        case SIGTTOU: continue;
+        case SIGTTOU:
+            continue;
         case SIGSEGV:
         case SIGABRT:
         case SIGBUS:
@@ -59,7 +63,8 @@ enum err signal_pipe_open(struct err_info *info) {
             action.sa_handler = on_fatal_signal;
             action.sa_flags = (int)(SA_RESETHAND | SA_NODEFER);
             break;
-        default: break;
+        default:
+            break;
         }
         sigaction(number, &action, NULL); /* fails for SIGKILL and SIGSTOP */
     }
@@ -69,7 +74,8 @@ enum err signal_pipe_open(struct err_info *info) {
 void signal_pipe_close(void) {
     for (int number = 1; number < NSIG; number++) {
         struct sigaction now;
-        if (sigaction(number, NULL, &now) != 0) continue;
+        if (sigaction(number, NULL, &now) != 0)
+            continue;
         if (now.sa_handler == on_signal || now.sa_handler == on_fatal_signal)
             sigaction(number, &saved_actions[number], NULL);
     }
@@ -85,11 +91,16 @@ int signal_pipe_fd(void) {
 struct display_signals signal_pipe_take(void) {
     struct display_signals signals = { 0 };
     for (unsigned char number; read(signal_pipe[0], &number, 1) == 1;) {
-        if (number == SIGTSTP) signals.stop = true;
-        else if (number == SIGCONT) signals.continued = true;
-        else if (number == SIGWINCH) signals.resized = true;
-        else if (signals.ending == 0) signals.ending = number;
+        if (number == SIGTSTP)
+            signals.stop = true;
+        else if (number == SIGCONT)
+            signals.continued = true;
+        else if (number == SIGWINCH)
+            signals.resized = true;
+        else if (signals.ending == 0)
+            signals.ending = number;
     }
+
     return signals;
 }
 

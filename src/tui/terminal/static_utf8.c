@@ -16,7 +16,8 @@ size_t __wrap_wcrtomb(char *bytes, wchar_t character, mbstate_t *state) {
     text_add_code(&utf8, (uint32_t)character);
 
     const size_t length = character == L'\0' ? 1 : utf8.length;
-    if (bytes != NULL) memcpy(bytes, utf8.data, length);
+    if (bytes != NULL)
+        memcpy(bytes, utf8.data, length);
     return length;
 }
 

@@ -31,13 +31,15 @@ static SCREEN *screen;
 static struct text expansion; /* tputs() passes its callback nothing but the byte */
 
 static int add_to_expansion(int byte) {
-    if (byte != '\0') text_add_char(&expansion, (char)byte); /* NULs are padding */
+    if (byte != '\0')
+        text_add_char(&expansion, (char)byte); /* NULs are padding */
     return byte;
 }
 
 /* Queues a string of terminfo without its delays, such as $<5>.  NULL: the terminal lacks it. */
 static void queue_capability(const char *capability) {
-    if (capability == NULL) return;
+    if (capability == NULL)
+        return;
 
     static char bytes[256];
     expansion = text_in(bytes, sizeof bytes);
@@ -48,13 +50,17 @@ static void queue_capability(const char *capability) {
 /* On a system without any terminfo, such as an empty container, assume an xterm. */
 static SCREEN *new_screen(void) {
     SCREEN *const known = newterm(NULL, output_queue_file(), stdin);
-    if (known != NULL) return known;
+    if (known != NULL)
+        return known;
 
     int status = 0;
     const bool has_database = setupterm(NULL, STDOUT_FILENO, &status) != ERR || status >= 0;
-    if (has_database || terminfo_xterm[0] == '\0') return NULL;
+    if (has_database || terminfo_xterm[0] == '\0')
+        return NULL;
 
-    if (setenv("TERMINFO", terminfo_xterm, 1) != 0) return NULL;
+    if (setenv("TERMINFO", terminfo_xterm, 1) != 0)
+        return NULL;
+
     SCREEN *const xterm = newterm("xterm-256color", output_queue_file(), stdin);
     unsetenv("TERMINFO"); /* its old value led nowhere */
     return xterm;
@@ -68,14 +74,20 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     keyboard_open();
     curs_set(0);
     refresh();
-    if (follows_ecma_48) output_queue_add(MODES_ON);
-    if (!output_queue_take(sequences->enter, sizeof sequences->enter)) return false;
+    if (follows_ecma_48)
+        output_queue_add(MODES_ON);
+    if (!output_queue_take(sequences->enter, sizeof sequences->enter))
+        return false;
 
-    if (follows_ecma_48) output_queue_add(MODES_OFF);
-    else queue_capability(exit_attribute_mode);
+    if (follows_ecma_48)
+        output_queue_add(MODES_OFF);
+    else
+        queue_capability(exit_attribute_mode);
     endwin();
-    if (exit_ca_mode == NULL) queue_capability(clear_screen); /* it has no alternate screen */
-    if (!output_queue_take(sequences->leave, sizeof sequences->leave)) return false;
+    if (exit_ca_mode == NULL)
+        queue_capability(clear_screen); /* it has no alternate screen */
+    if (!output_queue_take(sequences->leave, sizeof sequences->leave))
+        return false;
 
     refresh(); /* from now on curses takes the screen for its own */
     output_queue_clear();
@@ -103,21 +115,26 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
         return err_describe(info, ERR_NO_TERMINAL,
                             "TERM=%.60s cannot place text on the screen" OTHER_TERM_ADVICE, name);
     }
+
     return ERR_NONE;
 }
 
 void terminfo_close(void) {
-    if (screen != NULL) delscreen(screen);
+    if (screen != NULL)
+        delscreen(screen);
     screen = NULL;
 }
 
 enum depth terminfo_start_colours(int pairs) {
     const char *no_color = getenv("NO_COLOR");
-    if (no_color != NULL && no_color[0] != '\0') return DEPTH_MONO;
-    if (!has_colors() || max_colors < 8 || max_pairs <= pairs) return DEPTH_MONO;
+    if (no_color != NULL && no_color[0] != '\0')
+        return DEPTH_MONO;
+    if (!has_colors() || max_colors < 8 || max_pairs <= pairs)
+        return DEPTH_MONO;
 
     /* Without the terminal's default colours, curses would paint the background black. */
-    if (use_default_colors() != OK || start_color() != OK) return DEPTH_MONO;
+    if (use_default_colors() != OK || start_color() != OK)
+        return DEPTH_MONO;
 
     /* A terminal with even more colours takes a number above 7 for red, green and blue. */
     return COLORS == 256 ? DEPTH_256 : DEPTH_8;
@@ -129,7 +146,8 @@ bool terminfo_wraps_at_once(void) {
 
 void terminfo_queue_reset(int rows) {
     queue_capability(exit_attribute_mode);
-    if (change_scroll_region != NULL) queue_capability(tiparm(change_scroll_region, 0, rows - 1));
+    if (change_scroll_region != NULL)
+        queue_capability(tiparm(change_scroll_region, 0, rows - 1));
 }
 
 void terminfo_queue_move(int row, int col) {

@@ -34,12 +34,14 @@ static int reopen_stdout(int flags) {
     flags |= O_NOCTTY | O_CLOEXEC;
 
     int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, flags) : -1;
-    if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0) fd = open("/dev/tty", flags);
+    if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0)
+        fd = open("/dev/tty", flags);
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
 }
 
 bool tty_open(const char *leave_sequence) {
-    if (tcgetattr(STDIN_FILENO, &saved_modes) != 0) return false;
+    if (tcgetattr(STDIN_FILENO, &saved_modes) != 0)
+        return false;
 
     leave_bytes = leave_sequence;
     output_fd = reopen_stdout(O_WRONLY | O_NONBLOCK);
@@ -53,7 +55,8 @@ void tty_close(void) {
 
 void tty_reopen_stdin(void) {
     const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
-    if (fd < 0) return;
+    if (fd < 0)
+        return;
 
     (void)dup2(fd, STDIN_FILENO);
     close(fd);
@@ -62,7 +65,8 @@ void tty_reopen_stdin(void) {
 /* ---- taking it and giving it back ---- */
 
 static void set_modes(const struct termios *modes) {
-    while (tcsetattr(STDIN_FILENO, TCSANOW, modes) != 0 && errno == EINTR) continue;
+    while (tcsetattr(STDIN_FILENO, TCSANOW, modes) != 0 && errno == EINTR)
+        continue;
 }
 
 void tty_take(void) {
@@ -91,21 +95,26 @@ static void write_leave_sequence(void) {
     for (const char *rest = leave_bytes; *rest != '\0';) {
         const int ready = poll(&wait, 1, LEAVE_TIMEOUT_MS);
         if (ready == 0) {
-            if (discarded || tcflush(output_fd, TCOFLUSH) != 0) return;
+            if (discarded || tcflush(output_fd, TCOFLUSH) != 0)
+                return;
             discarded = true;
             rest = leave_bytes;
             continue;
         }
 
         const ssize_t count = ready > 0 ? write(output_fd, rest, strlen(rest)) : -1;
-        if (count > 0) rest += count;
-        else if (errno != EINTR && errno != EAGAIN) return;
+        if (count > 0)
+            rest += count;
+        else if (errno != EINTR && errno != EAGAIN)
+            return;
     }
 }
 
 /* Async-signal-safe, and returns within about two seconds. */
 void tty_restore(void) {
-    if (!is_taken) return;
+    if (!is_taken)
+        return;
+
     is_taken = 0;
 
     const int saved_errno = errno;
@@ -147,8 +156,10 @@ bool tty_is_unicode(void) {
     const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
     for (size_t i = 0; i < COUNT_OF(variables); i++) {
         const char *name = getenv(variables[i]);
-        if (name == NULL || name[0] == '\0') continue;
+        if (name == NULL || name[0] == '\0')
+            continue;
         return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;
     }
+
     return false;
 }

@@ -21,8 +21,11 @@ void input_open(struct dashboard *d, const struct page *page, struct line *edite
 }
 
 bool input_type(struct dashboard *d, int code) {
-    if (page_on_top(d)->kind != PAGE_INPUT) return false;
-    if (code < ' ' || code > '~') return true;
+    if (page_on_top(d)->kind != PAGE_INPUT)
+        return false;
+    if (code < ' ' || code > '~')
+        return true;
+
     line_replace(line, line->cursor, &(char){ (char)code }, 1);
     on_change(d);
     return true;
@@ -33,33 +36,47 @@ static void edit(struct dashboard *d) {
     int from = line->cursor;
     switch (d->key) {
     case CODE_LEFT:
-    case CONTROL('B'): line->cursor -= from > 0; break;
+    case CONTROL('B'):
+        line->cursor -= from > 0;
+        break;
     case CODE_RIGHT:
-    case CONTROL('F'): line->cursor += !at_end; break;
+    case CONTROL('F'):
+        line->cursor += !at_end;
+        break;
     case CODE_HOME:
-    case CONTROL('A'): line->cursor = 0; break;
+    case CONTROL('A'):
+        line->cursor = 0;
+        break;
     case CODE_END:
-    case CONTROL('E'): line->cursor = line->length; break;
+    case CONTROL('E'):
+        line->cursor = line->length;
+        break;
     case CODE_DELETE:
     case CONTROL('D'):
         line->cursor += !at_end;
         line_replace(line, from, "", 0);
         break;
     case CONTROL('W'):
-        while (from > 0 && line->text[from - 1] == ' ') from--;
-        while (from > 0 && line->text[from - 1] != ' ') from--;
+        while (from > 0 && line->text[from - 1] == ' ')
+            from--;
+        while (from > 0 && line->text[from - 1] != ' ')
+            from--;
         line_replace(line, from, "", 0);
         break;
-    case CONTROL('U'): line_set(line, ""); break;
+    case CONTROL('U'):
+        line_set(line, "");
+        break;
     case CODE_ESC:
     case CONTROL('G'):
         line_set(line, "");
         page_close(d);
         break;
     default: /* Backspace; in an empty line it deletes the : or / and so closes the dialog */
-        if (line->length == 0) page_close(d);
+        if (line->length == 0)
+            page_close(d);
         line_replace(line, from - (from > 0), "", 0);
     }
+
     on_change(d);
 }
 

@@ -18,10 +18,13 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
             const int first = is_range ? at[0] : code_by_name(at, length);
             const int last = is_range ? at[2] : first;
             REQUIRE(count + last - first < KEY_CODES_MAX);
-            for (int code = first; code != CODE_NONE && code <= last; code++) out[count++] = code;
+            for (int code = first; code != CODE_NONE && code <= last; code++)
+                out[count++] = code;
+
             at += length;
         }
     }
+
     return count;
 }
 
@@ -29,27 +32,39 @@ int key_lines(const struct dashboard *d) {
     enum { WHEEL_LINES = 3 };
     const int page_rows = d->rows / 3 > 1 ? d->rows / 3 : 1;
     switch (d->key) {
-    case CODE_HOME: return -INT16_MAX;
-    case CODE_END: return INT16_MAX;
-    case CODE_PAGE_UP: return -page_rows;
+    case CODE_HOME:
+        return -INT16_MAX;
+    case CODE_END:
+        return INT16_MAX;
+    case CODE_PAGE_UP:
+        return -page_rows;
     case CODE_PAGE_DOWN:
-    case ' ': return page_rows;
-    case CODE_WHEEL_UP: return -WHEEL_LINES;
-    case CODE_WHEEL_DOWN: return WHEEL_LINES;
+    case ' ':
+        return page_rows;
+    case CODE_WHEEL_UP:
+        return -WHEEL_LINES;
+    case CODE_WHEEL_DOWN:
+        return WHEEL_LINES;
     case CODE_UP:
     case CODE_LEFT:
     case CODE_BACKTAB:
-    case 'k': return -1;
-    default: return 1;
+    case 'k':
+        return -1;
+    default:
+        return 1;
     }
 }
 
 bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
     int to = (*node + nodes + key_lines(d)) % nodes;
-    if (d->key >= '0' && d->key <= '9') to = (d->key - '0' + 9) % 10;
-    if (d->key >= 'a' && d->key <= 'j') to = d->key - 'a';
-    if (to >= nodes) return answer_refuse(d, "there is no such node");
+    if (d->key >= '0' && d->key <= '9')
+        to = (d->key - '0' + 9) % 10;
+    if (d->key >= 'a' && d->key <= 'j')
+        to = d->key - 'a';
+    if (to >= nodes)
+        return answer_refuse(d, "there is no such node");
+
     *node = (uint8_t)to;
     return true;
 }

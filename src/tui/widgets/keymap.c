@@ -39,7 +39,8 @@ static const struct key dialog_keys[] = {
 static bool has_code(const struct key *key, int code) {
     int codes[KEY_CODES_MAX];
     for (int i = key_codes(key, codes); i-- > 0;) {
-        if (codes[i] == code) return true;
+        if (codes[i] == code)
+            return true;
     }
     return false;
 }
@@ -60,17 +61,22 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
         shared ? set->global_keys : NULL,
     };
     int count = 0;
+
     for (size_t i = 0; i < COUNT_OF(tables); i++) {
         for (const struct key *key = tables[i]; key != NULL && key->label != NULL; key++) {
-            if ((key->flags & absent) != 0 || (typing && key->label[1] == '\0')) continue;
+            if ((key->flags & absent) != 0 || (typing && key->label[1] == '\0'))
+                continue;
             REQUIRE(count < KEYS_MAX);
             out[count++] = key;
         }
     }
+
     for (int i = 0; full && !logs && set->pages[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
-        if (set->pages[i]->key.help != NULL) out[count++] = &set->pages[i]->key;
+        if (set->pages[i]->key.help != NULL)
+            out[count++] = &set->pages[i]->key;
     }
+
     return count;
 }
 
@@ -80,9 +86,11 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
         const struct key *key = out[i];
         int at = i;
-        for (; at > 0 && out[at - 1]->rank > key->rank; at--) out[at] = out[at - 1];
+        for (; at > 0 && out[at - 1]->rank > key->rank; at--)
+            out[at] = out[at - 1];
         out[at] = key;
     }
+
     return count;
 }
 
@@ -92,9 +100,12 @@ int keymap_in_help(const struct page_set *set, const struct page *page,
     const int all =
         page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, false, out);
     int count = 0;
+
     for (int i = 0; i < all; i++) {
-        if (out[i]->help != NULL) out[count++] = out[i];
+        if (out[i]->help != NULL)
+            out[count++] = out[i];
     }
+
     return count;
 }
 
@@ -103,8 +114,10 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
     const struct key *keys[KEYS_MAX];
     const int count = collect(d->page_set, page, shared, keys);
     for (int i = 0; i < count; i++) {
-        if (has_code(keys[i], code)) return keys[i];
+        if (has_code(keys[i], code))
+            return keys[i];
     }
+
     return NULL;
 }
 
@@ -119,49 +132,72 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
     const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;
+
     switch (when) {
-    case IF_ALWAYS: return true;
-    case IF_PRESENT: return !past;
-    case IF_PAST: return past;
-    case IF_PAST_PLAYING: return past && d->playhead->playing;
-    case IF_PAST_HELD: return past && !d->playhead->playing;
-    case IF_PAST_OF_LIVE: return past && d->live;
-    case IF_RECORDING: return past && !d->live;
-    case IF_BUILTIN: return state->subject == SUBJECT_BUILTIN;
-    case IF_PROGRAMS: return state->subject == SUBJECT_PROGRAM;
-    case IF_SYSTEM: return state->subject == SUBJECT_SYSTEM;
-    case IF_CAN_PAUSE: return has_clock && !d->branch->paused;
-    case IF_CAN_RESUME: return has_clock && d->branch->paused && !d->lesson.holds;
+    case IF_ALWAYS:
+        return true;
+    case IF_PRESENT:
+        return !past;
+    case IF_PAST:
+        return past;
+    case IF_PAST_PLAYING:
+        return past && d->playhead->playing;
+    case IF_PAST_HELD:
+        return past && !d->playhead->playing;
+    case IF_PAST_OF_LIVE:
+        return past && d->live;
+    case IF_RECORDING:
+        return past && !d->live;
+    case IF_BUILTIN:
+        return state->subject == SUBJECT_BUILTIN;
+    case IF_PROGRAMS:
+        return state->subject == SUBJECT_PROGRAM;
+    case IF_SYSTEM:
+        return state->subject == SUBJECT_SYSTEM;
+    case IF_CAN_PAUSE:
+        return has_clock && !d->branch->paused;
+    case IF_CAN_RESUME:
+        return has_clock && d->branch->paused && !d->lesson.holds;
     case IF_CAN_STEP:
         return has_clock && !subject_info[state->subject].runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
                                 : d->branch->paused);
-    case IF_CAN_BRANCH: return dashboard_why_no_branch(d) == NULL;
+    case IF_CAN_BRANCH:
+        return dashboard_why_no_branch(d) == NULL;
     case IF_CAN_RESIGN:
         return state_leader(state, d->now_us) != NODE_NONE &&
                !subject_info[state->subject].has_sandbox;
-    case IF_LEADER: return state_leader(state, d->now_us) != NODE_NONE;
-    case IF_CUT: return cuts_any(&state->cuts);
-    case IF_NODE_RUNS: return node->live && !node->frozen;
-    case IF_NODE_DOWN: return !node->live;
-    case IF_NODE_STALLED: return node->live && node->frozen;
+    case IF_LEADER:
+        return state_leader(state, d->now_us) != NODE_NONE;
+    case IF_CUT:
+        return cuts_any(&state->cuts);
+    case IF_NODE_RUNS:
+        return node->live && !node->frozen;
+    case IF_NODE_DOWN:
+        return !node->live;
+    case IF_NODE_STALLED:
+        return node->live && node->frozen;
     case IF_DISK_WORKS:
         return subject_info[state->subject].runs_command &&
                !set_has(state->hung_disks, d->selected);
-    case IF_DISK_HANGS: return set_has(state->hung_disks, d->selected);
+    case IF_DISK_HANGS:
+        return set_has(state->hung_disks, d->selected);
     }
+
     UNREACHABLE();
 }
 
 int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
-    if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d))) return CODE_NONE;
+    if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
+        return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
         /* in the past, the shared faults leave the footer to the keys of time */
         if (dashboard_why_not_act(d) != NULL || (d->playhead->past && key->rank != 0))
             return CODE_NONE;
     }
+
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
         /* a page's own key hides others with its code, unless it is only one of its words */
@@ -169,5 +205,6 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
         if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
             return codes[i];
     }
+
     return CODE_NONE;
 }

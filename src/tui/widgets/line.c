@@ -16,7 +16,9 @@ void line_set(struct line *self, const char *text) {
 
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
-    if (end + behind >= TYPED_BYTES) return;
+    if (end + behind >= TYPED_BYTES)
+        return;
+
     memmove(self->text + end, self->text + self->cursor, (size_t)behind + 1);
     memcpy(self->text + from, text, length);
     self->cursor = end;
@@ -28,10 +30,12 @@ int line_draw(const struct line *self, char sign, int error_at, struct rect rect
     const int room = rect.cols - 4, first = self->cursor > room ? self->cursor - room : 0;
     draw_erase(cells, rect);
     cells_put(cells, rect, 0, 1, (unsigned char)sign, STYLE_KEY);
+
     for (int i = first; i < self->length; i++) {
         cells_put(cells, rect, 0, 2 + i - first, (unsigned char)self->text[i],
                   i >= error_at ? STYLE_ERROR : STYLE_PLAIN);
     }
+
     cells_mark(cells, rect, 0, 2 + self->cursor - first, 1, true);
     return first;
 }

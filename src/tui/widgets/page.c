@@ -11,7 +11,8 @@ static struct sheet_state sheets[ON_TOP_MAX + 1];
 
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page) {
     int level = 0;
-    while (level < d->on_top_count && d->on_top[level] != page) level++;
+    while (level < d->on_top_count && d->on_top[level] != page)
+        level++;
     return &sheets[level];
 }
 
@@ -19,14 +20,17 @@ void page_reset_all(struct dashboard *d, const struct page_set *set) {
     d->page_set = set;
     memset(sheets, 0, sizeof sheets);
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
-        if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
+        if ((*page)->state != NULL)
+            memset((*page)->state, 0, (*page)->state_bytes);
     }
+
     d->page_name = HOME_PAGE_NAME;
 }
 
 const struct page *page_full(const struct dashboard *d) {
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
-        if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name)) return *page;
+        if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name))
+            return *page;
     }
     UNREACHABLE();
 }
@@ -41,29 +45,38 @@ void page_open(struct dashboard *d, const struct page *page) {
         d->page_name = page->name;
         return;
     }
+
     REQUIRE(d->on_top_count < ON_TOP_MAX);
     d->on_top[d->on_top_count++] = page;
     page_sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
 void page_close(struct dashboard *d) {
-    if (d->on_top_count == 0) return;
+    if (d->on_top_count == 0)
+        return;
     const struct page *page = d->on_top[--d->on_top_count];
     sheets[d->on_top_count] = (struct sheet_state){ 0 };
-    if (page->close != NULL) page->close();
+    if (page->close != NULL)
+        page->close();
 }
 
 void page_home(struct dashboard *d) {
-    while (d->on_top_count > 0) page_close(d);
+    while (d->on_top_count > 0)
+        page_close(d);
 }
 
 bool page_open_named(struct dashboard *d, const char *name) {
     for (const struct page *const *at = d->page_set->pages; *at != NULL; at++) {
         const struct page *page = *at;
-        if (page->name == NULL || strcmp(page->name, name) != 0) continue;
-        if (page->kind != PAGE_FULL) page_home(d);
-        if (page->kind == PAGE_FULL || page->open == NULL || page->open(d)) page_open(d, page);
+        if (page->name == NULL || strcmp(page->name, name) != 0)
+            continue;
+        if (page->kind != PAGE_FULL)
+            page_home(d);
+        if (page->kind == PAGE_FULL || page->open == NULL || page->open(d))
+            page_open(d, page);
+
         return true;
     }
+
     return false;
 }

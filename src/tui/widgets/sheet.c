@@ -15,11 +15,14 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
     if (self->cells != NULL && label != NULL)
         draw_text_cut(self->cells, self->inner, self->row, self->margin, self->label_cols - 1,
                       label_style, label);
+
     do {
         const char *from = text;
         const size_t bytes = (size_t)draw_wrap(from, cols, &text);
         const int row = self->row++;
-        if (self->cells == NULL || row < 0 || row >= self->inner.rows) continue;
+        if (self->cells == NULL || row < 0 || row >= self->inner.rows)
+            continue;
+
         struct text line = text_local(4 * CELLS_COLS_MAX);
         text_add_n(&line, from, bytes);
         draw_text_cut(self->cells, self->inner, row, col, cols, style, line.data);
@@ -34,13 +37,17 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
     struct sheet_state *at = page_sheet_state(d, page);
     page->fill(d, self);
     const int lines = self->row;
-    if (self->shrinks && self->outer.rows > lines + 2) self->outer.rows = lines + 2;
+    if (self->shrinks && self->outer.rows > lines + 2)
+        self->outer.rows = lines + 2;
+
     const int rows = self->outer.rows - 2;
     const bool at_end = self->follows && (at->top_max == NOT_DRAWN || at->top >= at->top_max);
     at->top_max = rows > 0 && lines > rows ? lines - rows : 0;
-    if (at_end || at->top > at->top_max) at->top = at->top_max;
+    if (at_end || at->top > at->top_max)
+        at->top = at->top_max;
     if (self->note.data[0] == '\0' && at->top_max > 0)
         self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
+
     self->cells = d->cells;
     self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.data);
     self->row = -at->top;

@@ -41,7 +41,8 @@ static struct pty pty;
 
 static int64_t clock_ns(clockid_t clock) {
     struct timespec now;
-    if (clock_gettime(clock, &now) != 0) return -1;
+    if (clock_gettime(clock, &now) != 0)
+        return -1;
     return (int64_t)now.tv_sec * 1000000000 + now.tv_nsec;
 }
 
@@ -59,9 +60,11 @@ static int64_t cpu_ns(pid_t process) {
 static ssize_t take(int ms) {
     char bytes[1 << 16];
     struct pollfd wait = { .fd = pty.master, .events = POLLIN };
-    if (poll(&wait, 1, ms) <= 0) return 0;
+    if (poll(&wait, 1, ms) <= 0)
+        return 0;
     const ssize_t count = read(pty.master, bytes, sizeof bytes);
-    if (count < 0 && (errno == EAGAIN || errno == EINTR)) return 0;
+    if (count < 0 && (errno == EAGAIN || errno == EINTR))
+        return 0;
     return count > 0 ? count : -1;
 }
 
@@ -71,7 +74,8 @@ static int64_t take_for(int64_t ms) {
     int64_t total = 0;
     for (int64_t left = ms; left > 0; left = (end - now_ns()) / 1000000) {
         const ssize_t count = take((int)left);
-        if (count < 0) break;
+        if (count < 0)
+            break;
         total += count;
     }
     return total;
@@ -83,9 +87,12 @@ static double frame_ms(int64_t start, int64_t bytes_min, int64_t patience_ms) {
     int64_t total = 0, last = -1;
     while (now_ns() - start < patience_ms * 1000000) {
         const ssize_t count = take(QUIET_MS);
-        if (count < 0) return -1;
-        if (count == 0 && total >= bytes_min) break;
-        if (count > 0) last = now_ns();
+        if (count < 0)
+            return -1;
+        if (count == 0 && total >= bytes_min)
+            break;
+        if (count > 0)
+            last = now_ns();
         total += count;
     }
     return total >= bytes_min ? (double)(last - start) / 1e6 : -1;
@@ -97,7 +104,8 @@ static int rising(const void *a, const void *b) {
 }
 
 static double median(double *values, int count) {
-    if (count == 0) return -1;
+    if (count == 0)
+        return -1;
     qsort(values, (size_t)count, sizeof values[0], rising);
     return values[count / 2];
 }
@@ -121,7 +129,8 @@ static double first_paint(const char *const *args) {
     int count = 0;
     for (int i = 0; i < STARTS; i++) {
         const double ms = begin(args);
-        if (ms >= 0) times[count++] = ms;
+        if (ms >= 0)
+            times[count++] = ms;
         end();
     }
     return median(times, count);
@@ -134,9 +143,11 @@ static double key_to_paint(const char *pause) {
     (void)take_for(500);
     for (int i = 0; i < PRESSES; i++) {
         const int64_t start = now_ns();
-        if (write(pty.master, "\t", 1) != 1) break;
+        if (write(pty.master, "\t", 1) != 1)
+            break;
         const double ms = frame_ms(start, 1, ANSWER_MS);
-        if (ms >= 0) times[count++] = ms;
+        if (ms >= 0)
+            times[count++] = ms;
         (void)take_for(100);
     }
     /* A median of the few that were answered would flatter. */
@@ -148,7 +159,8 @@ static struct cost measure(const char *path, const char *const *args, const char
     struct cost cost = { -1, -1, -1, -1 };
     setenv("RINGLEADER", path, 1);
     cost.first_ms = first_paint(args);
-    if (cost.first_ms < 0) return cost;
+    if (cost.first_ms < 0)
+        return cost;
     (void)begin(args);
     (void)take_for(SETTLE_MS);
     const int64_t from = now_ns(), cpu_from = cpu_ns(pty.child);
@@ -156,7 +168,8 @@ static struct cost measure(const char *path, const char *const *args, const char
     const int64_t took = now_ns() - from, cpu_to = cpu_ns(pty.child);
     if (pty_is_alive(&pty)) {
         cost.bytes_per_s = (double)bytes * 1e9 / (double)took;
-        if (cpu_from >= 0) cost.cpu_percent = (double)(cpu_to - cpu_from) * 100 / (double)took;
+        if (cpu_from >= 0)
+            cost.cpu_percent = (double)(cpu_to - cpu_from) * 100 / (double)took;
         cost.key_ms = key_to_paint(pause);
     }
     end();
@@ -168,7 +181,8 @@ static bool find(const char *name, char *out, size_t size) {
     while (path != NULL && *path != '\0') {
         const size_t length = strcspn(path, ":");
         const int wrote = snprintf(out, size, "%.*s/%s", (int)length, path, name);
-        if (wrote > 0 && (size_t)wrote < size && access(out, X_OK) == 0) return true;
+        if (wrote > 0 && (size_t)wrote < size && access(out, X_OK) == 0)
+            return true;
         path += length + (path[length] == ':');
     }
     return false;
@@ -182,11 +196,14 @@ static void row(const char *what, const char *unit, const double value[PROGRAMS]
     printf("dashboard, %s |", what);
     for (int i = 0; i < PROGRAMS; i++) {
         printf(" %s ", names[i]);
-        if (value[i] < 0) printf("not measured,");
-        else printf(value[i] < 10 ? "%.2f %s," : "%.0f %s,", value[i], unit);
+        if (value[i] < 0)
+            printf("not measured,");
+        else
+            printf(value[i] < 10 ? "%.2f %s," : "%.0f %s,", value[i], unit);
     }
     for (int i = HTOP; i < PROGRAMS; i++) {
-        if (value[FIVE] < 0 || value[TEN] < 0 || value[i] <= 0) continue;
+        if (value[FIVE] < 0 || value[TEN] < 0 || value[i] <= 0)
+            continue;
         printf(" / %s %.2f %.2f", names[i], value[FIVE] / value[i], value[TEN] / value[i]);
     }
     printf(" | %s\n", how);
@@ -212,15 +229,18 @@ static struct usage watch_both(int64_t ms) {
 
     const int64_t end_ns = now_ns() + ms * 1000000;
     for (int64_t left_ms = ms; left_ms > 0; left_ms = (end_ns - now_ns()) / 1000000) {
-        if (poll(wait, BUILDS, (int)left_ms) <= 0) continue;
+        if (poll(wait, BUILDS, (int)left_ms) <= 0)
+            continue;
         for (int i = 0; i < BUILDS; i++) {
             char bytes[1 << 16];
             const ssize_t count = read(builds[i].master, bytes, sizeof bytes);
-            if (count > 0) usage.bytes[i] += count;
+            if (count > 0)
+                usage.bytes[i] += count;
         }
     }
 
-    for (int i = 0; i < BUILDS; i++) usage.cpu_ns[i] += cpu_ns(builds[i].child);
+    for (int i = 0; i < BUILDS; i++)
+        usage.cpu_ns[i] += cpu_ns(builds[i].child);
     return usage;
 }
 
@@ -250,7 +270,8 @@ static void compare(const char *const paths[BUILDS], const char *name, const cha
     (void)watch_both(SETTLE_MS);
     print_ratios(nodes, "at rest", name, watch_both(REST_MS));
 
-    for (int i = 0; i < BUILDS; i++) pty_type(&builds[i], "K");
+    for (int i = 0; i < BUILDS; i++)
+        pty_type(&builds[i], "K");
     print_ratios(nodes, "with a failover", name, watch_both(REST_MS));
 
     for (int i = 0; i < BUILDS; i++) {
@@ -277,7 +298,8 @@ int main(int argc, char **argv) {
     cost[TEN] = measure(ours, ten, " ");
     for (int i = HTOP; i < PROGRAMS; i++) {
         cost[i] = (struct cost){ -1, -1, -1, -1 };
-        if (find(names[i], path, sizeof path)) cost[i] = measure(path, none, "");
+        if (find(names[i], path, sizeof path))
+            cost[i] = measure(path, none, "");
     }
     free(ours);
 #define COLUMN(field)                                                                              \

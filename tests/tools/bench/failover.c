@@ -33,7 +33,8 @@ static struct state state; /* a fold of events: who leads, who follows whom */
 static void set_up(void) {
     const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };
     header.elect.policy = QUORUM_MAJORITY;
-    for (uint8_t i = 0; i < NODES; i++) header.ring[i] = i;
+    for (uint8_t i = 0; i < NODES; i++)
+        header.ring[i] = i;
     elect_ring(&header.elect, header.ring, NODES);
     header.elect.timers = timers_derive(NODES, header.elect.policy, &wanted);
     header.seed = 1;
@@ -50,14 +51,21 @@ static int64_t step(int64_t until_us, const char *awaited) {
     static struct event event;
     for (;;) {
         switch (engine_next(engine, until_us, true, &event)) {
-        case ENGINE_EVENT: state_event(&state, &event); return event.t_us;
+        case ENGINE_EVENT:
+            state_event(&state, &event);
+            return event.t_us;
         case ENGINE_TIME:
             printf("failover, 5 nodes, majority | not measured | gave up waiting for %s\n",
                    awaited);
             exit(0);
-        case ENGINE_FAILED: fprintf(stderr, "%s\n", engine->info.text); exit(4);
-        case ENGINE_END: fprintf(stderr, "the engine ended\n"); exit(4);
-        case ENGINE_IDLE: break;
+        case ENGINE_FAILED:
+            fprintf(stderr, "%s\n", engine->info.text);
+            exit(4);
+        case ENGINE_END:
+            fprintf(stderr, "the engine ended\n");
+            exit(4);
+        case ENGINE_IDLE:
+            break;
         }
     }
 }
@@ -70,7 +78,8 @@ static int64_t patience_us(void) {
 static int64_t run_to_agreement(uint8_t alive, uint8_t *leader) {
     const int64_t until_us = patience_us();
     int64_t now_us = 0;
-    do now_us = step(until_us, "an agreed leader");
+    do
+        now_us = step(until_us, "an agreed leader");
     while (set_count(state_live(&state)) != alive ||
            state_agreed(&state, set_all(NODES), now_us) == NODE_NONE);
     *leader = state_agreed(&state, set_all(NODES), now_us);
@@ -98,9 +107,11 @@ int main(void) {
         int64_t now_us = run_to_agreement(NODES, &leader);
         /* a kill at any point of a heartbeat: let a different part of one pass */
         const int64_t until_us = now_us + (int64_t)i * header.elect.timers.heartbeat_us / KILLS;
-        while (now_us < until_us) now_us = step(patience_us(), "a heartbeat");
+        while (now_us < until_us)
+            now_us = step(patience_us(), "a heartbeat");
         submit(COMMAND_KILL, leader);
-        while (state.node[leader].live) now_us = step(patience_us(), "the kill");
+        while (state.node[leader].live)
+            now_us = step(patience_us(), "the kill");
         times[i] = (double)(run_to_agreement(NODES - 1, &next) - now_us) / promise_us;
         submit(COMMAND_REVIVE, leader);
     }

@@ -20,12 +20,15 @@ static double now_s(void) {
 
 int main(int argc, char **argv) {
     __extension__ typedef unsigned __int128 wide;
-    if (argc != 3) return 2;
+    if (argc != 3)
+        return 2;
     const uint64_t states = strtoull(argv[1], NULL, 10), inserts = strtoull(argv[2], NULL, 10);
     const uint64_t slots = states / 8 * 10 + 16;
     uint64_t *table = calloc(slots, sizeof *table);
-    if (states == 0 || inserts < states || table == NULL) return 1;
-    for (uint64_t i = 0; i < slots; i += 512) table[i] = 0; /* pages are there */
+    if (states == 0 || inserts < states || table == NULL)
+        return 1;
+    for (uint64_t i = 0; i < slots; i += 512)
+        table[i] = 0; /* pages are there */
     uint64_t fresh = 0, random = 1;
     const double began = now_s();
     for (uint64_t i = 0; i < inserts; i++) {
@@ -34,7 +37,8 @@ int main(int argc, char **argv) {
         uint64_t seed = is_new ? fresh : rng_splitmix64(&random) % (fresh == 0 ? 1 : fresh);
         const uint64_t fingerprint = rng_splitmix64(&seed) | 1;
         uint64_t place = (uint64_t)((wide)fingerprint * slots >> 64);
-        while (table[place] != 0 && table[place] != fingerprint) place = (place + 1) % slots;
+        while (table[place] != 0 && table[place] != fingerprint)
+            place = (place + 1) % slots;
         if (table[place] == 0) {
             table[place] = fingerprint;
             fresh++;

@@ -57,7 +57,8 @@ static void live_through_a_day(void) {
     header.elect.nodes = NODES;
     header.elect.policy = QUORUM_MAJORITY;
     header.elect.timers = timers_derive(NODES, QUORUM_MAJORITY, &wanted);
-    for (uint8_t i = 0; i < NODES; i++) header.ring[i] = i;
+    for (uint8_t i = 0; i < NODES; i++)
+        header.ring[i] = i;
     elect_ring(&header.elect, header.ring, NODES);
     if (engine_open(engine, &header, CLOCK_ASKED) != ERR_NONE ||
         !playhead_open(&playhead, &header, false)) {
@@ -67,7 +68,8 @@ static void live_through_a_day(void) {
     for (int64_t at_us = 0; at_us < HOURS * 3600 * US_PER_S; at_us += KILL_EVERY_S * US_PER_S) {
         run_to(at_us + KILL_EVERY_S * US_PER_S);
         const uint8_t leader = state_leader(history_newest(&playhead.history)->state, at_us);
-        if (leader == NODE_NONE) continue;
+        if (leader == NODE_NONE)
+            continue;
         submit((struct command){ .kind = COMMAND_KILL, .who = set_of(leader) });
         submit((struct command){ .kind = COMMAND_REVIVE, .who = set_of(leader) });
     }
@@ -99,7 +101,8 @@ int main(void) {
         const size_t end = playhead.folded;
         const size_t last =
             why_find(history, end, end, (uint8_t)(i % NODES), false, WHY_STEPS_TURNS);
-        if (last < end) why_look(history, last, &why);
+        if (last < end)
+            why_look(history, last, &why);
         why_ms = most(why_ms, now_ms() - start);
     }
     printf("the past of ten nodes after %d hours | %.1f MB in memory, %.2f bytes an event | "

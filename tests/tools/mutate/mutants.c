@@ -42,10 +42,12 @@ static void fail(const char *why) {
 
 static void read_source(const char *path) {
     FILE *file = fopen(path, "rb");
-    if (file == NULL) fail("cannot open the source");
+    if (file == NULL)
+        fail("cannot open the source");
     size_t room = 1 << 20;
     source = malloc(room);
-    if (source == NULL) fail("no memory");
+    if (source == NULL)
+        fail("no memory");
     source_size = fread(source, 1, room - 1, file);
     source[source_size] = '\0';
     fclose(file);
@@ -54,7 +56,8 @@ static void read_source(const char *path) {
 /* ---- tokens --------------------------------------------------------------------- */
 
 static size_t skip_line(size_t at) {
-    while (source[at] != '\0' && (source[at] != '\n' || source[at - 1] == '\\')) at++;
+    while (source[at] != '\0' && (source[at] != '\n' || source[at - 1] == '\\'))
+        at++;
     return at;
 }
 
@@ -63,7 +66,8 @@ static size_t operator_size(const char *at) {
                                           "<=",  ">=",  "==",  "!=", "&&", "||", "+=", "-=",
                                           "*=",  "/=",  "%=",  "|=", "&=", "^=" };
     for (size_t i = 0; i < sizeof longer / sizeof *longer; i++) {
-        if (strncmp(at, longer[i], strlen(longer[i])) == 0) return strlen(longer[i]);
+        if (strncmp(at, longer[i], strlen(longer[i])) == 0)
+            return strlen(longer[i]);
     }
     return 1;
 }
@@ -74,13 +78,16 @@ static size_t token_end(size_t at, char *type) {
     *type = 'p';
     if (isalpha((unsigned char)c) || c == '_') {
         *type = 'i';
-        while (isalnum((unsigned char)source[end]) || source[end] == '_') end++;
+        while (isalnum((unsigned char)source[end]) || source[end] == '_')
+            end++;
     } else if (isdigit((unsigned char)c)) {
         *type = 'n';
-        while (isalnum((unsigned char)source[end]) || source[end] == '.') end++;
+        while (isalnum((unsigned char)source[end]) || source[end] == '.')
+            end++;
     } else if (c == '"' || c == '\'') {
         *type = 's';
-        while (source[end] != c && source[end] != '\0') end += source[end] == '\\' ? 2 : 1;
+        while (source[end] != c && source[end] != '\0')
+            end += source[end] == '\\' ? 2 : 1;
         end++;
     } else {
         end = at + operator_size(source + at);
@@ -92,7 +99,8 @@ static void tokenise(void) {
     bool fresh = true; /* nothing but blanks on this line so far */
     for (size_t at = 0; at < source_size;) {
         const char c = source[at];
-        if (c == '\n') fresh = true;
+        if (c == '\n')
+            fresh = true;
         if (isspace((unsigned char)c)) {
             at++;
         } else if (c == '#' && fresh) {
@@ -101,10 +109,12 @@ static void tokenise(void) {
             at = skip_line(at);
         } else if (strncmp(source + at, "/*", 2) == 0) {
             const char *end = strstr(source + at + 2, "*/");
-            if (end == NULL) fail("a comment without an end");
+            if (end == NULL)
+                fail("a comment without an end");
             at = (size_t)(end - source) + 2;
         } else {
-            if (count == TOKENS_MAX) fail("too many tokens");
+            if (count == TOKENS_MAX)
+                fail("too many tokens");
             struct token *t = &tokens[count++];
             *t = (struct token){ .at = at, .pair = -1 };
             at = token_end(at, &t->type);
@@ -121,7 +131,8 @@ static bool is(int i, const char *text) {
 
 static bool is_one_of(int i, const char *const *texts) {
     for (; *texts != NULL; texts++) {
-        if (is(i, *texts)) return true;
+        if (is(i, *texts))
+            return true;
     }
     return false;
 }
@@ -132,7 +143,8 @@ static bool has_type(int i, const char *types) {
 
 /* Of a function, an if or a loop - not of an initialiser. */
 static bool opens_block(int i) {
-    if (!is(i, "{")) return false;
+    if (!is(i, "{"))
+        return false;
     if (is(i - 1, ")")) {
         const int before = tokens[i - 1].pair - 1;
         return has_type(before, "i") && !is(before, "return");
@@ -149,7 +161,8 @@ static void pair_brackets(void) {
             tokens[i].block = opens_block(i);
             open[depth++] = i;
         } else if (is(i, ")") || is(i, "]") || is(i, "}")) {
-            if (depth == 0) fail("brackets do not match");
+            if (depth == 0)
+                fail("brackets do not match");
             const int from = open[--depth];
             tokens[i].pair = from;
             tokens[from].pair = i;
@@ -158,8 +171,10 @@ static void pair_brackets(void) {
     }
     static const char *const contracts[] = { "REQUIRE", "ENSURE", "UNREACHABLE", NULL };
     for (int i = 0; i < count; i++) {
-        if (!is_one_of(i, contracts) || !is(i + 1, "(")) continue;
-        for (int j = i; j <= tokens[i + 1].pair; j++) tokens[j].contract = true;
+        if (!is_one_of(i, contracts) || !is(i + 1, "("))
+            continue;
+        for (int j = i; j <= tokens[i + 1].pair; j++)
+            tokens[j].contract = true;
     }
 }
 
@@ -169,7 +184,8 @@ static void pair_brackets(void) {
 static char *add_squeezed(char *out, const char *end, const char *text, size_t size) {
     for (size_t i = 0; i < size && out < end; i++) {
         const bool blank = isspace((unsigned char)text[i]);
-        if (blank && isspace((unsigned char)out[-1])) continue;
+        if (blank && isspace((unsigned char)out[-1]))
+            continue;
         *out++ = blank ? ' ' : text[i];
     }
     return out;
@@ -177,16 +193,19 @@ static char *add_squeezed(char *out, const char *end, const char *text, size_t s
 
 static int line_of(size_t at) {
     int line = 1;
-    for (size_t i = 0; i < at; i++) line += source[i] == '\n';
+    for (size_t i = 0; i < at; i++)
+        line += source[i] == '\n';
     return line;
 }
 
 /* The same change of the same words in one function: told apart by a number. */
 static int seen_before(const char *name) {
     unsigned long hash = 5381;
-    for (; *name != '\0'; name++) hash = hash * 33 + (unsigned char)*name;
+    for (; *name != '\0'; name++)
+        hash = hash * 33 + (unsigned char)*name;
     int same = 0;
-    for (int i = 0; i < made - 1; i++) same += names[i] == hash;
+    for (int i = 0; i < made - 1; i++)
+        same += names[i] == hash;
     names[made - 1] = hash;
     return same;
 }
@@ -195,9 +214,12 @@ static void list(size_t from, size_t to, const char *with) {
     char name[TEXT_MAX], *out = name;
     const char *end = name + sizeof name - 1;
     size_t first = from, last = to;
-    while (first > 0 && source[first - 1] != '\n') first--;
-    while (isspace((unsigned char)source[first])) first++;
-    while (source[last] != '\n' && source[last] != '\0') last++;
+    while (first > 0 && source[first - 1] != '\n')
+        first--;
+    while (isspace((unsigned char)source[first]))
+        first++;
+    while (source[last] != '\n' && source[last] != '\0')
+        last++;
     const struct token *function = &tokens[function_at];
     out += snprintf(out, sizeof name, "%.*s: ", (int)function->size, source + function->at);
     out = add_squeezed(out, end, source + first, from - first);
@@ -210,22 +232,29 @@ static void list(size_t from, size_t to, const char *with) {
     *out = '\0';
     const int same = seen_before(name);
     printf("%d %d %s", made, line_of(from), name);
-    if (same > 0) printf(" #%d", same + 1);
+    if (same > 0)
+        printf(" #%d", same + 1);
     putchar('\n');
 }
 
 /* Bytes from..to become `with`, and as many line ends as they had. */
 static void mutant(size_t from, size_t to, const char *with) {
-    if (made == NAMES_MAX) fail("too many mutants");
+    if (made == NAMES_MAX)
+        fail("too many mutants");
     made++;
-    if (wanted == 0) list(from, to, with);
-    if (wanted != made) return;
+    if (wanted == 0)
+        list(from, to, with);
+    if (wanted != made)
+        return;
     fwrite(source, 1, from, stdout);
     fputs(with, stdout);
     int lines = 0;
-    for (size_t i = from; i < to; i++) lines += source[i] == '\n';
-    for (const char *c = with; *c != '\0'; c++) lines -= *c == '\n';
-    for (; lines > 0; lines--) putchar('\n');
+    for (size_t i = from; i < to; i++)
+        lines += source[i] == '\n';
+    for (const char *c = with; *c != '\0'; c++)
+        lines -= *c == '\n';
+    for (; lines > 0; lines--)
+        putchar('\n');
     fwrite(source + to, 1, source_size - to, stdout);
 }
 
@@ -238,7 +267,8 @@ static void replace(int i, const char *with) {
 }
 
 static void replace_span(int first, int last, const char *with) {
-    if (first <= last) mutant(tokens[first].at, token_to(last), with);
+    if (first <= last)
+        mutant(tokens[first].at, token_to(last), with);
 }
 
 /* ---- kinds ------------------------------------------------------------------------- */
@@ -254,9 +284,11 @@ static void swap_operator(int i) {
         { "+", "-" }, { "-", "+" }, { "*", "/" }, { "/", "*" }
     };
     for (size_t k = 0; k < sizeof swaps / sizeof *swaps; k++) {
-        if (!is(i, swaps[k][0])) continue;
+        if (!is(i, swaps[k][0]))
+            continue;
         replace(i, swaps[k][1]);
-        if (swaps[k][2] != NULL) replace(i, swaps[k][2]);
+        if (swaps[k][2] != NULL)
+            replace(i, swaps[k][2]);
     }
     for (size_t k = 0; k < sizeof binary / sizeof *binary; k++) {
         const bool operand_before = has_type(i - 1, "in") || is(i - 1, ")") || is(i - 1, "]");
@@ -265,19 +297,24 @@ static void swap_operator(int i) {
             replace(i, binary[k][1]);
         }
     }
-    if (is(i, "!")) replace(i, "");
-    if (is(i, "true")) replace(i, "false");
-    if (is(i, "false")) replace(i, "true");
+    if (is(i, "!"))
+        replace(i, "");
+    if (is(i, "true"))
+        replace(i, "false");
+    if (is(i, "false"))
+        replace(i, "true");
 }
 
 static void shift_constant(int i) {
-    if (!has_type(i, "n")) return;
+    if (!has_type(i, "n"))
+        return;
     char text[64], *suffix;
     const unsigned long value = strtoul(source + tokens[i].at, &suffix, 0);
     const int suffix_size = (int)(source + token_to(i) - suffix);
     snprintf(text, sizeof text, "%lu%.*s", value + 1, suffix_size, suffix);
     replace(i, text);
-    if (value == 0) return;
+    if (value == 0)
+        return;
     snprintf(text, sizeof text, "%lu%.*s", value - 1, suffix_size, suffix);
     replace(i, text);
 }
@@ -287,33 +324,41 @@ static const char *const operand_ends[] = { "&&", "||", "?", ":", ",", ";", "=",
 
 static int operand_first(int i) {
     for (i--; i >= 0; i--) {
-        if ((is(i, ")") || is(i, "]")) && tokens[i].pair >= 0) i = tokens[i].pair;
-        else if (is_one_of(i, operand_ends)) break;
+        if ((is(i, ")") || is(i, "]")) && tokens[i].pair >= 0)
+            i = tokens[i].pair;
+        else if (is_one_of(i, operand_ends))
+            break;
     }
     return i + 1;
 }
 
 static int operand_last(int i) {
     for (i++; i < count; i++) {
-        if ((is(i, "(") || is(i, "[")) && tokens[i].pair >= 0) i = tokens[i].pair;
-        else if (is_one_of(i, operand_ends)) break;
+        if ((is(i, "(") || is(i, "[")) && tokens[i].pair >= 0)
+            i = tokens[i].pair;
+        else if (is_one_of(i, operand_ends))
+            break;
     }
     return i - 1;
 }
 
 /* a && b: each operand once as if it always held; a || b: as if it never did. */
 static void neutral_operands(int i) {
-    if (!is(i, "&&") && !is(i, "||")) return;
+    if (!is(i, "&&") && !is(i, "||"))
+        return;
     const char *neutral = is(i, "&&") ? "1" : "0", *same = is(i, "&&") ? "&&" : "||";
     const int first = operand_first(i);
-    if (!is(first - 1, same)) replace_span(first, i - 1, neutral);
+    if (!is(first - 1, same))
+        replace_span(first, i - 1, neutral);
     replace_span(i + 1, operand_last(i), neutral);
 }
 
 static void swap_choice(int i) {
-    if (!is(i, "?")) return;
+    if (!is(i, "?"))
+        return;
     const int colon = operand_last(i) + 1, last = operand_last(colon);
-    if (!is(colon, ":")) return;
+    if (!is(colon, ":"))
+        return;
     char text[TEXT_MAX];
     const struct token *a = &tokens[i + 1], *b = &tokens[colon + 1];
     snprintf(text, sizeof text, "? %.*s : %.*s", (int)(token_to(last) - b->at), source + b->at,
@@ -324,27 +369,36 @@ static void swap_choice(int i) {
 static void force_condition(int i) {
     const bool loop = is(i, "while");
     if ((is(i, "if") || loop) && is(i + 1, "(")) {
-        if (!loop) replace_span(i + 2, tokens[i + 1].pair - 1, "1");
+        if (!loop)
+            replace_span(i + 2, tokens[i + 1].pair - 1, "1");
         replace_span(i + 2, tokens[i + 1].pair - 1, "0");
     }
-    if (!is(i, "for")) return;
+    if (!is(i, "for"))
+        return;
     int from = i + 2;
-    while (!is(from, ";")) from++;
+    while (!is(from, ";"))
+        from++;
     int to = from + 1;
-    while (!is(to, ";")) to++;
+    while (!is(to, ";"))
+        to++;
     replace_span(from + 1, to - 1, "0");
 }
 
 static int statement_last(int i) {
-    while (!is(i, ";")) i = tokens[i].pair > i ? tokens[i].pair + 1 : i + 1;
+    while (!is(i, ";"))
+        i = tokens[i].pair > i ? tokens[i].pair + 1 : i + 1;
     return i;
 }
 
 static bool starts_statement(int i, int parentheses) {
-    if (parentheses > 0) return false;
-    if (is(i - 1, "{") || is(i - 1, "}")) return tokens[i - 1].block;
-    if (is(i - 1, ";") || is(i - 1, "else")) return true;
-    if (is(i - 1, ":")) return is(i - 2, "default") || is(i - 3, "case");
+    if (parentheses > 0)
+        return false;
+    if (is(i - 1, "{") || is(i - 1, "}"))
+        return tokens[i - 1].block;
+    if (is(i - 1, ";") || is(i - 1, "else"))
+        return true;
+    if (is(i - 1, ":"))
+        return is(i - 2, "default") || is(i - 3, "case");
     static const char *const heads[] = { "if", "for", "while", NULL };
     return is(i - 1, ")") && is_one_of(tokens[i - 1].pair - 1, heads);
 }
@@ -353,7 +407,8 @@ static bool is_declaration(int i) {
     static const char *const words[] = { "const",   "struct", "static", "enum",  "case",
                                          "default", "if",     "for",    "while", "do",
                                          "else",    "switch", NULL };
-    if (is_one_of(i, words)) return true;
+    if (is_one_of(i, words))
+        return true;
     return has_type(i, "i") && !is(i, "return") &&
            (has_type(i + 1, "i") || (is(i + 1, "*") && has_type(i + 2, "i")));
 }
@@ -379,25 +434,32 @@ static void leave_out(int i, int parentheses) {
 }
 
 static void leave_out_initialiser(int i) {
-    if (!is(i, ".") || !has_type(i + 1, "i") || !is(i + 2, "=")) return;
-    if (!is(i - 1, "{") && !is(i - 1, ",")) return;
+    if (!is(i, ".") || !has_type(i + 1, "i") || !is(i + 2, "="))
+        return;
+    if (!is(i - 1, "{") && !is(i - 1, ","))
+        return;
     int end = i + 3;
     while (!is(end, ",") && !is(end, "}"))
         end = tokens[end].pair > end ? tokens[end].pair + 1 : end + 1;
-    if (is(end, ",") || is(i - 1, "{")) replace_span(i, is(end, ",") ? end : end - 1, "");
-    else replace_span(i - 1, end - 1, "");
+    if (is(end, ",") || is(i - 1, "{"))
+        replace_span(i, is(end, ",") ? end : end - 1, "");
+    else
+        replace_span(i - 1, end - 1, "");
 }
 
 static void all_mutants(void) {
     int parentheses = 0, body_end = -1;
     for (int i = 0; i < count; i++) {
-        if (is(i, "(")) parentheses++;
-        if (is(i, ")")) parentheses--;
+        if (is(i, "("))
+            parentheses++;
+        if (is(i, ")"))
+            parentheses--;
         if (i > body_end && is(i, "{") && tokens[i].block) {
             function_at = tokens[i - 1].pair - 1;
             body_end = tokens[i].pair;
         }
-        if (i > body_end || tokens[i].contract) continue;
+        if (i > body_end || tokens[i].contract)
+            continue;
         swap_operator(i);
         shift_constant(i);
         neutral_operands(i);
@@ -409,12 +471,15 @@ static void all_mutants(void) {
 }
 
 int main(int argc, char **argv) {
-    if (argc != 2 && argc != 3) fail("usage: mutants FILE [NUMBER]");
+    if (argc != 2 && argc != 3)
+        fail("usage: mutants FILE [NUMBER]");
     read_source(argv[1]);
     tokenise();
     pair_brackets();
-    if (argc == 3) wanted = atoi(argv[2]);
+    if (argc == 3)
+        wanted = atoi(argv[2]);
     all_mutants();
-    if (argc == 3 && (wanted < 1 || wanted > made)) fail("there is no such mutant");
+    if (argc == 3 && (wanted < 1 || wanted > made))
+        fail("there is no such mutant");
     return 0;
 }
