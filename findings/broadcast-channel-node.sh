@@ -64,7 +64,7 @@ run() {
 
 command -v micromamba >/dev/null || cannot "micromamba is missing. It is one file: see https://mamba.readthedocs.io"
 
-folder=$(mktemp -d "${TMPDIR:-/tmp}/leaders.XXXXXX") || cannot "there is no room for a temporary folder."
+folder=$(mktemp -d "${TMPDIR:-/tmp}/leaders.XXXXXX") || cannot "there is no space for a temporary folder."
 export TMPDIR=$folder MAMBA_ROOT_PREFIX=$folder/mamba
 unset NODE_OPTIONS
 

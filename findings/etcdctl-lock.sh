@@ -55,7 +55,7 @@ until_true() {
 
 command -v micromamba >/dev/null || cannot "micromamba is missing. It is one file: see https://mamba.readthedocs.io"
 
-folder=$(mktemp -d "${TMPDIR:-/tmp}/lock.XXXXXX") || cannot "there is no room for a temporary folder."
+folder=$(mktemp -d "${TMPDIR:-/tmp}/lock.XXXXXX") || cannot "there is no space for a temporary folder."
 cd "$folder" || exit 2
 for settings in .condarc .mambarc; do
     if [ -f "${HOME:-}/$settings" ]; then ln -s "$HOME/$settings" "$folder/$settings"; fi

@@ -39,7 +39,7 @@ function otherKeys({ buttons, course, link, more }) {
   return more.filter(([keys]) => !keys.every(key => elsewhere.includes(key)));
 }
 
-// As a terminal's footer: as many as there is room for.  "more" has them, too, for the Tab key.
+// As a terminal's footer: as many as there is space for.  "more" has them, too, for the Tab key.
 function showFurther(frame) {
   const rows = otherKeys(frame).filter(([, word]) => word);
   further.replaceChildren(...rows.map(([keys, word]) => element('span', ...keys.map((key, i) => {

@@ -98,7 +98,7 @@ function tell({ holds, text: words, details, line, trace, at }, source, title = 
 
 // ---- the ring
 
-// A narrow page has room for one of the two.
+// A narrow page has space for one of the two.
 function showRing(isShown) {
   document.body.classList.toggle('ring-first', isShown);
   if (isShown) document.getElementById('screen').focus({ preventScroll: true });

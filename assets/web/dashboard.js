@@ -109,7 +109,7 @@ export function begin(words, options = {}) {
   run?.stop();
   run = null;
   keyedMs = -Infinity;
-  resize(); // the page may have made room for something beside it
+  resize(); // the page may have made space for something beside it
   run = start(words, {
     said: text => printed += text,
     ended: (code, why) => notice(printed.trim() || why || 'ringleader has ended: reload the page.'),

@@ -25,7 +25,7 @@ let last = []; // the lines of the last frame
 // A frame can be forged (run.js): nothing but a colour gets into the style sheet.
 const hex = number => '#' + (number & 0xffffff).toString(16).padStart(6, '0');
 
-// Large where there is room, else as usual, and smaller only for the sake of the ring.
+// Large where there is space, else as usual, and smaller only for the sake of the ring.
 function fontFor(width, height, hall) {
   const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
   const usual = USUAL_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
@@ -42,13 +42,13 @@ function space(widthPx) {
   probe.remove();
 }
 
-// Fits the cells to the room there is.  Returns { rows, cols }.
+// Fits the cells to the space there is.  Returns { rows, cols }.
 //   hall       as large as can be
-//   keepsFont  the room is only lent to a phone's keyboard
+//   keepsFont  the space is only lent to a phone's keyboard
 export function fit({ hall, keepsFont }) {
   const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
-  const room = [width, height, ratio, !hall, !keepsFont].join();
-  if (room === fitted.room) return fitted.size;
+  const available = [width, height, ratio, !hall, !keepsFont].join();
+  if (available === fitted.available) return fitted.size;
   if (!keepsFont || !fontPx) fontPx = fontFor(width, height, hall);
   const pixels = em =>
     Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(LEAST_PX * em * ratio));
@@ -65,7 +65,7 @@ export function fit({ hall, keepsFont }) {
   canvas.style.width = `${canvas.width / ratio}px`;
   canvas.style.height = `${canvas.height / ratio}px`;
   redraw();
-  fitted = { room, size };
+  fitted = { available, size };
   return size;
 }
 

@@ -443,7 +443,7 @@ struct fault_search {
     struct move move[MOVES_MAX];
     const uint8_t *to[MOVES_MAX];
     uint16_t bytes[MOVES_MAX]; /* 0: it leaves the bounds */
-    uint8_t room[];
+    uint8_t space[];
 };
 
 /* The caller frees them. */
@@ -451,15 +451,15 @@ static struct fault_search *ways_from(struct explore_config *config, const uint8
                                       size_t bytes) {
     static struct explore_state state;
     static struct successor next[MOVES_MAX];
-    static uint8_t room[MOVES_MAX * PACK_BYTES_MAX];
-    struct successors out = { .next = next, .states = room };
+    static uint8_t space[MOVES_MAX * PACK_BYTES_MAX];
+    struct successors out = { .next = next, .states = space };
     election_model(config).expand(config, packed, bytes, true, &out);
     struct fault_search *self = malloc(sizeof *self + out.used);
     REQUIRE(self != NULL);
     unpack_state(packed, bytes, config, &state);
     self->count = out.violation != 0 ? 0 : explore_moves(&state, self->move);
     REQUIRE(out.violation != 0 || out.count == (size_t)self->count);
-    const uint8_t *at = memcpy(self->room, room, out.used);
+    const uint8_t *at = memcpy(self->space, space, out.used);
     for (int k = 0; k < self->count; at += next[k++].bytes)
         self->to[k] = at, self->bytes[k] = next[k].bytes;
     return self;

@@ -21,18 +21,18 @@
 static struct {
     struct active list;
     uint8_t behind[2 * sizeof(struct active_change)]; /* must stay as it is */
-} room;
+} space;
 
 static void list_of(uint8_t nodes, struct rule_set broken) {
     ring_of(nodes, QUORUM_ACTIVE);
-    memset(&room, 0xa5, sizeof room);
-    active_init(&room.list, nodes, &config.timers, broken);
+    memset(&space, 0xa5, sizeof space);
+    active_init(&space.list, nodes, &config.timers, broken);
 }
 #define INTACT ((struct rule_set){ 0 })
 
 /* A time, and perhaps `kill XY` or `revive XY`.  Shows the list after all changes that are due. */
 static void change(const char *text, struct text *out) {
-    struct active *list = &room.list;
+    struct active *list = &space.list;
     char *line = text_temp("%s", text);
     const int64_t now_us = next_time(&line);
     const bool kills = text_equal(next_word(&line), "kill");
@@ -54,8 +54,8 @@ static void change(const char *text, struct text *out) {
         static const struct active_change nothing;
         assert_memory_equal(&list->pending[i], &nothing, sizeof nothing);
     }
-    for (size_t i = 0; i < sizeof room.behind; i++)
-        assert_int_equal(room.behind[i], 0xa5);
+    for (size_t i = 0; i < sizeof space.behind; i++)
+        assert_int_equal(space.behind[i], 0xa5);
 }
 
 TEST(the_first_change_is_made_at_once_and_the_others_one_by_one_in_order) {
@@ -71,8 +71,8 @@ TEST(the_first_change_is_made_at_once_and_the_others_one_by_one_in_order) {
                   "1300 revive B => list 5: -, B to join at 1730\n"
                   "1730 => list 6: B\n");
     list_of(3, INTACT);
-    active_killed(&room.list, C, MS(5));
-    assert_int_equal(active_next_us(&room.list), MS(5));
+    active_killed(&space.list, C, MS(5));
+    assert_int_equal(active_next_us(&space.list), MS(5));
 }
 
 TEST(a_revived_node_joins_when_it_has_had_time_to_vote) {
@@ -120,17 +120,17 @@ TEST(without_the_rule_hold_off_the_list_changes_at_once) {
 TEST(the_roster_has_the_members_the_dead_and_the_highest_granted_term) {
     list_of(4, INTACT);
     STORY(change, "0 kill DC => list 2: ABC, C to leave at 200\n");
-    EXPECT_TEXT(letters(active_membership(&room.list).members).data, "ABC");
-    EXPECT_TEXT(letters(active_membership(&room.list).absent).data, "D");
-    assert_int_equal(active_membership(&room.list).version, 2);
-    active_revived(&room.list, D, MS(10)); /* no member yet, but it must get messages */
-    EXPECT_TEXT(letters(active_membership(&room.list).members).data, "ABC");
-    EXPECT_TEXT(letters(active_membership(&room.list).absent).data, "-");
+    EXPECT_TEXT(letters(active_membership(&space.list).members).data, "ABC");
+    EXPECT_TEXT(letters(active_membership(&space.list).absent).data, "D");
+    assert_int_equal(active_membership(&space.list).version, 2);
+    active_revived(&space.list, D, MS(10)); /* no member yet, but it must get messages */
+    EXPECT_TEXT(letters(active_membership(&space.list).members).data, "ABC");
+    EXPECT_TEXT(letters(active_membership(&space.list).absent).data, "-");
 
     static const uint32_t granted[] = { 0, 4, 3, 4, 7 }, highest[] = { 0, 4, 4, 4, 7 };
     for (size_t i = 0; i < COUNT_OF(granted); i++) {
-        active_granted(&room.list, granted[i]);
-        assert_int_equal(active_membership(&room.list).granted, highest[i]);
+        active_granted(&space.list, granted[i]);
+        assert_int_equal(active_membership(&space.list).granted, highest[i]);
     }
 }
 

@@ -175,9 +175,9 @@ static uint64_t unpacked;
 size_t __real_ZSTD_decompress(void *, size_t, const void *, size_t);
 __typeof__(__real_ZSTD_decompress) __wrap_ZSTD_decompress;
 
-size_t __wrap_ZSTD_decompress(void *out, size_t room, const void *packed, size_t bytes) {
+size_t __wrap_ZSTD_decompress(void *out, size_t space, const void *packed, size_t bytes) {
     unpacked++;
-    return __real_ZSTD_decompress(out, room, packed, bytes);
+    return __real_ZSTD_decompress(out, space, packed, bytes);
 }
 
 TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {

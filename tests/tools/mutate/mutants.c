@@ -44,11 +44,11 @@ static void read_source(const char *path) {
     FILE *file = fopen(path, "rb");
     if (file == NULL)
         fail("cannot open the source");
-    size_t room = 1 << 20;
-    source = malloc(room);
+    size_t space = 1 << 20;
+    source = malloc(space);
     if (source == NULL)
         fail("no memory");
-    source_size = fread(source, 1, room - 1, file);
+    source_size = fread(source, 1, space - 1, file);
     source[source_size] = '\0';
     fclose(file);
 }
