@@ -26,8 +26,8 @@ const struct look look_of_token[MESSAGE_COUNT] = {
     [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
 };
 
-struct sign look_of_event(const struct event *event) {
-    static const struct sign signs[EVENT_COUNT] = {
+struct glyph look_of_event(const struct event *event) {
+    static const struct glyph glyphs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "killed" },
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },
         [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes gone" },
@@ -47,13 +47,13 @@ struct sign look_of_event(const struct event *event) {
     };
     const enum event_kind kind = event->kind;
     if (kind == EVENT_ROLE && event->role == ROLE_LEADER)
-        return signs[EVENT_LEASE];
+        return glyphs[EVENT_LEASE];
     if (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE)
-        return (struct sign){ STYLE_CANDIDATE, "◆", 6, NULL };
+        return (struct glyph){ STYLE_CANDIDATE, "◆", 6, NULL };
     if (kind == EVENT_VIOLATION || (kind == EVENT_EXPECT && !event->met))
-        return (struct sign){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
+        return (struct glyph){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
     if (kind == EVENT_WRITE && !event->accepted)
-        return (struct sign){ STYLE_WARN, "!", 0, NULL };
+        return (struct glyph){ STYLE_WARN, "!", 0, NULL };
 
-    return signs[kind].glyph != NULL ? signs[kind] : (struct sign){ STYLE_DIM, "·", 0, NULL };
+    return glyphs[kind].symbol != NULL ? glyphs[kind] : (struct glyph){ STYLE_DIM, "·", 0, NULL };
 }

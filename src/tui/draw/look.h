@@ -16,12 +16,12 @@ extern const struct look {
 } look_of_status[STATUS_COUNT], look_of_token[MESSAGE_COUNT];
 
 /* How an event looks in the list of events and in the space-time diagram. */
-enum { SIGN_WEIGHT_MAX = 9 };
-struct sign {
+enum { GLYPH_WEIGHT_MAX = 9 };
+struct glyph {
     enum style style;
-    const char *glyph;
+    const char *symbol;
     int weight;       /* on a node's lane the heaviest is on top; 0: it is not there */
     const char *word; /* beside the lane; may be NULL */
 };
 /* An event without a look of its own is a dim dot. */
-struct sign look_of_event(const struct event *event);
+struct glyph look_of_event(const struct event *event);

@@ -20,9 +20,9 @@
 #include "tui/model/folds.h"
 #include "view/view.h"
 
-/* An event of logs has the mark of its sign. */
+/* An event of logs has the mark of its glyph. */
 static enum mark logs_mark_of(const struct event *event) {
-    static const char *const signs[MARK_OTHER] = {
+    static const char *const glyphs[MARK_OTHER] = {
         [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
         [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
     };
@@ -30,7 +30,7 @@ static enum mark logs_mark_of(const struct event *event) {
     if (logged_weight(event) < WEIGHT_MARK)
         return MARK_COUNT;
 
-    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event)))
+    while (kind < MARK_OTHER && !text_equal(glyphs[kind], logged_sign(event)))
         kind++;
     return kind;
 }

@@ -62,15 +62,15 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
                      size_t number) {
     const uint8_t node =
         !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
-    struct sign sign = look_of_event(event);
-    if (!is_across(event) && sign.weight == 0)
+    struct glyph glyph = look_of_event(event);
+    if (!is_across(event) && glyph.weight == 0)
         return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
-        sign.weight = 1; /* a renewal */
+        glyph.weight = 1; /* a renewal */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
         self->crowded = true;
     else
-        self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, sign };
+        self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, glyph };
 }
 
 /* Rows from `row` on that end by t_us show this state.  Returns the first that does not. */

@@ -37,7 +37,7 @@ struct diagram_mark {
     size_t number; /* in the history */
     int64_t t_us;
     uint8_t node; /* NODE_NONE: it concerns the whole ring */
-    struct sign sign;
+    struct glyph glyph;
 };
 
 /* A window of time. */

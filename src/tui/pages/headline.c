@@ -5,6 +5,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -19,7 +20,7 @@ struct node_set headline_leaders(const struct state *state, int64_t now_us, bool
     const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
     *lingers =
-        reports_roles && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
+        reports_roles && leaders_conflict(leaders) && beliefs_old_leaders_linger(state, leaders);
     return leaders;
 }
 
@@ -122,7 +123,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_WARN;
     }
 
-    if (set_count(leaders) > 1) {
+    if (leaders_conflict(leaders)) {
         text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).data,
                   set_count(leaders) == 2 ? "both" : "all", since.data);
         return STYLE_BAD;

@@ -49,20 +49,20 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
     }
 
     const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
-    const char *sign = logged_sign(event);
+    const char *glyph = logged_sign(event);
     enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
     if (ahead)
         style = STYLE_DIM;
     else if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT)
         style = STYLE_BAD;
-    else if (text_equal(sign, "★"))
+    else if (text_equal(glyph, "★"))
         style = STYLE_LEADER;
-    else if (text_equal(sign, "●"))
+    else if (text_equal(glyph, "●"))
         style = STYLE_FOLLOWER;
-    else if (text_equal(sign, "◆"))
+    else if (text_equal(glyph, "◆"))
         style = STYLE_CANDIDATE;
 
-    (void)cells_text(cells, rect, 0, 0, style, sign);
+    (void)cells_text(cells, rect, 0, 0, style, glyph);
     draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.data);
 }
 

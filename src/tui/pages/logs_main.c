@@ -13,6 +13,7 @@
 #include "threads/sys.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/leaders.h"
 #include "trace/logged.h"
 #include "trace/names.h"
 #include "trace/property.h"
@@ -58,19 +59,19 @@ struct show {
 
 /* ---- a member -------------------------------------------------------------------------------- */
 
-/* "▸name ★ leader", the sign in column `sign_col` or behind the name.  Returns the column behind
+/* "▸name ★ leader", the glyph in column `glyph_col` or behind the name.  Returns the column behind
  * it; 0: there was no room for the word. */
-static int draw_head(const struct show *show, uint8_t node, struct rect rect, int sign_col) {
+static int draw_head(const struct show *show, uint8_t node, struct rect rect, int glyph_col) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const bool selected = show->d->selected == node;
     const enum style style = logs_member_looks[member->status].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
-    if (sign_col < cols + 2)
-        sign_col = cols + 2;
+    if (glyph_col < cols + 2)
+        glyph_col = cols + 2;
 
     const bool fits =
-        sign_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
+        glyph_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
     (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
                      show->names.of[node]);
@@ -80,7 +81,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
               fits ? member_status_info[member->status].word : "", fits ? " " : "");
     const int end =
-        sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.data);
+        glyph_col - 1 + cells_text(show->cells, rect, 0, glyph_col - 1, style, words.data);
     return fits ? end : 0;
 }
 
@@ -407,7 +408,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     logs_situation(d->view, &names, d->now_us, &situation);
     strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
 
-    const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
+    const bool two = leaders_conflict(logs_claimants(logs)) && !set_is_empty(logs_actors(logs));
     if (situation.says[1][0] != '\0')
         strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
     if (two && situation.says[2][0] != '\0')

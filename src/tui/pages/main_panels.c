@@ -13,6 +13,7 @@
 #include "threads/sys.h"
 #include "trace/cuts.h"
 #include "trace/header.h"
+#include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -331,7 +332,7 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->availability.leaders;
-    if (set_count(leaders) > 1 && set_has(leaders, panel->node) &&
+    if (leaders_conflict(leaders) && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
         return STYLE_BAD;
     if (panel->status == STATUS_DOWN)

@@ -80,7 +80,7 @@ void main_ring_draw_links(const struct scene *self) {
 
 /* ---- where a message is ---- */
 
-struct moving {
+struct ring_message {
     bool routine, dead;
     enum style style;
     int at; /* index in the route */
@@ -120,7 +120,7 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
 
 /* reason: why it was dropped, or DROP_COUNT while it is under way.  False: it is not shown. */
 static bool place_message(const struct scene *self, const struct state_flight *flight,
-                          enum drop_reason reason, struct moving *out) {
+                          enum drop_reason reason, struct ring_message *out) {
     const int64_t whole_us = flight->due_us - flight->sent_us;
     const int64_t gone_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
@@ -188,7 +188,7 @@ static bool is_clear(const struct scene *self, int row, int col, int cols) {
 }
 
 /* On the ring a short heavy line; across the middle, dots back to the sender. */
-static void draw_trail(const struct scene *self, const struct moving *message) {
+static void draw_trail(const struct scene *self, const struct ring_message *message) {
     struct stage_cell last = message->route.cell[message->at];
     for (int i = message->at - 1; i >= 0; i--) {
         const struct stage_cell at = message->route.cell[i];
@@ -207,8 +207,8 @@ static void draw_trail(const struct scene *self, const struct moving *message) {
 
 /* Draws it as near to the message as there is room; false: there is none.  A dead one must not slip
  * past the scissors.  `large` makes it a solid block of up to three rows, for a projector. */
-static bool draw_label(const struct scene *self, const struct moving *message, const char *label,
-                       bool large) {
+static bool draw_label(const struct scene *self, const struct ring_message *message,
+                       const char *label, bool large) {
     const struct stage_cell at = message->route.cell[message->at];
     const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
     const int margin = self->programs; /* a token may touch a panel: it comes out of it */
@@ -246,11 +246,11 @@ static bool is_heartbeat(const struct scene *self, const struct state_flight *fl
             flight->left_us >= origin->leased_us);
 }
 
-/* A token, "◉ B ●●○", or the type of a program's message; without room for that, only its sign.
+/* A token, "◉ B ●●○", or the type of a program's message; without room for that, only its glyph.
  * Nothing is drawn unless it is as `routine` as asked for. */
 static void draw_message(const struct scene *self, const struct state_flight *flight,
                          enum drop_reason reason, bool routine) {
-    static struct moving message;
+    static struct ring_message message;
     message.routine = self->programs &&
                       (flight->routine ||
                        view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
@@ -259,18 +259,18 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
 
     const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
     const uint8_t votes = set_count(flight->votes);
-    const char *sign = self->programs ? "•" : look_of_token[flight->message].glyph;
+    const char *glyph = self->programs ? "•" : look_of_token[flight->message].glyph;
     if (heartbeat)
-        sign = "♥";
+        glyph = "♥";
     if (message.dead)
-        sign = "✗";
+        glyph = "✗";
     if (news)
         draw_trail(self, &message);
 
     const bool large = self->d->projector && news && !heartbeat;
     const char *label = self->programs
                             ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
-                            : text_temp("%s %s", sign, node_name(flight->origin));
+                            : text_temp("%s %s", glyph, node_name(flight->origin));
     if (!self->programs && flight->message == MESSAGE_HEARTBEAT && self->need > 0) {
         const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).data);
         const char *digits =
@@ -280,7 +280,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     }
 
     if (!draw_label(self, &message, label, large))
-        draw_label(self, &message, sign, false);
+        draw_label(self, &message, glyph, false);
 }
 
 /* Who gets the room where labels meet: news before routine; then the oldest that still travels,

@@ -44,7 +44,7 @@ enum field { LEADER, HEARD, PROMISE, LEASE, VOTE, FIELDS };
 
 struct columns {
     struct rect rect;
-    bool has_words; /* "follower" behind a node's sign */
+    bool has_words; /* "follower" behind a node's glyph */
     int link_col, link_cols;
     int col[FIELDS]; /* 0: not shown */
 };

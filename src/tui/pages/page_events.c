@@ -94,10 +94,10 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                       int row, struct cells *cells) {
     const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                 rect.cols - TEXT_COL + 1 };
-    const struct sign sign = look_of_event(&line->event);
-    const bool whole = sign.style == STYLE_BAD || sign.style == STYLE_TITLE ||
-                       sign.style == STYLE_LEADER ||
-                       sign.style == STYLE_DIM; /* these also colour the words */
+    const struct glyph glyph = look_of_event(&line->event);
+    const bool whole = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
+                       glyph.style == STYLE_LEADER ||
+                       glyph.style == STYLE_DIM; /* these also colour the words */
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
     if (line->times > 1)
@@ -105,8 +105,8 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
 
     if (cells != NULL) {
         draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).data);
-        cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
-        draw_lines(cells, words, row, whole ? sign.style : STYLE_PLAIN, text.data);
+        cells_text(cells, rect, row, TEXT_COL - 2, glyph.style, glyph.symbol);
+        draw_lines(cells, words, row, whole ? glyph.style : STYLE_PLAIN, text.data);
     }
 
     return draw_wrapped_rows(text.data, words.cols - 2);

@@ -41,14 +41,14 @@
 /* ---- the story ---- */
 
 static enum style step_style(const struct story_step *step) {
-#define X(symbol, sign, style, ...) STYLE_##style,
+#define X(symbol, glyph, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
 #undef X
     return step->kind == STORY_ASK && step->need == 0 ? STYLE_CANDIDATE : styles[step->kind];
 }
 
 static void draw_story(const struct scene *self, struct rect rect) {
-    enum { SIGN_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
+    enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
     const struct story story =
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
@@ -70,7 +70,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
-        cells_text(self->cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : step_style(step),
+        cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
                    story_step_sign(step));
         draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
                       text.data);
@@ -165,7 +165,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
 static void draw_client(const struct side_client *client, struct rect rect, int row,
                         struct cells *cells) {
     static const struct {
-        const char *sign, *text, *brief;
+        const char *glyph, *text, *brief;
         enum style style;
     } looks[] = {
         [SIDE_UNACKNOWLEDGED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
@@ -177,11 +177,12 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         return;
 
     const struct short_text side = short_letters(client->side);
-    const char *sign = looks[client->write].sign;
+    const char *glyph = looks[client->write].glyph;
     const char *full =
-        text_temp("%s %s's client: %s%s", sign, side.data, looks[client->write].text,
+        text_temp("%s %s's client: %s%s", glyph, side.data, looks[client->write].text,
                   client->write == SIDE_ACKNOWLEDGED ? node_name(client->leader) : "");
-    const char *brief = text_temp("%s %s's write: %s", sign, side.data, looks[client->write].brief);
+    const char *brief =
+        text_temp("%s %s's write: %s", glyph, side.data, looks[client->write].brief);
     draw_text_cut(cells, rect, row, 0, rect.cols, looks[client->write].style,
                   text_columns(full) <= rect.cols ? full : brief);
 }

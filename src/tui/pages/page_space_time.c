@@ -426,9 +426,9 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
                   text_temp(" %s ", text.data));
 }
 
-/* First the words beside the lanes, over them the lines across, then the signs by weight. */
+/* First the words beside the lanes, over them the lines across, then the glyphs by weight. */
 static void draw_marks(const struct canvas *c) {
-    for (int pass = -1; pass <= SIGN_WEIGHT_MAX; pass++) {
+    for (int pass = -1; pass <= GLYPH_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
             cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
@@ -438,15 +438,15 @@ static void draw_marks(const struct canvas *c) {
                 continue;
             }
 
-            const struct sign sign = mark->sign;
+            const struct glyph glyph = mark->glyph;
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
-            if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
-                cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style, sign.word);
-            if (pass <= 0 || pass != sign.weight)
+            if (pass < 0 && glyph.word != NULL && text_columns(glyph.word) <= c->spacing - 2)
+                cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, glyph.style, glyph.word);
+            if (pass <= 0 || pass != glyph.weight)
                 continue;
 
             for (int at = lane; at <= c->d->view->nodes; at += c->d->view->nodes) /* lane 0 twice */
-                cells_text(c->cells, c->rect, row, lane_col(c, at), sign.style, sign.glyph);
+                cells_text(c->cells, c->rect, row, lane_col(c, at), glyph.style, glyph.symbol);
         }
     }
 }

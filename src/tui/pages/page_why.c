@@ -11,6 +11,7 @@
 #include "run/history.h"
 #include "run/why_look.h"
 #include "trace/event.h"
+#include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "tui/draw/style.h"
@@ -105,7 +106,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
 
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
-    if (set_count(leaders) > 1 && subject_info[d->view->header.subject].has_known_rules)
+    if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
 
     /* why a dead node does not lead is obvious; the question is why its successor does */

@@ -37,7 +37,7 @@
 /* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */
 enum { SEARCH_US = 2000000, SHRINK_US = 1000000, TURN_US = 30000 };
 
-static struct search {
+static struct wrong_search {
     struct fault_search *ways; /* owned; NULL: the page is closed */
     int64_t began_us;
     bool over;
@@ -74,7 +74,7 @@ static bool open_wrong(struct dashboard *d) {
             ways->ignored |= 1u << i;
     }
 
-    state = (struct search){ .ways = ways, .began_us = d->real_us };
+    state = (struct wrong_search){ .ways = ways, .began_us = d->real_us };
     return true;
 }
 

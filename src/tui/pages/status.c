@@ -19,6 +19,7 @@
 #include "run/second_run.h"
 #include "scenario/condition.h"
 #include "trace/header.h"
+#include "trace/leaders.h"
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -49,13 +50,13 @@ static struct short_text exact_time(int64_t us, bool unit) {
 }
 
 static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
-    const char *sign = d->playhead->playing ? "▸" : "‖";
+    const char *glyph = d->playhead->playing ? "▸" : "‖";
     const bool past = d->playhead->past;
     if (past && d->live) {
-        strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", sign,
+        strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", glyph,
                   words_duration(dashboard_newest_us(d) - d->now_us).data);
     } else if (past) {
-        strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", sign,
+        strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
     } else if (d->ended || d->branch->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
@@ -158,7 +159,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
     } else if (lingers) {
         strip_add(strip, 20, STYLE_WARN, "★ %s lead", names.data);
-    } else if (set_count(leaders) > 1) {
+    } else if (leaders_conflict(leaders)) {
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.data);
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/header.h"
+#include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/writes.h"
 #include "tui/draw/cells.h"
@@ -28,7 +29,7 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
         return STYLE_WARN;
     }
 
-    if (stopped_us == 0 || set_count(self->availability.leaders) > 1)
+    if (stopped_us == 0 || leaders_conflict(self->availability.leaders))
         return headline_describe(self, out);
 
     text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
@@ -110,7 +111,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
 
 /* Never "safe": lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
-    const bool two = set_count(beliefs_leaders(state, now_us)) > 1;
+    const bool two = leaders_conflict(beliefs_leaders(state, now_us));
     if (writes_ready(&state->writes))
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }

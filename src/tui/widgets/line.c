@@ -25,11 +25,11 @@ void line_replace(struct line *self, int from, const char *text, size_t length) 
     self->length = end + behind;
 }
 
-int line_draw(const struct line *self, char sign, int error_at, struct rect rect,
+int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells) {
     const int room = rect.cols - 4, first = self->cursor > room ? self->cursor - room : 0;
     draw_erase(cells, rect);
-    cells_put(cells, rect, 0, 1, (unsigned char)sign, STYLE_KEY);
+    cells_put(cells, rect, 0, 1, (unsigned char)glyph, STYLE_KEY);
 
     for (int i = first; i < self->length; i++) {
         cells_put(cells, rect, 0, 2 + i - first, (unsigned char)self->text[i],
