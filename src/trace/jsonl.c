@@ -167,13 +167,12 @@ static const struct field header_fields[] = {
         OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
                NUMBER("failed", expectations_failed, ALWAYS)),                                     \
         NUMBER("elections", elections, ALWAYS)
-#define SENT(name, kind, when) NUMBER(name, messages[MESSAGE_##kind], when)
+#define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
 
 static const struct field *const verdict_fields[] = {
     /* [names_messages] */
-    FIELDS(VERDICT,
-           OBJECT("messages", SENT("ELECTION", PRE_VOTE, ALWAYS), SENT("LEADER", HEARTBEAT, ALWAYS),
-                  SENT("HOPACK", HOPACK, ALWAYS), SENT("RELEASE", RELEASE, SET))),
+    FIELDS(VERDICT, OBJECT("messages", SENT(PRE_VOTE, ALWAYS), SENT(HEARTBEAT, ALWAYS),
+                           SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
 };
 #undef RECORD

@@ -750,7 +750,13 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
 }
 
 void story_logged(struct story *self, const struct state *before, const struct event *event) {
-    enum { CALM_US = 5000000, QUIET_US = 60000000 };
+    enum {
+        /* After this long with one leader and nothing to tell, an incident is over. */
+        CALM_US = 5000000,
+        /* After this long with nothing to tell, it is over whoever leads. */
+        QUIET_US = 60000000,
+    };
+
     const enum logged_weight weight = logged_weight(event);
     if (event->kind != EVENT_LOG || weight < WEIGHT_STORY)
         return;

@@ -6,6 +6,11 @@
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 
+enum {
+    /* A member that starts may log for this long before the line that says so. */
+    STARTUP_US = 15000000,
+};
+
 /* The index of the first span that ends after t_us. */
 static size_t span_after(const span_list *spans, int64_t t_us) {
     return list_count_before(spans->at, spans->count, sizeof(struct span),
@@ -25,10 +30,9 @@ int64_t activity_last_us(const struct member *self, int64_t t_us) {
 }
 
 struct span activity_downtime(const struct member *self, const struct entry *start) {
-    enum { STARTUP_US = 15000000 }; /* it may log this long before its `start` line */
+
     const span_list *spans = &self->activity;
     struct span longest = span_at(start->at.from_us);
-
     for (size_t i = span_after(spans, start->at.from_us - STARTUP_US); i < spans->count; i++) {
         if (spans->at[i].from_us > start->at.to_us)
             break;

@@ -6,9 +6,10 @@
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
 
-/* When a member next writes after t_us (or TIME_NEVER), and last wrote before (or TIME_PAST). */
+/* When the member next writes, from t_us on; or TIME_NEVER. */
 int64_t activity_next_us(const struct member *self, int64_t t_us);
 
+/* When the member last wrote, up to t_us; or TIME_PAST. */
 int64_t activity_last_us(const struct member *self, int64_t t_us);
 
 /* The longest pause in its log shortly before a start: when it was down. */

@@ -23,22 +23,34 @@
 #include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
 
+enum {
+    /* A watcher checks its timers at least this often. */
+    WATCHER_TICK_US = 150000,
+    /* A cluster is still starting up for this long after the first line about its election. */
+    STARTUP_US = 10000000,
+    /* A tenure during that time which is no longer than this is part of starting up. */
+    STARTUP_TENURE_US = 2000000,
+};
+
 /* ---- which system, which election ------------------------------------------------------------ */
 
+/* How much of the logs the rules of one system explain. */
 struct tally {
     const struct log_system *system;
     const struct log *log; /* the last one counted */
     uint64_t logs, lines;  /* logs that name a leader, lines about the election */
 };
 
+/* Does `a` explain more than `b`, which may be NULL? */
 static bool outweighs(const struct tally *a, const struct tally *b) {
     return b == NULL || (a->logs != b->logs ? a->logs > b->logs : a->lines > b->lines);
 }
 
-/* Chooses the system whose leaders appear in the most logs. */
+/* Chooses the system named `wanted`, or if that is NULL the one whose leaders appear in the most
+ * logs. */
 static enum err choose_system(struct analysis *self, const char *wanted, struct err_info *info) {
     const uint32_t leading = MEANS(LEADER) | MEANS(LEADS) | MEANS(DOWN) | MEANS_WHO_LEADS;
-    struct tally tally[64], *end = tally;
+    struct tally tallies[64], *end = tallies;
     for (size_t i = 0; i < self->facts->log_count; i++) {
         const struct log *log = &self->facts->logs[i];
 
@@ -47,32 +59,32 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
             if ((rule->means & (MEANS_ROLE | leading)) == 0)
                 continue;
 
-            struct tally *t = tally;
-            while (t < end && t->system != rule->system)
-                t++;
-            if (t == tally + COUNT_OF(tally))
+            struct tally *tally = tallies;
+            while (tally < end && tally->system != rule->system)
+                tally++;
+            if (tally == tallies + COUNT_OF(tallies))
                 continue;
-            if (t == end)
+            if (tally == end)
                 *end++ = (struct tally){ .system = rule->system };
 
-            t->lines += log->facts[k].times;
-            if ((rule->means & leading) == 0 || t->log == log)
+            tally->lines += log->facts[k].times;
+            if ((rule->means & leading) == 0 || tally->log == log)
                 continue;
 
-            t->log = log;
-            t->logs++;
+            tally->log = log;
+            tally->logs++;
         }
     }
 
     const struct tally *best = NULL, *also = NULL;
-    for (const struct tally *t = tally; t < end; t++) {
-        if ((wanted == NULL || text_equal(wanted, t->system->name)) && outweighs(t, best))
-            best = t;
+    for (const struct tally *tally = tallies; tally < end; tally++) {
+        if ((wanted == NULL || text_equal(wanted, tally->system->name)) && outweighs(tally, best))
+            best = tally;
     }
 
-    for (const struct tally *t = tally; t < end; t++) {
-        if (t != best && outweighs(t, also))
-            also = t;
+    for (const struct tally *tally = tallies; tally < end; tally++) {
+        if (tally != best && outweighs(tally, also))
+            also = tally;
     }
 
     if (best == NULL && also != NULL)
@@ -102,6 +114,8 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             const struct log_rule *rule = fact->rule;
             if (rule->system != analysis->system)
                 continue;
+
+            /* A related system writes similar lines that mean something else. */
             if ((rule->means & MEANS(FOREIGN)) != 0)
                 return err_describe(
                     info, ERR_TRACE,
@@ -110,12 +124,12 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
                     log->path, (unsigned long)fact->line_no,
                     rule->words[0] != '\0' ? rule->words : "another system", rule->system->title);
 
-            const struct entry entry = { fact->at,
-                                         fact->last_us,
-                                         fact,
-                                         log,
-                                         rule->means,
-                                         fact->term,
+            const struct entry entry = { .at = fact->at,
+                                         .last_us = fact->last_us,
+                                         .fact = fact,
+                                         .log = log,
+                                         .means = rule->means,
+                                         .term = fact->term,
                                          .member = NODE_NONE,
                                          .who = NODE_NONE };
             if (!list_add(&analysis->entries, entry))
@@ -125,6 +139,7 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
         }
     }
 
+    /* The list no longer moves, so each log can point at its entries. */
     for (size_t i = 0, first = 0; i < facts->log_count; first += self->logs[i++].count) {
         self->logs[i].member = NODE_NONE;
         self->logs[i].entries = analysis->entries.at + first;
@@ -133,8 +148,8 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
     return ERR_NONE;
 }
 
-/* Chooses the shortest name that contains `wanted`, or else the group with the most changes of
- * leader.  Minor groups come last. */
+/* Logs may hold several elections, called groups, such as one for each queue.  Chooses the shortest
+ * name that contains `wanted`, or if that is NULL the group with the most changes of leader. */
 static enum err choose_group(struct analysis *self, const char *wanted, struct err_info *info) {
     struct group {
         const char *name;
@@ -143,14 +158,16 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     LIST(struct group) groups = { 0 };
     const char *minor = self->system->minor;
 
-    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
-        const char *name = e->fact->group;
+    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+        const char *name = entry->fact->group;
         if (name[0] == '\0')
             continue;
 
         size_t i = 0;
         while (i < groups.count && groups.at[i].name != name)
             i++;
+
+        /* Groups that the rules call minor, such as that of the metadata, come last. */
         const bool major = minor[0] == '\0' || strstr(name, minor) == NULL;
         if (i == groups.count &&
             !list_add(&groups, (struct group){ name, major ? UINT32_MAX : 0 })) {
@@ -158,7 +175,7 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
             return ERR_NO_MEMORY;
         }
 
-        groups.at[i].score += entry_means(e, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
+        groups.at[i].score += entry_means(entry, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
     }
 
     const struct group *best = NULL;
@@ -198,7 +215,8 @@ static int by_time(const void *left, const void *right) {
                                           : compare(a - b, 0);
 }
 
-/* Sorts the entries by time, and drops those without a member or of another group. */
+/* Sorts the entries by time, and drops those without a member or of another group.  False: no
+ * memory. */
 static bool sort_entries(struct analysis *self) {
     struct entry *old = self->entries.at;
     const size_t all = self->entries.count;
@@ -217,6 +235,8 @@ static bool sort_entries(struct analysis *self) {
 
     if (ok)
         qsort(order, count, sizeof(const struct entry *), by_time);
+
+    /* Copy them in that order, and let each `cause` point at the copy. */
     for (size_t i = 0; i < count; i++)
         moved[order[i] - old] = &sorted[i];
 
@@ -239,45 +259,52 @@ static bool sort_entries(struct analysis *self) {
 /* A watcher restarts its timer when it switches to a new leader.  If the old leader is still
  * silent, the watcher reports that exactly one timeout later. */
 static void measure_watchers_timeout(struct analysis *self) {
-    enum { TICK_US = 150000 };
-    const struct entry *switched[NODES_MAX] = { NULL };
-    uint8_t old[NODES_MAX] = { 0 };
+
+    const struct entry *switched[NODES_MAX] = { NULL }; /* where each watcher last named a leader */
+    uint8_t old_leader[NODES_MAX] = { 0 }; /* the leader before that, until it is mentioned */
     int64_t least_us = TIME_NEVER;
 
-    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
-        const struct entry *last = switched[e->member];
-        if (!e->watcher)
+    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+        const struct entry *last = switched[entry->member];
+        if (!entry->watcher)
             continue;
-        if (entry_means(e, MEANS(NAMES))) {
-            old[e->member] = last != NULL && last->who != e->who ? last->who : NODE_NONE;
-            switched[e->member] = e;
-        } else if (last != NULL && e->who == old[e->member] && e->who != NODE_NONE) {
-            if (entry_means(e, MEANS(MISSED)))
-                least_us = time_min(least_us, e->at.to_us - last->at.from_us);
-            old[e->member] = NODE_NONE;
+        if (entry_means(entry, MEANS(NAMES))) {
+            old_leader[entry->member] =
+                last != NULL && last->who != entry->who ? last->who : NODE_NONE;
+            switched[entry->member] = entry;
+        } else if (last != NULL && entry->who == old_leader[entry->member] &&
+                   entry->who != NODE_NONE) {
+            if (entry_means(entry, MEANS(MISSED)))
+                least_us = time_min(least_us, entry->at.to_us - last->at.from_us);
+            old_leader[entry->member] = NODE_NONE;
         }
     }
 
-    if (least_us < 2 * TICK_US || least_us > 2 * self->timeout.to_us)
+    /* A result far from what the rules assume is a coincidence. */
+    if (least_us < 2 * WATCHER_TICK_US || least_us > 2 * self->timeout.to_us)
         return;
 
-    self->timeout = (struct span){ least_us - TICK_US, least_us };
+    self->timeout = (struct span){ least_us - WATCHER_TICK_US, least_us };
     self->timeout_from = TIMEOUT_MEASURED;
 }
 
-/* In order of preference: given by the user, logged, measured, the system's default. */
+/* Finds the system's election timeout.  In order of preference: given by the user, logged,
+ * measured, the system's default. */
 static void find_timeout(struct analysis *self, int64_t given_us) {
     self->timeout = (struct span){ self->system->timeout_least_us, self->system->timeout_most_us };
     if (self->system->leading == LEADS_WATCHED)
         measure_watchers_timeout(self);
+
+    /* A line may state it, perhaps as an interval and, in another line, a factor.  Both are limited
+     * against overflow. */
     int64_t logged_us = 0, times = 1;
 
-    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
-        const struct fact *fact = e->fact;
+    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+        const struct fact *fact = entry->fact;
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
-        if (entry_means(e, MEANS(TIMES)) && fact->count > 0)
+        if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
             times = time_min(fact->count, 1000);
-        if (entry_means(e, MEANS(TIMEOUT)) && fact->long_us > 0)
+        if (entry_means(entry, MEANS(TIMEOUT)) && fact->long_us > 0)
             logged_us = time_min(fact->long_us, HOUR_US) * permille / 1000;
     }
 
@@ -290,6 +317,7 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
 
 /* ---- the analysis ---------------------------------------------------------------------------- */
 
+/* Runs the steps that analyzer.h lists. */
 static enum err run_steps(struct analyzer *self, const struct analysis_options *options,
                           struct err_info *info) {
     struct analysis *analysis = self->analysis;
@@ -361,14 +389,14 @@ void analysis_free(struct analysis *self) {
 /* While a cluster starts up, a member may lead for a moment and step down.  That is not an
  * incident. */
 static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
-    enum { MOMENT_US = 2000000, STARTUP_US = 10000000 };
-    const struct entry *e = entries_from(self, tenure->from.from_us - STARTUP_US);
+
+    const struct entry *entry = entries_from(self, tenure->from.from_us - STARTUP_US);
     bool started = false;
-    if (e != self->entries.at || tenure->until.to_us - tenure->from.from_us > MOMENT_US)
+    if (entry != self->entries.at || tenure->until.to_us - tenure->from.from_us > STARTUP_TENURE_US)
         return false;
 
-    for (; e < tenure->began; e++)
-        started |= entry_means(e, MEANS(START));
+    for (; entry < tenure->began; entry++)
+        started |= entry_means(entry, MEANS(START));
     return started && (tenure->ending == ENDING_GAVE_WAY || tenure->ending == ENDING_RESIGNED);
 }
 
@@ -376,6 +404,8 @@ int64_t analysis_incident_us(const struct analysis *self) {
     int64_t t_us = TIME_NEVER;
     for (size_t i = 0; i < self->tenures.count; i++) {
         const struct tenure *tenure = &self->tenures.at[i];
+
+        /* Starting up is not what went wrong first. */
         if (tenure->began != NULL && is_startup(self, tenure))
             continue;
         if (tenure->isolated.to_us != 0)
@@ -389,7 +419,9 @@ int64_t analysis_incident_us(const struct analysis *self) {
 
 bool analysis_assumes_clocks(const struct analysis *self) {
     bool assumes = false;
-    for (size_t i = 1; i < self->tenures.count; i++) { /* the order of the leaders */
+
+    /* The order of two leaders depends on both their clocks. */
+    for (size_t i = 1; i < self->tenures.count; i++) {
         const struct member *a = &self->member[self->tenures.at[i - 1].member];
         const struct member *b = &self->member[self->tenures.at[i].member];
         assumes |= a != b && a->has_log && b->has_log &&
@@ -405,10 +437,11 @@ bool analysis_assumes_clocks(const struct analysis *self) {
 
 uint64_t analysis_lines(const struct analysis *self) {
     uint64_t lines = 0;
-    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
-        const bool message = e->fact->rule->sends[0] != '\0' || e->fact->rule->receives[0] != '\0';
-        if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER))))
-            lines += e->fact->times;
+    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+        const bool message =
+            entry->fact->rule->sends[0] != '\0' || entry->fact->rule->receives[0] != '\0';
+        if (message || entry_means(entry, ~(MEANS_NOTHING | MEANS(WATCHER))))
+            lines += entry->fact->times;
     }
 
     return lines;

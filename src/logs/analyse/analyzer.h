@@ -29,8 +29,9 @@ struct log_info {
 /* The state that the steps share. */
 struct analyzer {
     struct analysis *analysis;
-    struct log_info *logs; /* one for each log of the facts */
-    LIST(struct clock_period) periods;
-    struct span measured; /* the timeout T, narrowed by failures whose time is known */
+    struct log_info *logs;             /* one for each log of the facts */
+    LIST(struct clock_period) periods; /* between jumps of clocks; see clocks.c */
+    struct span
+        measured_timeout; /* the election timeout, narrowed by failures whose time is known */
     bool no_memory;
 };

@@ -1,18 +1,34 @@
-/* Finds the periods in which a member believed that it led. */
+/* Finds the periods in which a member believed that it led: its claims.
+ *
+ * A member's own log counts.  Where it has none, what others say about it does: that is hearsay.
+ * An entry is a log line that matches a rule; MEANS(X) is one of the meanings in read/rules.h.
+ */
 #include "logs/analyse/claims.h"
 
 #include "base/node.h"
 #include "base/time.h"
 #include "logs/analyse/activity.h"
+#include "logs/analyse/analyzer.h"
 #include "logs/analyse/entries.h"
 #include "logs/analyse/findings.h"
+#include "logs/analyse/timing.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/rules.h"
 
 enum {
-    SAME_CHANGE_US = 2000000, /* lines closer than this are about one change of role */
-    HEARD_WITHIN_US = 200000, /* others hear of a new leader within this time */
+    /* Lines of one member that are closer than this are about one change of its role. */
+    SAME_CHANGE_US = 2000000,
+    /* From a vote or a candidacy to the news of who has won takes at most this long. */
+    VOTE_TO_RESULT_US = 4000000,
+    /* Others hear of a new leader within this time, unless the rules say that it takes longer. */
+    HEARD_WITHIN_US = 200000,
+    /* A member may log "I lead" this long after it stepped down, and mean the old claim. */
+    LATE_LEADS_US = 200000,
+    /* Two members that first name a leader within this time have both seen its election. */
+    NAMED_TOGETHER_US = 1000000,
+    /* A winner that steps down within this time, and never logged `ready`, has not led. */
+    NEVER_READY_US = 60000000,
 };
 
 #define NO_CLAIM SIZE_MAX
@@ -20,85 +36,125 @@ enum {
 /* Lines about a leader that may be written long after its election. */
 #define MEANS_LATE (MEANS(LOST) | MEANS(RIVAL) | MEANS(START))
 
-/* ---- claims ---------------------------------------------------------------------------------- */
+/* What the lines so far say about one member.  A time is TIME_PAST until it has happened. */
+struct member_history {
+    size_t open_claim;              /* an index into the claims, or NO_CLAIM */
+    const struct entry *first_role; /* its first line on its role since it started, or NULL */
+    const struct entry *last_role;  /* its last such line, or NULL */
+    bool start_logged;
+    uint8_t follows;          /* the leader that it or its watcher named last, or NODE_NONE */
+    int64_t campaigned_us;    /* when it was last a candidate */
+    int64_t voted_us;         /* when it last answered a message of an election */
+    int64_t followed_us;      /* when it last said that it follows */
+    int64_t disconnected_us;  /* when it last lost a connection */
+    int64_t claim_ended_us;   /* when its last claim ended */
+    int64_t claim_covered_us; /* until then some log would show the end of its open claim */
+};
 
-static struct claim *open_claim(const struct claims *self, uint8_t member) {
-    const size_t index = self->state[member].open;
-    return index != NO_CLAIM ? &self->list.at[index] : NULL;
+struct claim_finder {
+    struct analyzer *analyzer;
+    const struct analysis *analysis;
+    struct claims claims;
+    struct member_history history[NODES_MAX];
+    uint32_t highest_term; /* of all claims so far, or FACT_NO_TERM */
+};
+
+/* ---- beginning and ending a claim ------------------------------------------------------------ */
+
+/* The member's claim that has not ended yet, or NULL. */
+static struct claim *open_claim_of(const struct claim_finder *self, uint8_t member) {
+    const size_t index = self->history[member].open_claim;
+    return index != NO_CLAIM ? &self->claims.list.at[index] : NULL;
 }
 
-/* NULL: no memory. */
-static struct claim *begin_claim(struct claims *self, uint8_t member, const struct entry *entry) {
+/* Opens a claim of `member` at the time of the line that reveals it.  NULL: no memory. */
+static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
+                                 const struct entry *entry) {
+    /* "Lost leader X at term N" gives the writer's new term, not X's. */
     const uint32_t term = entry_means(entry, MEANS(LOST)) ? FACT_NO_TERM : entry->term;
-    const struct tenure tenure = { member,
-                                   term,
+    const struct tenure tenure = { .member = member,
+                                   .term = term,
                                    .from = entry->at,
                                    .ready = entry->at,
                                    .hearsay = !entry_is_of(entry, member),
                                    .other = NODE_NONE,
                                    .clock = member,
                                    .began = entry };
-    if (!list_add(&self->list,
-                  (struct claim){ tenure, .elected = true, .unknown_us = TIME_NEVER })) {
+    const struct claim claim = { tenure, .elected = true, .unknown_us = TIME_NEVER };
+
+    if (!list_add(&self->claims.list, claim)) {
         self->analyzer->no_memory = true;
         return NULL;
     }
 
-    self->state[member].open = self->list.count - 1;
-    self->state[member].covered_us = self->analysis->member[entry->member].logs.to_us;
-    if (term != FACT_NO_TERM && (self->term == FACT_NO_TERM || term > self->term))
-        self->term = term;
-    return open_claim(self, member);
+    self->history[member].open_claim = self->claims.list.count - 1;
+    self->history[member].claim_covered_us = self->analysis->member[entry->member].logs.to_us;
+    if (term != FACT_NO_TERM && (self->highest_term == FACT_NO_TERM || term > self->highest_term))
+        self->highest_term = term;
+    return open_claim_of(self, member);
 }
 
-/* Its election is not logged, so it began after the previous claim at the earliest.  The very first
- * claim counts from the beginning of the log. */
-static void backdate(const struct claims *self, struct claim *claim) {
-    const struct entry *entry = claim->tenure.began;
-    const struct claim *last = claim > self->list.at ? claim - 1 : NULL;
-    const int64_t log_us = self->analysis->member[entry->member].logs.from_us;
+/* Moves back the beginning of a claim whose election is in no log.  It began some time after the
+ * previous claim; without one, it counts from the first line of the log that reveals it. */
+static void backdate(const struct claim_finder *self, struct claim *claim) {
+    const struct entry *revealing = claim->tenure.began;
+    const struct claim *previous = claim > self->claims.list.at ? claim - 1 : NULL;
+    const int64_t log_begins_us = self->analysis->member[revealing->member].logs.from_us;
 
-    /* its own log would show a win since the previous claim began */
-    const bool older = last != NULL && !claim->tenure.hearsay && log_us <= last->tenure.from.to_us;
-    struct span from = span_at(log_us);
-    if (older)
+    /* If its own log reaches back to the previous claim and shows no win, it is the older one. */
+    const bool is_older =
+        previous != NULL && !claim->tenure.hearsay && log_begins_us <= previous->tenure.from.to_us;
+    if (is_older)
         claim->elected = false;
 
-    if (last != NULL && last->unknown_us == TIME_NEVER && !older) {
-        const struct entry *quit = last->tenure.quit;
-        const bool ended = quit != NULL && !leads_alone(self->analysis) &&
-                           !entry_means(quit, MEANS(START)) && quit->member != entry->member;
-        from = entry->at;
-        from.from_us = time_min(from.from_us, ended ? quit->at.to_us : last->tenure.from.to_us);
+    struct span from = span_at(log_begins_us);
+    if (previous != NULL && previous->unknown_us == TIME_NEVER && !is_older) {
+        /* Where leading takes a majority, it began after the previous leader stepped down. */
+        const struct entry *quit = previous->tenure.quit;
+        const bool after_quit = quit != NULL && !leads_alone(self->analysis) &&
+                                !entry_means(quit, MEANS(START)) &&
+                                quit->member != revealing->member;
+        const int64_t earliest_us = after_quit ? quit->at.to_us : previous->tenure.from.to_us;
+        from = (struct span){ time_min(revealing->at.from_us, earliest_us), revealing->at.to_us };
     }
 
     claim->tenure.led_before = true;
-    claim->tenure.from = claim->tenure.ready = from;
+    claim->tenure.from = from;
+    claim->tenure.ready = from;
 }
 
-static void end_claim(struct claims *self, uint8_t member, const struct entry *entry) {
-    struct claim *claim = open_claim(self, member);
+/* Closes the member's open claim, if it has one; `quit` shows that it no longer leads. */
+static void end_claim(struct claim_finder *self, uint8_t member, const struct entry *quit) {
+    struct claim *claim = open_claim_of(self, member);
     if (claim == NULL)
         return;
-    claim->tenure.quit = entry;
-    self->state[member].open = NO_CLAIM;
-    self->state[member].ended_us = entry->at.to_us;
+
+    claim->tenure.quit = quit;
+    self->history[member].open_claim = NO_CLAIM;
+    self->history[member].claim_ended_us = quit->at.to_us;
 }
 
-/* Has another member been elected since its claim began? */
-static bool is_superseded(const struct claims *self, uint8_t member) {
-    for (size_t i = self->state[member].open + 1; i < self->list.count; i++) {
-        if (self->list.at[i].elected)
+/* Has another member been elected since this member's open claim began? */
+static bool is_superseded(const struct claim_finder *self, uint8_t member) {
+    for (size_t i = self->history[member].open_claim + 1; i < self->claims.list.count; i++) {
+        if (self->claims.list.at[i].elected)
             return true;
     }
     return false;
 }
 
-static void on_leader(struct claims *self, const struct entry *entry) {
-    struct claim *claim = open_claim(self, entry->member);
-    const uint32_t term = claim != NULL ? claim->tenure.term : FACT_NO_TERM;
+/* ---- what a member says about itself --------------------------------------------------------- */
+
+/* The writer says that it has just become the leader. */
+static void on_became_leader(struct claim_finder *self, const struct entry *entry) {
+    struct claim *claim = open_claim_of(self, entry->member);
+    const uint32_t open_term = claim != NULL ? claim->tenure.term : FACT_NO_TERM;
+
+    /* It may win again without having logged that it stepped down.  Another term shows that. */
     const bool new_term =
-        term != entry->term && term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
+        open_term != entry->term && open_term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
+
+    /* A leader in between shows it, too. */
     if (claim == NULL || new_term || is_superseded(self, entry->member)) {
         (void)begin_claim(self, entry->member, entry);
         return;
@@ -107,18 +163,23 @@ static void on_leader(struct claims *self, const struct entry *entry) {
     struct tenure *tenure = &claim->tenure;
     if (entry->term != FACT_NO_TERM)
         tenure->term = entry->term;
+
+    /* If others merely logged the win first, its own line replaces their hearsay. */
     if (!tenure->hearsay)
         return;
 
-    tenure->from = tenure->ready = entry->at; /* the others merely logged it first */
+    tenure->from = entry->at;
+    tenure->ready = entry->at;
     tenure->began = entry;
-    tenure->hearsay = tenure->led_before = false;
+    tenure->hearsay = false;
+    tenure->led_before = false;
     claim->elected = true;
 }
 
-static void on_leads(struct claims *self, const struct entry *entry) {
-    const struct member_state *state = &self->state[entry->member];
-    struct claim *claim = open_claim(self, entry->member);
+/* The writer says that it leads, but not since when. */
+static void on_still_leads(struct claim_finder *self, const struct entry *entry) {
+    const struct member_history *writer = &self->history[entry->member];
+    struct claim *claim = open_claim_of(self, entry->member);
     if (claim != NULL) {
         if (claim->tenure.term == FACT_NO_TERM)
             claim->tenure.term = entry->term;
@@ -126,210 +187,282 @@ static void on_leads(struct claims *self, const struct entry *entry) {
         return;
     }
 
-    const bool just_ended = entry->at.from_us < time_plus(state->ended_us, HEARD_WITHIN_US);
-    if (just_ended && state->role != NULL)
+    const bool just_ended = entry->at.from_us < time_plus(writer->claim_ended_us, LATE_LEADS_US);
+    if (just_ended && writer->last_role != NULL)
         return;
 
     claim = begin_claim(self, entry->member, entry);
     if (claim == NULL)
         return;
-    if (state->role == NULL && !state->started)
+
+    /* If this is the first that its log says of its role, it led before the log begins. */
+    if (writer->last_role == NULL && !writer->start_logged)
         backdate(self, claim);
+
+    /* A leader that complains of a second one has not replaced it. */
     if (entry_means(entry, MEANS(RIVAL)))
         claim->elected = false;
-    if (self->analysis->system->leading != LEADS_WATCHED || state->role != NULL)
-        return;
 
-    claim->elected = false; /* it starts in the role that it had */
-    claim->tenure.resumed = state->started && self->list.count > 1;
+    /* Where watchers choose the leader, a member starts in the role that it had, unelected. */
+    if (self->analysis->system->leading == LEADS_WATCHED && writer->last_role == NULL) {
+        claim->elected = false;
+        claim->tenure.resumed = writer->start_logged && self->claims.list.count > 1;
+    }
 }
 
-static void on_own_line(struct claims *self, const struct entry *entry) {
-    const uint32_t ends =
-        (MEANS_ROLE & ~(MEANS(LEADER) | MEANS(LEADS))) | MEANS(START) | MEANS(STOP);
-    struct member_state *state = &self->state[entry->member];
-    struct claim *claim;
+/* A line that a member wrote itself: it may begin or end its claim. */
+static void on_own_line(struct claim_finder *self, const struct entry *entry) {
+    struct member_history *writer = &self->history[entry->member];
     if (entry_means(entry, MEANS(LEADER)))
-        on_leader(self, entry);
+        on_became_leader(self, entry);
     else if (entry_means(entry, MEANS(LEADS)))
-        on_leads(self, entry);
+        on_still_leads(self, entry);
 
-    /* A member that steps down before it has logged any other role must have led.  Lines that also
-     * mean `follower` do not count: other members write them, too. */
-    const bool lost = entry_means(entry, MEANS(LOST)) && !entry_means(entry, MEANS(GONE));
-    const bool steps_down =
-        (lost && entry->who == entry->member) || entry_means(entry, MEANS(DOWN) | MEANS(RESIGNS));
-    const bool unseen = state->open == NO_CLAIM && !state->started && state->ended_us == TIME_PAST;
-    const struct entry *first = state->first_role != NULL ? state->first_role : entry;
-    if (steps_down && unseen && !entry_means(entry, MEANS(FOLLOWER)) &&
-        entry->at.from_us - first->at.to_us <= SAME_CHANGE_US &&
-        (claim = begin_claim(self, entry->member, entry)) != NULL) {
-        backdate(self, claim);
-        end_claim(self, entry->member, first);
+    /* A member that steps down before it has logged any other role must have led. */
+    const bool has_no_leader = entry_means(entry, MEANS(LOST)) && !entry_means(entry, MEANS(GONE));
+    const bool steps_down = (has_no_leader && entry->who == entry->member) ||
+                            entry_means(entry, MEANS(DOWN) | MEANS(RESIGNS));
+    const bool never_claimed = writer->open_claim == NO_CLAIM && !writer->start_logged &&
+                               writer->claim_ended_us == TIME_PAST;
+    const struct entry *first_role = writer->first_role != NULL ? writer->first_role : entry;
+
+    /* Not if the line also means `follower`: members that never led write those, too. */
+    if (steps_down && never_claimed && !entry_means(entry, MEANS(FOLLOWER)) &&
+        entry->at.from_us - first_role->at.to_us <= SAME_CHANGE_US) {
+        struct claim *unseen = begin_claim(self, entry->member, entry);
+        if (unseen != NULL) {
+            backdate(self, unseen);
+            end_claim(self, entry->member, first_role);
+        }
     }
 
-    if (lost || entry_means(entry, ends))
+    const uint32_t ends_claim =
+        (MEANS_ROLE & ~(MEANS(LEADER) | MEANS(LEADS))) | MEANS(START) | MEANS(STOP);
+    if (has_no_leader || entry_means(entry, ends_claim))
         end_claim(self, entry->member, entry);
-    claim = open_claim(self, entry->member);
+
+    /* Some leaders take writes only a while after their win, and log when. */
+    struct claim *claim = open_claim_of(self, entry->member);
     if (claim != NULL && entry_means(entry, MEANS(READY)) && !claim->ready) {
         claim->tenure.ready = entry->at;
         claim->ready = true;
     }
 
     if (entry_means(entry, MEANS(START))) {
-        state->started = true;
-        state->role = state->first_role = NULL;
+        writer->start_logged = true;
+        writer->first_role = NULL;
+        writer->last_role = NULL;
     } else if (entry_means(entry, MEANS_ROLE)) {
-        state->role = entry;
-        state->first_role = first;
+        writer->first_role = first_role;
+        writer->last_role = entry;
     }
 }
 
-/* Would the member's own log show it if it led at this time? */
-static bool is_logging(const struct claims *self, uint8_t member, int64_t t_us) {
-    const struct member_state *state = &self->state[member];
-    return (state->role != NULL || state->started) &&
-           activity_next_us(&self->analysis->member[member], t_us - SAME_CHANGE_US) != TIME_NEVER;
+/* ---- what others say about it ---------------------------------------------------------------- */
+
+/* Would the member's own log show it if it led at this time?  Then hearsay is not needed. */
+static bool own_log_would_show(const struct claim_finder *self, uint8_t member, int64_t t_us) {
+    const struct member_history *history = &self->history[member];
+    const int64_t next_line_us =
+        activity_next_us(&self->analysis->member[member], t_us - SAME_CHANGE_US);
+    return (history->last_role != NULL || history->start_logged) && next_line_us != TIME_NEVER;
 }
 
-/* Drops open claims when a line comes many terms later, from a log that did not see them end. */
-static void drop_uncovered(struct claims *self, const struct entry *entry) {
+/* Gives up open claims whose end no log shows: `entry` is at least two terms later, and comes from
+ * a log that begins after all those that would have shown the end. */
+static void drop_uncovered_claims(struct claim_finder *self, const struct entry *entry) {
     const struct member *members = self->analysis->member;
-    for (uint8_t i = 0; i < self->analysis->members && entry->term != FACT_NO_TERM; i++) {
-        struct claim *claim = open_claim(self, i);
+    if (entry->term == FACT_NO_TERM)
+        return;
+
+    for (uint8_t i = 0; i < self->analysis->members; i++) {
+        struct claim *claim = open_claim_of(self, i);
         if (claim == NULL || claim->tenure.term == FACT_NO_TERM ||
             entry->term <= claim->tenure.term + 1)
             continue;
 
-        const int64_t covered_us =
-            time_max(self->state[i].covered_us, activity_last_us(&members[i], TIME_NEVER));
+        const int64_t last_line_us = activity_last_us(&members[i], TIME_NEVER);
+        const int64_t covered_us = time_max(self->history[i].claim_covered_us, last_line_us);
         if (members[entry->member].logs.from_us <= covered_us || is_superseded(self, i))
             continue;
 
         claim->unknown_us = covered_us;
-        self->state[i].open = NO_CLAIM;
+        self->history[i].open_claim = NO_CLAIM;
     }
 }
 
-/* Does this line about another member reveal a new claim? */
-static bool is_new_claim(const struct claims *self, const struct entry *entry) {
-    const struct member_state *writer = &self->state[entry->member];
-    const bool lost = entry_means(entry, MEANS(LOST)), rival = entry_means(entry, MEANS(RIVAL));
+/* `entry` says that another member, `entry->who`, leads or has led.  Is that news? */
+static bool reveals_new_claim(const struct claim_finder *self, const struct entry *entry) {
+    const struct member_history *writer = &self->history[entry->member];
+    const uint8_t named = entry->who;
+    const bool lost = entry_means(entry, MEANS(LOST));
+    const bool rival = entry_means(entry, MEANS(RIVAL));
+    const bool by_term = self->highest_term != FACT_NO_TERM && entry->term != FACT_NO_TERM && !lost;
 
-    /* for a term that no one has claimed yet, only a later line of its own counts */
-    const bool by_term = self->term != FACT_NO_TERM && entry->term != FACT_NO_TERM && !lost;
-    if (is_logging(self, entry->who, entry->at.from_us + (by_term ? SAME_CHANGE_US : 0)))
+    /* The named member's own log has priority.  If terms decide, it must go on after this line to
+     * have it. */
+    const int64_t logging_us = entry->at.from_us + (by_term ? SAME_CHANGE_US : 0);
+    if (own_log_would_show(self, named, logging_us))
         return false;
 
-    /* what a leader had sent may still be read after its death */
-    if (writer->follows == entry->who && entry->at.from_us - US_PER_S / 2 < writer->closed_us)
+    /* What a leader had sent may still be read after its death has closed the connection. */
+    if (writer->follows == named &&
+        entry->at.from_us - READ_AFTER_CLOSE_US < writer->disconnected_us)
         return false;
+
     if (by_term)
-        return entry->term > self->term;
-    if (open_claim(self, entry->who) != NULL && (lost || rival || !is_superseded(self, entry->who)))
-        return false;
-    if (entry->at.from_us - STALE_US < self->state[entry->who].ended_us && !entry->watcher)
+        return entry->term > self->highest_term;
+
+    /* Without terms, it is the member's open claim, unless another was elected in between. */
+    if (open_claim_of(self, named) != NULL && (lost || rival || !is_superseded(self, named)))
         return false;
 
-    return writer->follows != entry->who;
+    /* A member may still name a leader that has just stepped down; a watcher does not. */
+    if (entry->at.from_us - STALE_NAME_US < self->history[named].claim_ended_us && !entry->watcher)
+        return false;
+
+    return writer->follows != named;
 }
 
-/* Did its writer see the election?  A member that was away learns of the leader much later. */
-static bool saw_election(const struct claims *self, const struct entry *entry) {
-    const struct member_state *writer = &self->state[entry->member];
+/* Did the writer of this line about a leader see the election, so that the line dates it?  A member
+ * that was away learns of the leader much later. */
+static bool saw_election(const struct claim_finder *self, const struct entry *entry) {
+    const struct member_history *writer = &self->history[entry->member];
     const int64_t heartbeat_us = self->analysis->system->heartbeat_us;
     if (entry_means(entry, MEANS_LATE))
         return false;
-    if (entry->fact->who[0] == '\0') /* the name comes from the votes that it received */
-        return entry->at.from_us - 2 * SAME_CHANGE_US <= writer->campaigned_us;
+
+    /* The line has no name, which was taken from the last vote: it must have campaigned. */
+    if (entry->fact->who[0] == '\0')
+        return entry->at.from_us - VOTE_TO_RESULT_US <= writer->campaigned_us;
+
+    /* Where members log their role at a fixed interval, it must not have missed a turn. */
     if (heartbeat_us > 0)
         return entry->at.from_us - heartbeat_us * 3 / 2 <= writer->followed_us;
 
-    return entry->at.from_us - 2 * SAME_CHANGE_US <= writer->voted_us;
+    return entry->at.from_us - VOTE_TO_RESULT_US <= writer->voted_us;
 }
 
-/* A line that says that another member leads or has led. */
-static void on_hearsay(struct claims *self, const struct entry *entry) {
+/* A line that says that another member, `entry->who`, leads or has led. */
+static void on_hearsay(struct claim_finder *self, const struct entry *entry) {
     const struct log_system *system = self->analysis->system;
-    struct member_state *writer = &self->state[entry->member], *named = &self->state[entry->who];
-    struct claim *claim = open_claim(self, entry->who);
+    struct member_history *writer = &self->history[entry->member];
+    struct member_history *named = &self->history[entry->who];
+
+    /* A watcher demotes a second leader.  That ends its claim, if it has no log to say so. */
     if (entry_means(entry, MEANS(DEMOTES))) {
-        if (!is_logging(self, entry->who, entry->at.from_us))
+        if (!own_log_would_show(self, entry->who, entry->at.from_us))
             end_claim(self, entry->who, entry);
         return;
     }
 
+    const bool is_new = reveals_new_claim(self, entry);
+    struct claim *claim =
+        is_new ? begin_claim(self, entry->who, entry) : open_claim_of(self, entry->who);
     bool witnessed = false;
-    if (is_new_claim(self, entry) && (claim = begin_claim(self, entry->who, entry)) != NULL) {
+    if (is_new && claim != NULL) {
         witnessed = saw_election(self, entry);
         if (!witnessed)
             backdate(self, claim);
         claim->elected = !entry_means(entry, MEANS(RIVAL));
     } else if (claim != NULL && claim->tenure.hearsay && claim->tenure.led_before) {
-        /* two members that begin to name it at the same time have both seen its election */
+        /* Two members that begin to name it at the same time have both seen its election. */
         const struct entry *first = claim->tenure.began;
+        const int64_t apart_us = entry->at.from_us - first->at.to_us;
         witnessed = entry->member != first->member && writer->follows != entry->who &&
                     ((entry->means | first->means) & MEANS_LATE) == 0 &&
-                    entry->at.from_us - first->at.to_us < time_max(system->news_us, US_PER_S);
+                    apart_us < time_max(system->news_us, NAMED_TOGETHER_US);
     }
 
+    /* If its election was seen, it won shortly before the first line that names it.  Where members
+     * log at a fixed interval, the news takes up to a tenth of that. */
     if (witnessed) {
+        const int64_t news_us = time_max(system->news_us, system->heartbeat_us / 10);
         struct span from = claim->tenure.began->at;
-        from.from_us -=
-            time_max(time_max(system->news_us, system->heartbeat_us / 10), HEARD_WITHIN_US);
-        claim->tenure.from = claim->tenure.ready = from;
+        from.from_us -= time_max(news_us, HEARD_WITHIN_US);
+        claim->tenure.from = from;
+        claim->tenure.ready = from;
         claim->tenure.led_before = false;
     }
 
+    /* The writer now follows it, so the writer's log would show the end of the claim. */
     if (entry_means(entry, MEANS(LOST) | MEANS(RIVAL)))
         return;
-    if (claim != NULL)
-        named->covered_us =
-            time_max(named->covered_us, self->analysis->member[entry->member].logs.to_us);
 
+    const int64_t log_ends_us = self->analysis->member[entry->member].logs.to_us;
+    if (claim != NULL)
+        named->claim_covered_us = time_max(named->claim_covered_us, log_ends_us);
     writer->follows = entry->who;
 }
 
-void claims_find(struct claims *self) {
-    for (struct member_state *s = self->state; s < self->state + NODES_MAX; s++) {
-        *s = (struct member_state){ .open = NO_CLAIM, .follows = NODE_NONE };
-        s->campaigned_us = s->voted_us = s->followed_us = s->closed_us = s->ended_us = TIME_PAST;
-    }
+/* ---- all entries ----------------------------------------------------------------------------- */
 
-    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        struct member_state *state = &self->state[e->member];
-        const struct log_rule *rule = e->fact->rule;
-        drop_uncovered(self, e);
-        if (!e->watcher)
-            on_own_line(self, e);
-        if (entry_means(e, MEANS_WHO_LEADS) && e->who != NODE_NONE && !entry_is_of(e, e->who))
-            on_hearsay(self, e);
-        if (entry_means(e, MEANS(CANDIDATE)))
-            state->campaigned_us = e->at.to_us;
-        if (entry_means(e, MEANS(GONE)))
-            state->closed_us = e->at.to_us;
-        if (entry_means(e, MEANS(LEADER)))
-            state->follows = e->member;
-        if (entry_means(e, MEANS(FOLLOWS)) && e->who == NODE_NONE)
-            state->follows = NODE_NONE;
-        if (rule->sends[0] != '\0' && rule->receives[0] != '\0')
-            state->voted_us = e->last_us;
-        if (entry_means(e, MEANS(FOLLOWS) | MEANS(FOLLOWER)))
-            state->followed_us = e->last_us;
-    }
+/* Notes in its writer's history what a line shows, to judge later hearsay by. */
+static void remember(struct member_history *writer, const struct entry *entry) {
+    const struct log_rule *rule = entry->fact->rule;
+    const bool answers = rule->sends[0] != '\0' && rule->receives[0] != '\0';
 
-    /* If leaders log `ready`, one that soon steps down without it has never led. */
+    if (entry_means(entry, MEANS(CANDIDATE)))
+        writer->campaigned_us = entry->at.to_us;
+    if (entry_means(entry, MEANS(GONE)))
+        writer->disconnected_us = entry->at.to_us;
+    if (entry_means(entry, MEANS(LEADER)))
+        writer->follows = entry->member;
+    if (entry_means(entry, MEANS(FOLLOWS)) && entry->who == NODE_NONE)
+        writer->follows = NODE_NONE;
+    if (answers)
+        writer->voted_us = entry->last_us;
+    if (entry_means(entry, MEANS(FOLLOWS) | MEANS(FOLLOWER)))
+        writer->followed_us = entry->last_us;
+}
+
+/* If leaders in these logs say when they are `ready`, one that soon steps down without having said
+ * so has never led. */
+static void drop_claims_never_ready(struct claims *claims) {
     bool any_ready = false;
-    size_t kept = 0;
-    for (size_t i = 0; i < self->list.count; i++)
-        any_ready |= self->list.at[i].ready;
+    for (size_t i = 0; i < claims->list.count; i++)
+        any_ready |= claims->list.at[i].ready;
+    if (!any_ready)
+        return;
 
-    for (size_t i = 0; i < self->list.count; i++) {
-        const struct tenure *t = &self->list.at[i].tenure;
-        const bool soon = t->quit != NULL && t->quit->at.from_us - t->from.to_us < STALE_US;
-        if (!any_ready || self->list.at[i].ready || !soon || t->led_before || t->hearsay)
-            self->list.at[kept++] = self->list.at[i];
+    size_t kept = 0;
+    for (size_t i = 0; i < claims->list.count; i++) {
+        const struct claim *claim = &claims->list.at[i];
+        const struct tenure *tenure = &claim->tenure;
+        const bool quits_soon =
+            tenure->quit != NULL && tenure->quit->at.from_us - tenure->from.to_us < NEVER_READY_US;
+        if (claim->ready || !quits_soon || tenure->led_before || tenure->hearsay)
+            claims->list.at[kept++] = *claim;
     }
 
-    self->list.count = kept;
+    claims->list.count = kept;
+}
+
+struct claims claims_find(struct analyzer *analyzer) {
+    const struct analysis *analysis = analyzer->analysis;
+    struct claim_finder self = { analyzer, analysis, .highest_term = FACT_NO_TERM };
+    for (int i = 0; i < NODES_MAX; i++) {
+        self.history[i] = (struct member_history){ .open_claim = NO_CLAIM,
+                                                   .follows = NODE_NONE,
+                                                   .campaigned_us = TIME_PAST,
+                                                   .voted_us = TIME_PAST,
+                                                   .followed_us = TIME_PAST,
+                                                   .disconnected_us = TIME_PAST,
+                                                   .claim_ended_us = TIME_PAST };
+    }
+
+    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+        const bool names_other_leader = entry_means(entry, MEANS_WHO_LEADS) &&
+                                        entry->who != NODE_NONE && !entry_is_of(entry, entry->who);
+        drop_uncovered_claims(&self, entry);
+        if (!entry->watcher)
+            on_own_line(&self, entry);
+        if (names_other_leader)
+            on_hearsay(&self, entry);
+
+        remember(&self.history[entry->member], entry);
+    }
+
+    drop_claims_never_ready(&self.claims);
+    return self.claims;
 }

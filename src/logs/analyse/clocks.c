@@ -22,19 +22,40 @@
 
 #define UNBOUNDED TIME_NEVER
 enum {
-    LOGGED_LATE_US = 1000,     /* a message may be sent before its line is written */
-    NOTICED_EARLY_US = 300000, /* without a term, others may log a new leader before it does */
-    JITTER_US = 250000,        /* the usual variation of the time from cause to effect */
-    SLOW_US = 12000000,        /* that time itself, if members poll */
-    ELECTION_US = 5000000,     /* pairs closer than this belong to one election */
-    VAGUE_US = 4000000,        /* wider bounds are useless for a duration */
-    SAMPLE = 24,               /* causes that are tried when pairing by timing */
+    /* A message may be sent this long before the line about it is written. */
+    LOGGED_LATE_US = 1000,
+    /* Where lines have no term, others may log a new leader this long before it does. */
+    NOTICED_EARLY_US = 300000,
+    /* The time from a cause to its effect usually varies by this much. */
+    JITTER_US = 250000,
+    /* Where members poll, an effect may come this long after its cause. */
+    SLOW_EFFECT_US = 12000000,
+    /* Pairs that are closer than this belong to one election, during which no clock jumps. */
+    ELECTION_US = 5000000,
+    /* Bounds on an offset that are wider than this are useless for a duration. */
+    VAGUE_US = 4000000,
+    /* Offsets that differ by no more than this are one and the same guess. */
+    SAME_OFFSET_US = 1000000,
+    /* A single pair that is found by timing proves an offset of at most this much. */
+    SINGLE_PAIR_US = 60000000,
+};
+
+/* No clock is further off than this, not even in another time zone. */
+#define OFFSET_MAX_US (15 * HOUR_US)
+
+/* Bounds on the work. */
+enum {
+    TERM_CAUSES_MAX = 96, /* sendings of one kind in one term that are looked at */
+    ROUTES_MAX = 24,      /* between two members */
+    TRIED_MAX = 24,       /* causes, and effects, of a route from which offsets are guessed */
+    SCORED_MAX = 192,     /* effects of a route by which a guess is scored */
 };
 
 /* The sending or the arrival of a message, or of the news that a member leads. */
 struct endpoint {
-    const char *kind, *group;
-    uint32_t term;
+    const char *kind;  /* the name of the message in the rules, or `leader_news` */
+    const char *group; /* the election, if the logs have several; or "" */
+    uint32_t tag; /* what cause and effect share: a term, or the hash of a {key}; or FACT_NO_TERM */
     uint8_t from, to; /* NODE_NONE: an unknown sender; a broadcast */
     bool arrives;
     bool first;   /* the first news after its writer started, which may be old */
@@ -42,8 +63,10 @@ struct endpoint {
     struct entry *entry;
 };
 
-static const char leader_news[] = ""; /* a `kind` */
+/* The `kind` of a win, and of the lines in which others name the winner. */
+static const char leader_news[] = "";
 
+/* Two lines of different members, of which one was caused by the other. */
 struct pair {
     const struct entry *cause, *effect;
     int64_t most_us; /* the effect's clock is at most this far ahead of the cause's */
@@ -53,7 +76,7 @@ struct pair {
 /* A period in which no clock jumped. */
 struct clock_period {
     int64_t from_us;                       /* on the common clock */
-    int64_t own_us[NODES_MAX];             /* the same on each member's clock */
+    int64_t own_us[NODES_MAX];             /* when it begins on each member's own clock */
     int64_t ahead_us[NODES_MAX];           /* what is subtracted from each member's times */
     int64_t most_us[NODES_MAX][NODES_MAX]; /* [a][b]: b's clock is at most this far ahead of a's */
 };
@@ -69,30 +92,44 @@ struct aligner {
 
 /* ---- causes and effects ---------------------------------------------------------------------- */
 
-/* `broadcast` is the last line of the same log that sends to all, or NULL. */
+/* FNV-1a, halved so that it is never FACT_NO_TERM. */
+static uint32_t hash_of_key(const char *key) {
+    uint32_t hash = UINT32_C(2166136261);
+    for (const char *c = key; *c != '\0'; c++)
+        hash = (hash ^ (uint8_t)*c) * UINT32_C(16777619);
+    return hash / 2;
+}
+
+/* Completes `point`, which has its kind and direction, from the line `entry`, and adds it.
+ * `broadcast` is the last line of the same log that sends to all, or NULL. */
 static void add_endpoint(struct aligner *self, struct entry *entry, struct entry *broadcast,
                          struct endpoint point) {
     const struct analysis *analysis = self->analysis;
     const char *key = entry->fact->key;
     point.group = analysis->group[0] != '\0' && !entry->watcher ? entry->fact->group : "";
-    point.term = entry->term;
+    point.tag = entry->term;
     point.from = point.arrives ? entry->who : entry->member;
     point.to = point.arrives ? entry->member : entry->who;
     point.entry = entry;
     if (point.from != NODE_NONE && !analysis->member[point.from].has_log)
         return;
-    if (key[0] != '\0') { /* the hash of a {key} (FNV-1a) serves as a term */
-        uint32_t hash = UINT32_C(2166136261);
-        for (const char *c = key; *c != '\0'; c++)
-            hash = (hash ^ (uint8_t)*c) * UINT32_C(16777619);
-        point.term = hash / 2;
-    }
 
-    if (point.from == point.to) { /* what it receives from itself it has broadcast */
-        if (!entry->watcher)
-            point.entry = broadcast;
-        if (!point.arrives || point.entry == NULL || (!entry->watcher && key[0] == '\0'))
+    /* Without a term, a {key} that both sides log tells which lines belong together. */
+    if (key[0] != '\0')
+        point.tag = hash_of_key(key);
+
+    /* What a writer receives from itself, it has broadcast. */
+    if (point.from == point.to) {
+        if (!point.arrives)
             return;
+
+        /* For a member that is no watcher, it gives its last broadcast the {key} that it lacked. */
+        if (!entry->watcher) {
+            if (broadcast == NULL || key[0] == '\0')
+                return;
+            point.entry = broadcast;
+        }
+
         point.to = NODE_NONE;
         point.arrives = false;
     }
@@ -101,48 +138,57 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
     self->analyzer->no_memory |= !list_add(&self->endpoints, point);
 }
 
+/* Lists all lines that can be one end of a pair.  The entries are still grouped by log. */
 static void find_endpoints(struct aligner *self) {
-    struct entry *named = NULL, *sent = NULL; /* this log's last leader, its last broadcast */
-    for (struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        const char *sends = e->fact->rule->sends, *receives = e->fact->rule->receives;
-        if (e->member == NODE_NONE)
+    struct entry *last_naming = NULL;    /* the last line of this log that names a leader */
+    struct entry *last_broadcast = NULL; /* its last broadcast */
+
+    for (struct entry *entry = self->analysis->entries.at; entry < entries_end(self->analysis);
+         entry++) {
+        const char *sends = entry->fact->rule->sends, *receives = entry->fact->rule->receives;
+        if (entry->member == NODE_NONE)
             continue;
-        if (named != NULL && (named->log != e->log || entry_means(e, MEANS(START))))
-            named = NULL;
-        if (sent != NULL && sent->log != e->log)
-            sent = NULL;
-        if (sends[0] != '\0' && e->who == NODE_NONE)
-            sent = e;
+        if (last_naming != NULL &&
+            (last_naming->log != entry->log || entry_means(entry, MEANS(START))))
+            last_naming = NULL;
+        if (last_broadcast != NULL && last_broadcast->log != entry->log)
+            last_broadcast = NULL;
+        if (sends[0] != '\0' && entry->who == NODE_NONE)
+            last_broadcast = entry;
         if (sends[0] != '\0')
-            add_endpoint(self, e, sent, (struct endpoint){ .kind = sends });
+            add_endpoint(self, entry, last_broadcast, (struct endpoint){ .kind = sends });
         if (receives[0] != '\0')
-            add_endpoint(self, e, sent, (struct endpoint){ receives, .arrives = true });
-
-        if (entry_means(e, MEANS(LEADER))) {
-            add_endpoint(self, e, sent, (struct endpoint){ .kind = leader_news });
-            named = e;
+            add_endpoint(self, entry, last_broadcast,
+                         (struct endpoint){ .kind = receives, .arrives = true });
+        if (entry_means(entry, MEANS(LEADER))) {
+            add_endpoint(self, entry, last_broadcast, (struct endpoint){ .kind = leader_news });
+            last_naming = entry;
         }
-
-        if (!entry_means(e, MEANS(FOLLOWS) | MEANS(NAMES)) || e->who == NODE_NONE)
+        if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NAMES)) || entry->who == NODE_NONE)
             continue;
+        const struct endpoint news = { .kind = leader_news,
+                                       .arrives = true,
+                                       .first = last_naming == NULL };
+        const bool repeats = last_naming != NULL && last_naming->who == entry->who &&
+                             last_naming->fact->group == entry->fact->group;
 
-        const struct endpoint news = { leader_news, .arrives = true, .first = named == NULL };
-        const bool repeats =
-            named != NULL && named->who == e->who && named->fact->group == e->fact->group;
-        if (e->who != e->member && (e->term != FACT_NO_TERM || !repeats))
-            add_endpoint(self, e, sent, news);
-
-        named = e;
+        /* Without a term, only the first line that names a leader is an effect of its win. */
+        if (entry->who != entry->member && (entry->term != FACT_NO_TERM || !repeats))
+            add_endpoint(self, entry, last_broadcast, news);
+        last_naming = entry;
     }
 }
 
+/* Records how far the effect's clock can at most be ahead, since the cause came first. */
 static void add_pair(struct aligner *self, const struct endpoint *cause,
                      const struct endpoint *effect) {
-    const bool vague = effect->kind == leader_news && effect->term == FACT_NO_TERM;
+    const bool vague = effect->kind == leader_news && effect->tag == FACT_NO_TERM;
     const int64_t most_us =
         effect->entry->at.to_us - cause->t_us + (vague ? NOTICED_EARLY_US : LOGGED_LATE_US);
     self->analyzer->no_memory |=
         !list_add(&self->pairs, (struct pair){ cause->entry, effect->entry, most_us, 0 });
+
+    /* A message also tells the effect who sent it. */
     if (effect->kind == leader_news)
         return;
 
@@ -150,6 +196,7 @@ static void add_pair(struct aligner *self, const struct endpoint *cause,
     effect->entry->who = cause->from;
 }
 
+/* Only endpoints of the same kind of message and the same election can be paired. */
 static int by_topic(const struct endpoint *a, const struct endpoint *b) {
     const int kind = strcmp(a->kind, b->kind);
     return kind != 0 ? kind : strcmp(a->group, b->group);
@@ -159,25 +206,28 @@ static int by_time(const struct endpoint *a, const struct endpoint *b) {
     return a->t_us != b->t_us ? compare(a->t_us, b->t_us) : compare(a->entry - b->entry, 0);
 }
 
-/* Within a term, causes come before effects. */
-static int by_term(const void *left, const void *right) {
+/* Groups the endpoints by topic and tag; within a group, causes come before effects. */
+static int by_tag(const void *left, const void *right) {
     const struct endpoint *a = left, *b = right;
     if (by_topic(a, b) != 0)
         return by_topic(a, b);
-    if (a->term != b->term)
-        return compare(a->term, b->term);
+    if (a->tag != b->tag)
+        return compare(a->tag, b->tag);
     return a->arrives != b->arrives ? compare(a->arrives, b->arrives) : by_time(a, b);
 }
 
-/* The first cause that fits.  If the effect names no sender, only one sender may fit. */
-static const struct endpoint *cause_in_term(const struct endpoint *causes,
-                                            const struct endpoint *effect) {
+/* The first sending in `causes`, the group of the effect's tag, that fits the effect; or NULL.  If
+ * the effect names no sender, only one sender may fit. */
+static const struct endpoint *cause_with_tag(const struct endpoint *causes,
+                                             const struct endpoint *effect) {
     const struct endpoint *found = NULL;
-    for (const struct endpoint *c = causes; !c->arrives && c - causes < 4 * SAMPLE; c++) {
+    for (const struct endpoint *c = causes; !c->arrives && c - causes < TERM_CAUSES_MAX; c++) {
         if (c->from == effect->to || (c->to != NODE_NONE && c->to != effect->to))
             continue;
         if (c->from == effect->from)
             return c;
+
+        /* Only a line that names no sender at all may take any. */
         if (effect->from != NODE_NONE || effect->entry->fact->who[0] != '\0')
             continue;
         if (found != NULL && found->from != c->from)
@@ -200,7 +250,7 @@ struct route {
 
 /* All routes between two members.  Offsets are those of the second clock against the first. */
 struct traffic {
-    struct route route[SAMPLE];
+    struct route route[ROUTES_MAX];
     int count;
 };
 
@@ -215,7 +265,8 @@ static int by_route_and_time(const void *a, const void *b) {
     return by_route(a, b) != 0 ? by_route(a, b) : by_time(a, b);
 }
 
-/* The cause at most `within_us` before an effect, given this clock offset; or NULL. */
+/* The last cause before the effect with this index, if the route's second clock is ahead_us ahead
+ * of its first.  NULL if there is none within_us before it. */
 static const struct endpoint *cause_before(const struct route *route, size_t effect,
                                            int64_t ahead_us, int64_t within_us) {
     const struct span at = route->effects[effect].entry->at;
@@ -233,11 +284,11 @@ static const struct endpoint *cause_before(const struct route *route, size_t eff
 /* How many causes have an effect, given this clock offset. */
 static int count_fits(const struct traffic *traffic, int64_t ahead_us, int64_t within_us) {
     int count = 0;
-    for (const struct route *r = traffic->route; r < traffic->route + traffic->count; r++) {
+    for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
+         route++) {
         const struct endpoint *counted = NULL;
-
-        for (size_t i = 0; i < r->effect_count && i < 8 * SAMPLE; i++) {
-            const struct endpoint *cause = cause_before(r, i, ahead_us, within_us);
+        for (size_t i = 0; i < route->effect_count && i < SCORED_MAX; i++) {
+            const struct endpoint *cause = cause_before(route, i, ahead_us, within_us);
             count += cause != NULL && cause != counted;
             if (cause != NULL)
                 counted = cause;
@@ -247,111 +298,138 @@ static int count_fits(const struct traffic *traffic, int64_t ahead_us, int64_t w
     return count;
 }
 
-/* Timings also match by chance.  So an offset counts only if it explains more than any other, and
- * more than equal clocks with slow effects do.  A single pair counts only if the news of a leader
- * would otherwise precede its win, by less than a minute.  0: no offset counts. */
+/* If the clocks agreed, would one member name a new leader before that has ever won? */
+static bool news_precedes_win(const struct traffic *traffic) {
+    for (int r = 0; r < traffic->count; r++) {
+        const struct route *route = &traffic->route[r];
+        for (size_t i = 0; i < route->effect_count && i < SCORED_MAX; i++) {
+            /* The first leader that it names after a start may have won before the logs. */
+            const bool is_news = route->effects[i].kind == leader_news && !route->effects[i].first;
+            if (is_news && cause_before(route, i, 0, TIME_NEVER) == NULL)
+                return true;
+        }
+    }
+
+    return false;
+}
+
+/* Guesses from timing alone how far the second member's clock is ahead of the first's; 0 if no
+ * guess is convincing.  Each distance from a cause to an effect is tried as the offset, and scored
+ * by the number of pairs that it explains. */
 static int64_t likely_offset_us(const struct traffic *traffic) {
-    const struct route *end = traffic->route + traffic->count;
-    int64_t single_us = 0, best_us = 0;
-    for (const struct route *r = traffic->route; r < end; r++) {
-        for (size_t i = 0; i < r->effect_count && i < 8 * SAMPLE; i++) {
-            const bool news = r->effects[i].kind == leader_news && !r->effects[i].first;
-            if (news && cause_before(r, i, 0, TIME_NEVER) == NULL)
-                single_us = 60 * US_PER_S;
-        }
-    }
+    /* Timings also match by chance.  So a single pair counts only if equal clocks are
+     * impossible. */
+    const int64_t single_pair_us = news_precedes_win(traffic) ? SINGLE_PAIR_US : 0;
 
-    int best = count_fits(traffic, 0, SLOW_US);
+    /* An offset must explain more than equal clocks with slow effects do. */
+    int best_fits = count_fits(traffic, 0, SLOW_EFFECT_US);
+    int64_t best_us = 0;
     bool unique = true;
-    for (const struct route *r = traffic->route; r < end; r++) {
-        for (size_t i = 0; i < SAMPLE * SAMPLE; i++) {
-            if (i / SAMPLE >= r->cause_count || i % SAMPLE >= r->effect_count)
-                continue;
 
-            const int64_t apart_us = r->effects[i % SAMPLE].t_us - r->causes[i / SAMPLE].t_us;
-            const int64_t ahead_us = r->sign * apart_us;
-            if (llabs(apart_us) >= 15 * HOUR_US)
-                continue;
+    for (int r = 0; r < traffic->count; r++) {
+        const struct route *route = &traffic->route[r];
+        for (size_t cause = 0; cause < route->cause_count && cause < TRIED_MAX; cause++) {
+            for (size_t effect = 0; effect < route->effect_count && effect < TRIED_MAX; effect++) {
+                const int64_t apart_us = route->effects[effect].t_us - route->causes[cause].t_us;
+                if (llabs(apart_us) >= OFFSET_MAX_US)
+                    continue;
 
-            const int fits = count_fits(traffic, ahead_us, 2 * JITTER_US);
-            if (fits < best || fits == 0 || (fits == 1 && (apart_us > 0 || -apart_us > single_us)))
-                continue;
+                const int64_t ahead_us = route->sign * apart_us;
+                const int fits = count_fits(traffic, ahead_us, 2 * JITTER_US);
+                if (fits < best_fits || fits == 0)
+                    continue;
+                if (fits == 1 && (apart_us > 0 || -apart_us > single_pair_us))
+                    continue;
 
-            unique = fits > best || (unique && llabs(ahead_us - best_us) <= US_PER_S);
-            if (fits > best)
-                best_us = ahead_us;
-            best = fits;
+                if (fits > best_fits) {
+                    best_fits = fits;
+                    best_us = ahead_us;
+                    unique = true;
+                } else if (llabs(ahead_us - best_us) > SAME_OFFSET_US) {
+                    unique = false;
+                }
+            }
         }
     }
 
+    /* It must also explain more than any other offset. */
     return unique ? best_us : 0;
 }
 
-/* Pairs the lines of two members.  Their offset is taken from pairs with terms if there are any. */
-static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t term_pairs) {
+/* Pairs by timing the lines without a tag that members a and b exchanged: each effect with the last
+ * cause before it.  The first `tagged_pairs` pairs were found by their tags. */
+static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t tagged_pairs) {
     const struct endpoint *end = self->endpoints.at + self->endpoints.count, *causes = NULL;
     struct traffic traffic = { .count = 0 };
     size_t count, cause_count = 0;
-    for (const struct endpoint *p = self->endpoints.at; p < end && traffic.count < SAMPLE;
-         p += count) {
-        for (count = 1; p + count < end && by_route(p, p + count) == 0;)
+
+    /* The endpoints are sorted into runs: a sender's broadcasts of one kind, then their arrivals at
+     * each other member.  A run of each sort makes a route. */
+    for (const struct endpoint *run = self->endpoints.at; run < end && traffic.count < ROUTES_MAX;
+         run += count) {
+        for (count = 1; run + count < end && by_route(run, run + count) == 0;)
             count++;
-        if (!p->arrives) {
-            causes = p;
+        if (!run->arrives) {
+            causes = run;
             cause_count = count;
-        } else if (causes != NULL && by_topic(causes, p) == 0 && causes->from == p->from &&
-                   ((p->from == a && p->to == b) || (p->from == b && p->to == a))) {
+        } else if (causes != NULL && by_topic(causes, run) == 0 && causes->from == run->from &&
+                   ((run->from == a && run->to == b) || (run->from == b && run->to == a))) {
             traffic.route[traffic.count++] =
-                (struct route){ causes, p, cause_count, count, p->from == a ? 1 : -1 };
+                (struct route){ causes, run, cause_count, count, run->from == a ? 1 : -1 };
         }
     }
 
+    /* How far b's clock is ahead: by the pairs with tags, or else by a guess. */
     int64_t ahead_us = UNBOUNDED, behind_us = UNBOUNDED;
-    for (size_t i = 0; i < term_pairs && traffic.count > 0; i++) {
-        const struct pair *p = &self->pairs.at[i];
-        if (p->cause->member == a && p->effect->member == b)
-            ahead_us = time_min(ahead_us, p->most_us);
-        if (p->cause->member == b && p->effect->member == a)
-            behind_us = time_min(behind_us, p->most_us);
+    for (size_t i = 0; i < tagged_pairs && traffic.count > 0; i++) {
+        const struct pair *pair = &self->pairs.at[i];
+        if (pair->cause->member == a && pair->effect->member == b)
+            ahead_us = time_min(ahead_us, pair->most_us);
+        if (pair->cause->member == b && pair->effect->member == a)
+            behind_us = time_min(behind_us, pair->most_us);
     }
 
     if (ahead_us == UNBOUNDED)
         ahead_us = behind_us != UNBOUNDED ? -behind_us : likely_offset_us(&traffic);
-    for (const struct route *r = traffic.route; r < traffic.route + traffic.count; r++) {
-        for (size_t i = 0; i < r->effect_count; i++) {
-            const struct endpoint *cause = cause_before(r, i, ahead_us, SLOW_US);
+
+    for (const struct route *route = traffic.route; route < traffic.route + traffic.count;
+         route++) {
+        for (size_t i = 0; i < route->effect_count; i++) {
+            const struct endpoint *cause = cause_before(route, i, ahead_us, SLOW_EFFECT_US);
             if (cause != NULL)
-                add_pair(self, cause, &r->effects[i]);
+                add_pair(self, cause, &route->effects[i]);
         }
     }
 }
 
+/* Fills self->pairs: first by the term or key that cause and effect share, then by timing. */
 static void find_pairs(struct aligner *self) {
     find_endpoints(self);
     if (self->endpoints.count == 0)
         return;
 
-    qsort(self->endpoints.at, self->endpoints.count, sizeof(struct endpoint), by_term);
+    qsort(self->endpoints.at, self->endpoints.count, sizeof(struct endpoint), by_tag);
     const struct endpoint *causes = self->endpoints.at;
+
     for (size_t i = 0; i < self->endpoints.count; i++) {
         const struct endpoint *point = &self->endpoints.at[i];
-        if (by_topic(causes, point) != 0 || causes->term != point->term)
+        if (by_topic(causes, point) != 0 || causes->tag != point->tag)
             causes = point;
-        if (!point->arrives || point->term == FACT_NO_TERM)
+        if (!point->arrives || point->tag == FACT_NO_TERM)
             continue;
 
-        const struct endpoint *cause = cause_in_term(causes, point);
+        const struct endpoint *cause = cause_with_tag(causes, point);
         if (cause != NULL)
             add_pair(self, cause, point);
     }
 
-    /* what has no term is paired by timing */
-    const size_t term_pairs = self->pairs.count;
+    /* Keep the broadcasts and the arrivals without a tag, to pair them by timing. */
+    const size_t tagged_pairs = self->pairs.count;
     size_t kept = 0;
 
     for (size_t i = 0; i < self->endpoints.count; i++) {
         const struct endpoint *point = &self->endpoints.at[i];
-        const bool unpaired = point->term == FACT_NO_TERM && point->from != NODE_NONE;
+        const bool unpaired = point->tag == FACT_NO_TERM && point->from != NODE_NONE;
         if (point->arrives ? unpaired : point->to == NODE_NONE)
             self->endpoints.at[kept++] = *point;
     }
@@ -360,13 +438,15 @@ static void find_pairs(struct aligner *self) {
     qsort(self->endpoints.at, kept, sizeof(struct endpoint), by_route_and_time);
     for (uint8_t b = 0; b < self->analysis->members; b++) {
         for (uint8_t a = 0; a < b; a++)
-            pair_members(self, a, b, term_pairs);
+            pair_members(self, a, b, tagged_pairs);
     }
 }
 
 /* ---- bounds ---------------------------------------------------------------------------------- */
 
-/* Adds that b's clock is at most this far ahead of a's.  False: that is a contradiction. */
+/* Adds that b's clock is at most most_us ahead of a's, and all that follows for other members (one
+ * step of an all-pairs shortest path search).  False: that contradicts the bounds so far, and
+ * nothing is added. */
 static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t most_us) {
     int64_t(*most)[NODES_MAX] = period->most_us;
     if (most_us >= most[a][b])
@@ -384,11 +464,13 @@ static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t
     return true;
 }
 
+/* Adds the bounds of the pairs in [from, end).  False: some contradict the others, and are left
+ * out. */
 static bool add_bounds(struct clock_period *period, const struct pair *from,
                        const struct pair *end) {
     bool all = true;
-    for (const struct pair *p = from; p < end; p++)
-        all &= add_bound(period, p->cause->member, p->effect->member, p->most_us);
+    for (const struct pair *pair = from; pair < end; pair++)
+        all &= add_bound(period, pair->cause->member, pair->effect->member, pair->most_us);
     return all;
 }
 
@@ -401,11 +483,11 @@ static struct span bounds_of(const struct clock_period *period, uint8_t a, uint8
 /* The member's first line after `last` with a higher term, or NULL. */
 static const struct entry *next_term(const struct analysis *analysis, uint8_t member,
                                      const struct entry *last) {
-    const struct entry *e = last != NULL ? last + 1 : analysis->entries.at;
-    for (; e < entries_end(analysis); e++) {
-        if (e->member == member && e->term != FACT_NO_TERM &&
-            (last == NULL || e->term > last->term))
-            return e;
+    const struct entry *entry = last != NULL ? last + 1 : analysis->entries.at;
+    for (; entry < entries_end(analysis); entry++) {
+        if (entry->member == member && entry->term != FACT_NO_TERM &&
+            (last == NULL || entry->term > last->term))
+            return entry;
     }
 
     return NULL;
@@ -416,29 +498,32 @@ static int by_first_time(const void *a, const void *b) {
     return compare(*(const int64_t *)a, *(const int64_t *)b);
 }
 
-/* A fallback without pairs: two members in contact learn of a term at about the same time. */
+/* Bounds two clocks that no pairs relate.  Members in contact learn of a term at about the same
+ * time, within the system's `news_us`, so the median distance of their first lines with each term
+ * gives the offset. */
 static void bound_by_terms(const struct analysis *analysis, struct clock_period *period, uint8_t a,
                            uint8_t b) {
     const int64_t news_us = analysis->system->news_us;
     int64_t apart_us[64];
-    size_t count = 0, near = 0;
-    const struct entry *x = next_term(analysis, a, NULL), *y = next_term(analysis, b, NULL);
+    size_t count = 0, agreeing = 0;
+    const struct entry *of_a = next_term(analysis, a, NULL), *of_b = next_term(analysis, b, NULL);
 
-    while (x != NULL && y != NULL && count < COUNT_OF(apart_us)) {
-        if (x->term == y->term)
-            apart_us[count++] = y->at.from_us - x->at.from_us;
-        if (x->term <= y->term)
-            x = next_term(analysis, a, x);
+    while (of_a != NULL && of_b != NULL && count < COUNT_OF(apart_us)) {
+        if (of_a->term == of_b->term)
+            apart_us[count++] = of_b->at.from_us - of_a->at.from_us;
+        if (of_a->term <= of_b->term)
+            of_a = next_term(analysis, a, of_a);
         else
-            y = next_term(analysis, b, y);
+            of_b = next_term(analysis, b, of_b);
     }
 
     qsort(apart_us, count, sizeof *apart_us, by_first_time);
     for (size_t i = 0; i < count; i++)
-        near += llabs(apart_us[i] - apart_us[count / 2]) <= news_us;
+        agreeing += llabs(apart_us[i] - apart_us[count / 2]) <= news_us;
 
-    /* one of them may have been cut off: a single term does not prove that their clocks differ */
-    if (2 * near <= count || (near == 1 && llabs(apart_us[0]) > news_us))
+    /* One of them may have been cut off.  So most terms must agree, and a single term does not
+     * prove that the clocks differ. */
+    if (2 * agreeing <= count || (agreeing == 1 && llabs(apart_us[0]) > news_us))
         return;
 
     (void)add_bound(period, a, b, apart_us[count / 2] + news_us);
@@ -452,28 +537,34 @@ static int pairs_by_time(const void *left, const void *right) {
     return a->t_us != b->t_us ? compare(a->t_us, b->t_us) : compare(a->effect - b->effect, 0);
 }
 
-/* Sorts the pairs on one member's clock, to which the others are related by their tightest pairs.
- * The clock of `suspect` is not used. */
+/* Sorts the pairs by time, which needs one clock: the first member's, to which the others are
+ * related by their tightest pairs.  The clock of `suspect` (or NODE_NONE) may have jumped, and is
+ * not used. */
 static void sort_pairs(struct aligner *self, uint8_t suspect) {
     struct pair *end = self->pairs.at + self->pairs.count;
     int64_t ahead_us[NODES_MAX] = { 0 };
     struct node_set placed = set_of(suspect == 0 ? 1 : 0);
 
+    /* Relate the clocks to the first, breadth first. */
     for (uint8_t round = 1; round < self->clocks; round++) {
         const struct node_set before = placed;
-        for (const struct pair *p = self->pairs.at; p < end; p++) {
-            const uint8_t a = p->cause->member, b = p->effect->member;
-            if (a == suspect || b == suspect || !set_has(before, a) || set_has(before, b))
+
+        for (const struct pair *pair = self->pairs.at; pair < end; pair++) {
+            const uint8_t cause = pair->cause->member, effect = pair->effect->member;
+            if (cause == suspect || effect == suspect || !set_has(before, cause) ||
+                set_has(before, effect))
                 continue;
-            if (!set_has(placed, b) || ahead_us[a] + p->most_us < ahead_us[b])
-                ahead_us[b] = ahead_us[a] + p->most_us;
-            placed = set_with(placed, b);
+            if (!set_has(placed, effect) || ahead_us[cause] + pair->most_us < ahead_us[effect])
+                ahead_us[effect] = ahead_us[cause] + pair->most_us;
+
+            placed = set_with(placed, effect);
         }
     }
 
-    for (struct pair *p = self->pairs.at; p < end; p++) {
-        const struct entry *by = p->effect->member == suspect ? p->cause : p->effect;
-        p->t_us = by->at.from_us - ahead_us[by->member];
+    /* Date each pair by its effect, or by its cause if the effect's clock is suspect. */
+    for (struct pair *pair = self->pairs.at; pair < end; pair++) {
+        const struct entry *trusted = pair->effect->member == suspect ? pair->cause : pair->effect;
+        pair->t_us = trusted->at.from_us - ahead_us[trusted->member];
     }
 
     qsort(self->pairs.at, self->pairs.count, sizeof(struct pair), pairs_by_time);
@@ -483,13 +574,14 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
  * log between last_us, its last paired line, and its next one.  TIME_NEVER: there is no next. */
 static int64_t period_start_us(const struct aligner *self, uint8_t member, const struct pair *first,
                                int64_t last_us) {
-    const struct pair *p = first, *end = self->pairs.at + self->pairs.count;
-    while (p < end && p->cause->member != member && p->effect->member != member)
-        p++;
-    if (p == end)
+    const struct pair *pair = first, *end = self->pairs.at + self->pairs.count;
+    while (pair < end && pair->cause->member != member && pair->effect->member != member)
+        pair++;
+    if (pair == end)
         return TIME_NEVER;
 
-    const int64_t next_us = (p->effect->member == member ? p->effect : p->cause)->at.from_us;
+    const int64_t next_us =
+        (pair->effect->member == member ? pair->effect : pair->cause)->at.from_us;
     const span_list *lines = &self->lines[member];
     struct span longest = span_at(next_us);
 
@@ -504,16 +596,17 @@ static int64_t period_start_us(const struct aligner *self, uint8_t member, const
     return time_max(span_middle(longest), last_us);
 }
 
-/* Adds election after election to a period until their pairs contradict it.  Returns the number of
- * periods. */
+/* Cuts time into periods in which no clock jumped: adds the pairs of election after election to a
+ * period until they contradict it.  The clock of `suspect` (or NODE_NONE) is not used to order
+ * them.  Returns the number of periods. */
 static size_t find_periods(struct aligner *self, uint8_t suspect) {
     enum { PERIODS_MAX = 256 };
     struct analyzer *analyzer = self->analyzer;
     struct clock_period empty = { 0 };
-    int64_t last_us[NODES_MAX];
-
+    int64_t last_us[NODES_MAX]; /* of each member's last paired line so far */
     for (int a = 0; a < NODES_MAX; a++) {
-        empty.own_us[a] = last_us[a] = TIME_PAST;
+        empty.own_us[a] = TIME_PAST;
+        last_us[a] = TIME_PAST;
         for (int b = 0; b < NODES_MAX; b++)
             empty.most_us[a][b] = a == b ? 0 : UNBOUNDED;
     }
@@ -529,13 +622,15 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
         for (end = first + 1; end < all_end && end->t_us - end[-1].t_us < ELECTION_US;)
             end++;
 
+        /* [first, end) is one election.  If it contradicts the period so far, a clock has
+         * jumped. */
         struct clock_period *period = &analyzer->periods.at[analyzer->periods.count - 1];
-        struct clock_period next = *period;
-        if (add_bounds(&next, first, end) || first == self->pairs.at ||
+        struct clock_period extended = *period;
+        if (add_bounds(&extended, first, end) || first == self->pairs.at ||
             analyzer->periods.count == PERIODS_MAX) {
-            *period = next;
+            *period = extended;
         } else {
-            next = empty;
+            struct clock_period next = empty;
             (void)add_bounds(&next, first, end);
             for (uint8_t i = 0; i < NODES_MAX; i++)
                 next.own_us[i] =
@@ -543,9 +638,11 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
             analyzer->no_memory |= !list_add(&analyzer->periods, next);
         }
 
-        for (const struct pair *p = first; p < end; p++) {
-            last_us[p->cause->member] = time_max(last_us[p->cause->member], p->cause->at.to_us);
-            last_us[p->effect->member] = time_max(last_us[p->effect->member], p->effect->at.to_us);
+        for (const struct pair *pair = first; pair < end; pair++) {
+            last_us[pair->cause->member] =
+                time_max(last_us[pair->cause->member], pair->cause->at.to_us);
+            last_us[pair->effect->member] =
+                time_max(last_us[pair->effect->member], pair->effect->at.to_us);
         }
     }
 
@@ -554,10 +651,13 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
 
 /* ---- offsets --------------------------------------------------------------------------------- */
 
-/* Moves `ahead_us` into the bounds.  Clocks that agree with most others go first and keep their
- * offset; the others move to the middle of their range.  Returns the first. */
+/* Chooses how far each of the `count` clocks is ahead in a period, within its bounds.  Clocks that
+ * agree with most others go first and keep their offset; the others move into the range that those
+ * allow.  Returns the first, whose clock serves as the reference. */
 static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
     int64_t *ahead_us = period->ahead_us;
+
+    /* A clock scores 1 for each other clock that it is related to, and 1 more if they agree. */
     int score[NODES_MAX] = { 0 };
     for (uint8_t a = 0; a < count; a++) {
         for (uint8_t b = 0; b < count; b++) {
@@ -569,8 +669,10 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
         }
     }
 
+    /* Settle the clocks one by one, the highest score first. */
     struct node_set settled = SET_EMPTY;
     uint8_t first = 0;
+
     for (uint8_t round = 0; round < count; round++) {
         uint8_t next = NODE_NONE;
         struct span range = { TIME_PAST, UNBOUNDED };
@@ -592,6 +694,9 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
         }
 
         const int64_t nearest_us = time_max(range.from_us, time_min(range.to_us, ahead_us[next]));
+
+        /* A clock that must move goes to the middle of a narrow range, else no further than it
+         * must. */
         const bool narrow = time_minus(range.to_us, range.from_us) <= VAGUE_US;
         if (nearest_us != ahead_us[next])
             ahead_us[next] = narrow ? span_middle(range) : nearest_us;
@@ -604,7 +709,8 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
     return first;
 }
 
-/* Works backwards from the last period, in which clocks that were set back count as right. */
+/* Chooses the offset of each clock in each period, and notes in the members what the report tells
+ * of their clocks.  Works backwards, so that a clock that was set counts as right afterwards. */
 static void find_offsets(struct aligner *self) {
     struct analysis *analysis = self->analysis;
     struct clock_period *first = self->analyzer->periods.at;
@@ -612,23 +718,30 @@ static void find_offsets(struct aligner *self) {
 
     for (uint8_t a = 0; a < self->clocks && analysis->system->news_us > 0 && last == first; a++) {
         for (uint8_t b = 0; b < a; b++) {
+            /* Where pairs leave an offset unbounded and no clock jumped, terms may bound it. */
             if (last->most_us[a][b] == UNBOUNDED || last->most_us[b][a] == UNBOUNDED)
                 bound_by_terms(analysis, last, b, a);
         }
     }
 
     analysis->reference = settle_offsets(last, self->clocks);
-    for (struct clock_period *p = last; p > first; p--) {
-        memcpy(p[-1].ahead_us, p->ahead_us, sizeof p->ahead_us);
-        (void)settle_offsets(p - 1, self->clocks);
-        p->from_us = TIME_NEVER;
-        for (uint8_t i = 0; i < self->clocks; i++) { /* half of a jump is before mid-pause */
-            const int64_t ahead_us = (p[-1].ahead_us[i] + p->ahead_us[i]) / 2;
-            if (p->own_us[i] != TIME_NEVER)
-                p->from_us = time_min(p->from_us, time_minus(p->own_us[i], ahead_us));
+
+    /* An earlier period keeps the offsets of the next one as far as its bounds allow. */
+    for (struct clock_period *period = last; period > first; period--) {
+        memcpy(period[-1].ahead_us, period->ahead_us, sizeof period->ahead_us);
+        (void)settle_offsets(period - 1, self->clocks);
+        period->from_us = TIME_NEVER;
+
+        for (uint8_t i = 0; i < self->clocks; i++) {
+            /* own_us is the middle of a pause that holds the jump, so half of that is before it. */
+            const int64_t ahead_us = (period[-1].ahead_us[i] + period->ahead_us[i]) / 2;
+            if (period->own_us[i] != TIME_NEVER)
+                period->from_us =
+                    time_min(period->from_us, time_minus(period->own_us[i], ahead_us));
         }
     }
 
+    /* Each member gets its offset at the end, and its largest jump. */
     for (uint8_t i = 0; i < analysis->members; i++) {
         struct member *member = &analysis->member[i];
         member->ahead_us = last->ahead_us[i];
@@ -636,12 +749,12 @@ static void find_offsets(struct aligner *self) {
         if (member->jump_us != 0)
             member->jumped_us -= member->ahead_us;
 
-        for (const struct clock_period *p = first + 1; p <= last; p++) {
-            const int64_t jump_us = p->ahead_us[i] - p[-1].ahead_us[i];
+        for (const struct clock_period *period = first + 1; period <= last; period++) {
+            const int64_t jump_us = period->ahead_us[i] - period[-1].ahead_us[i];
             if (llabs(jump_us) <= llabs(member->jump_us))
                 continue;
             member->jump_us = jump_us;
-            member->jumped_us = p->from_us;
+            member->jumped_us = period->from_us;
         }
     }
 }
@@ -653,7 +766,8 @@ static void shift_entry(struct entry *entry, int64_t back_us) {
     entry->last_us -= back_us;
 }
 
-/* How far a log's stamps go back from those of the log before it; 0 if that has another writer. */
+/* The reader begins another `struct log` where stamps go back.  How far those of this log go back
+ * from the log before it; 0 if that has another writer. */
 static int64_t step_back_us(const struct analyzer *self, size_t index) {
     const struct log *log = &self->analysis->facts->logs[index];
     const struct log_info *info = &self->logs[index];
@@ -673,14 +787,18 @@ static void undo_steps_back(struct analyzer *self) {
         if (step_us == 0)
             continue;
 
-        for (size_t k = 1; k < facts->log_count; k++) { /* a busier log shows more of the step */
+        for (size_t k = 1; k < facts->log_count; k++) {
+            /* A member and its watcher share a clock; the busier log shows more of the step. */
             if (self->logs[k].member == info->member && self->logs[k].watcher != info->watcher &&
                 llabs(facts->logs[k].spans[0].from_us - began_us) < step_back_us(self, k))
                 step_us = time_max(step_us, step_back_us(self, k));
         }
 
+        /* A step of 50 to 60 minutes is the end of daylight saving time, less the pause between two
+         * lines. */
         if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US)
-            step_us = HOUR_US; /* end of DST */
+            step_us = HOUR_US;
+
         info[-1].back_us = info->back_us + step_us;
         struct member *member = &self->analysis->member[info->member];
         if (step_us > -member->jump_us) {
@@ -700,6 +818,7 @@ static void merge_spans(span_list *spans) {
 
     qsort(spans->at, spans->count, sizeof *spans->at, by_first_time);
     struct span *last = spans->at;
+
     for (size_t i = 1; i < spans->count; i++) {
         if (spans->at[i].from_us > last->to_us)
             *++last = spans->at[i];
@@ -710,10 +829,13 @@ static void merge_spans(span_list *spans) {
     spans->count = (size_t)(last - spans->at) + 1;
 }
 
+/* Extends a span to include another. */
 static void widen(struct span *span, struct span by) {
     *span = (struct span){ time_min(span->from_us, by.from_us), time_max(span->to_us, by.to_us) };
 }
 
+/* Notes that a member, or its watcher, wrote during this span.  Only the member's own lines show
+ * that it ran. */
 static void add_activity(struct aligner *self, uint8_t node, struct span span, bool watcher) {
     struct member *member = &self->analysis->member[node];
     widen(&member->logs, span);
@@ -722,30 +844,35 @@ static void add_activity(struct aligner *self, uint8_t node, struct span span, b
         self->analyzer->no_memory |= !list_add(&member->activity, span);
 }
 
+/* Notes from one log when its writers wrote. */
 static void find_activity(struct aligner *self, const struct log *log,
                           const struct log_info *info) {
-    const struct entry *e = info->entries, *end = e + info->count;
-    for (; info->member == NODE_NONE && e < end; e++) { /* a mixed log */
-        const struct span span = { e->at.from_us, time_max(e->at.to_us, e->last_us) };
-        if (e->member != NODE_NONE)
-            add_activity(self, e->member, span, e->watcher);
+    const struct entry *entry = info->entries, *end = entry + info->count;
+
+    /* If several members share the log, only the lines that match a rule have a known writer. */
+    for (; info->member == NODE_NONE && entry < end; entry++) {
+        const struct span span = { entry->at.from_us, time_max(entry->at.to_us, entry->last_us) };
+        if (entry->member != NODE_NONE)
+            add_activity(self, entry->member, span, entry->watcher);
     }
 
     for (size_t i = 0; i < log->span_count && info->member != NODE_NONE; i++) {
         const struct span span = { log->spans[i].from_us - info->back_us,
                                    log->spans[i].to_us - info->back_us };
 
-        /* a member and its watcher may share a log: a span may have only the watcher's facts */
         bool watcher = false, own = false;
-        for (; e < end && e->at.from_us <= span.to_us; e++) {
-            watcher |= e->watcher;
-            own |= !e->watcher;
+        for (; entry < end && entry->at.from_us <= span.to_us; entry++) {
+            watcher |= entry->watcher;
+            own |= !entry->watcher;
         }
 
+        /* A member and its watcher may share a log, and a span may have only the watcher's
+         * lines. */
         add_activity(self, info->member, span, info->watcher || (watcher && !own));
     }
 }
 
+/* How far the member's clock was ahead of the common one when it showed own_us. */
 static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t own_us) {
     size_t i = self->periods.count - 1;
     while (i > 0 && self->periods.at[i].own_us[member] > own_us)
@@ -753,22 +880,24 @@ static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t ow
     return self->periods.at[i].ahead_us[member];
 }
 
+/* Moves a span from the member's clock to the common one. */
 static void correct_span(const struct analyzer *self, uint8_t member, struct span *span) {
     span->from_us -= offset_at(self, member, span->from_us);
     span->to_us = time_max(span->from_us, span->to_us - offset_at(self, member, span->to_us));
 }
 
+/* Moves all entries, and the activity of the first `clocks` members, to the common clock. */
 static void correct_times(struct analyzer *self, uint8_t clocks) {
     struct analysis *analysis = self->analysis;
-    for (struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (e->member != NODE_NONE)
-            shift_entry(e, offset_at(self, e->member, e->at.from_us));
-        if (e->member != analysis->reference)
+    for (struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+        if (entry->member != NODE_NONE)
+            shift_entry(entry, offset_at(self, entry->member, entry->at.from_us));
+        if (entry->member != analysis->reference)
             continue;
 
-        analysis->zoned = e->log->zoned;
-        analysis->zone_s = e->log->zone_s;
-        analysis->dated = e->log->dated;
+        analysis->zoned = entry->log->zoned;
+        analysis->zone_s = entry->log->zone_s;
+        analysis->dated = entry->log->dated;
     }
 
     analysis->logs = (struct span){ TIME_NEVER, TIME_PAST };
@@ -795,7 +924,8 @@ void clocks_align(struct analyzer *analyzer) {
 
     find_pairs(&self);
 
-    /* there are fewest periods when the clock that jumped is not used to sort the pairs */
+    /* If a clock jumped, find out whose: there are fewest periods when it is not used to sort the
+     * pairs. */
     uint8_t jumped = NODE_NONE;
     size_t fewest = find_periods(&self, NODE_NONE);
     const bool any_jump = fewest > 1;

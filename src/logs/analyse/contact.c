@@ -1,4 +1,4 @@
-/* Which members have lost contact with a leader. */
+/* Which members have lost contact with a leader, and so suspect it. */
 #include "logs/analyse/contact.h"
 
 #include <stddef.h>
@@ -11,19 +11,33 @@
 #include "logs/analyse/timing.h"
 #include "logs/read/rules.h"
 
+enum {
+    /* A member's report that it did not run for less than this says nothing about a failure. */
+    HICCUP_US = 1000000,
+    /* A leader that writes nothing for longer than this after it was missed is silent. */
+    SILENT_AFTER_US = 1000000,
+};
+
+/* Adds a line that shows a loss of contact to a suspicion, unless that has one of its kind. */
 static void suspect(struct suspicion *self, const struct analysis *analysis,
                     const struct entry *entry) {
-    /* not every system logs that contact is back; watchers do */
-    const bool expired = entry->at.from_us - self->last_us > timing_suspicion_lasts_us(analysis);
-    if ((expired && !entry->watcher) || entry_means(entry, MEANS(HANDED)))
+    /* Members need not log that contact is back, so an old suspicion expires.  Watchers do. */
+    const bool is_old = entry->at.from_us - self->last_us > timing_suspicion_lasts_us(analysis);
+    if (is_old && !entry->watcher)
+        self->count = 0;
+
+    /* A member that is asked to take over was in contact until then. */
+    if (entry_means(entry, MEANS(HANDED)))
         self->count = 0;
     self->last_us = time_max(self->last_us, entry->last_us);
 
     for (int i = 0; i < self->count; i++) {
-        const struct entry *line = self->line[i];
-        if (line->fact->rule == entry->fact->rule || entry_means(line, MEANS(HANDED)))
+        const struct entry *known = self->line[i];
+        if (known->fact->rule == entry->fact->rule || entry_means(known, MEANS(HANDED)))
             return;
-        if (entry_means(entry, MEANS_CAMPAIGN) && entry_means(line, MEANS_CAMPAIGN))
+
+        /* Only its first attempt at an election is timed by the failure. */
+        if (entry_means(entry, MEANS_CAMPAIGN) && entry_means(known, MEANS_CAMPAIGN))
             return;
     }
 
@@ -31,55 +45,81 @@ static void suspect(struct suspicion *self, const struct analysis *analysis,
         self->line[self->count++] = entry;
 }
 
+/* Does this line of another member, or of a watcher, show that it has lost the leader? */
 static bool suspects_leader(const struct contact *self, const struct entry *entry) {
-    const bool named = entry->who == self->leader, unnamed = entry->fact->who[0] == '\0';
+    const bool names_leader = entry->who == self->leader;
+    const bool names_nobody = entry->fact->who[0] == '\0';
     if (entry_means(entry, MEANS(MISSED)))
-        return named || unnamed;
+        return names_leader || names_nobody;
+
+    /* A closed connection without a name counts if the writer loses its leader with it. */
     if (entry_means(entry, MEANS(GONE)))
-        return named || (unnamed && entry_means(entry, MEANS(LOST)));
+        return names_leader || (names_nobody && entry_means(entry, MEANS(LOST)));
+
+    /* To follow it no longer is also what an orderly change looks like.  That counts only where the
+     * leader has no log to tell. */
     if (entry_means(entry, MEANS(LOST)))
-        return self->unlogged && (named || unnamed);
+        return self->unlogged && (names_leader || names_nobody);
 
     return entry_means(entry, MEANS(HANDED) | MEANS_CAMPAIGN) && !entry->watcher;
+}
+
+/* A line of another member, or of the leader's own watcher about the leader. */
+static void on_line_of_other(struct contact *self, const struct analysis *analysis,
+                             const struct entry *entry) {
+    struct suspicion *suspicion = &self->suspicion[entry->member];
+    const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
+                         (entry->who == self->leader || entry->fact->who[0] == '\0');
+
+    /* Just after a connection closed, the writer may still follow what the leader had sent. */
+    const bool just_closed = suspicion->count > 0 && entry_means(suspicion->line[0], MEANS(GONE)) &&
+                             entry->at.from_us - suspicion->line[0]->at.to_us < READ_AFTER_CLOSE_US;
+
+    if (suspects_leader(self, entry))
+        suspect(suspicion, analysis, entry);
+    else if ((follows && !just_closed) || entry_hears(entry, self->leader))
+        suspicion->count = 0;
+}
+
+/* A line of the leader, or of its watcher about another member. */
+static void on_line_of_leader(struct contact *self, const struct analysis *analysis,
+                              const struct entry *entry) {
+    /* Where it logs "I lead" at a fixed interval, each such line refutes all suspicions. */
+    if (entry_means(entry, MEANS(LEADS)) && analysis->system->heartbeat_us > 0) {
+        *self = (struct contact){ .leader = self->leader,
+                                  .clock = self->clock,
+                                  .acted_until_us = entry->last_us,
+                                  .beat = entry };
+    }
+
+    if (entry->who == NODE_NONE || entry->who == self->leader)
+        return;
+
+    const bool misses = entry_means(entry, MEANS(MISSED) | MEANS(GONE));
+    const bool hears = entry_means(entry, MEANS(HEARS));
+    if (misses)
+        self->missed = set_with(self->missed, entry->who);
+    if (hears)
+        self->missed = set_without(self->missed, entry->who);
+
+    /* If it needs a majority, to miss a member is as bad as to be missed by it. */
+    if (leads_alone(analysis))
+        return;
+    if (misses)
+        suspect(&self->suspicion[entry->who], analysis, entry);
+    else if (hears)
+        self->suspicion[entry->who].count = 0;
 }
 
 void contact_update(struct contact *self, const struct analysis *analysis,
                     const struct entry *entry) {
     if (entry_means(entry, MEANS(ELECTED)))
         self->replaced = true;
-    if (entry->member != self->leader || (entry->watcher && entry->who == self->leader)) {
-        struct suspicion *suspicion = &self->suspicion[entry->member];
-        const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
-                             (entry->who == self->leader || entry->fact->who[0] == '\0');
 
-        /* just after a connection closed, what the leader had sent may still be read */
-        const bool stale = suspicion->count > 0 && entry_means(suspicion->line[0], MEANS(GONE)) &&
-                           entry->at.from_us - suspicion->line[0]->at.to_us < US_PER_S / 2;
-        if (suspects_leader(self, entry))
-            suspect(suspicion, analysis, entry);
-        else if ((follows && !stale) || entry_hears(entry, self->leader))
-            suspicion->count = 0;
-
-        return;
-    }
-
-    /* a line of the leader, or of its watcher about another member */
-    if (entry_means(entry, MEANS(LEADS)) && analysis->system->heartbeat_us > 0)
-        *self = (struct contact){ self->leader, self->clock, entry->last_us, .beat = entry };
-    if (entry->who == NODE_NONE || entry->who == self->leader)
-        return;
-
-    const bool misses = entry_means(entry, MEANS(MISSED) | MEANS(GONE));
-    if (misses)
-        self->missed = set_with(self->missed, entry->who);
-    if (entry_means(entry, MEANS(HEARS)))
-        self->missed = set_without(self->missed, entry->who);
-    if (leads_alone(analysis))
-        return;
-    if (misses)
-        suspect(&self->suspicion[entry->who], analysis, entry);
-    else if (entry_means(entry, MEANS(HEARS)))
-        self->suspicion[entry->who].count = 0;
+    if (entry->member != self->leader || (entry->watcher && entry->who == self->leader))
+        on_line_of_other(self, analysis, entry);
+    else
+        on_line_of_leader(self, analysis, entry);
 }
 
 int contact_suspicions(const struct contact *self) {
@@ -87,6 +127,10 @@ int contact_suspicions(const struct contact *self) {
     for (int i = 0; i < NODES_MAX; i++)
         count += self->suspicion[i].count > 0;
     return count;
+}
+
+bool contact_own_watcher_suspects(const struct contact *self) {
+    return self->suspicion[self->leader].count > 0;
 }
 
 int contact_witnesses(const struct contact *self, const struct analysis *analysis) {
@@ -98,18 +142,20 @@ int contact_witnesses(const struct contact *self, const struct analysis *analysi
 
 struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
                                    int64_t since_us, const struct entry *won) {
-    enum { LINES_MAX = 5000 };
-    struct aftermath after = { since_us,
+    enum { ENTRIES_MAX = 5000 }; /* bounds the work for each failure */
+    struct aftermath after = { .since_us = since_us,
                                .next_us = activity_next_us(&analysis->member[member], since_us) };
-    const struct entry *first = entries_from(analysis, since_us);
 
-    for (const struct entry *e = first; e < entries_end(analysis) && e - first < LINES_MAX; e++) {
-        const bool hiccup = entry_means(e, MEANS(WOKE)) && e->fact->long_us < US_PER_S;
-        if (after.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING) &&
-            !hiccup)
-            after.own = e;
-        if (after.heard == NULL && (won == NULL || e >= won) && entry_hears(e, member))
-            after.heard = e;
+    const struct entry *first = entries_from(analysis, since_us);
+    for (const struct entry *entry = first;
+         entry < entries_end(analysis) && entry - first < ENTRIES_MAX; entry++) {
+        const bool hiccup = entry_means(entry, MEANS(WOKE)) && entry->fact->long_us < HICCUP_US;
+        const bool tells_something = entry_means(entry, ~MEANS_NOTHING) && !hiccup;
+        if (after.own == NULL && entry_is_of(entry, member) && tells_something)
+            after.own = entry;
+        if (after.heard == NULL && (won == NULL || entry >= won) && entry_hears(entry, member))
+            after.heard = entry;
+
         if (after.own != NULL && (after.heard != NULL || entry_means(after.own, MEANS(START))))
             break;
     }
@@ -117,29 +163,36 @@ struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t memb
     return after;
 }
 
+/* Has the leader written nothing from when `member` began to suspect it until now_us, although it
+ * would log being cut off and does write again later?  Then it did not run. */
+static bool is_silent_since_suspected(const struct contact *self, const struct analysis *analysis,
+                                      uint8_t member, int64_t now_us) {
+    const int64_t notices_within_us = timing_notices_within_us(analysis);
+    const int64_t suspected_us = self->suspicion[member].line[0]->at.to_us;
+    const int64_t next_line_us = activity_next_us(&analysis->member[self->leader], suspected_us);
+    if (notices_within_us == TIME_NEVER || next_line_us == TIME_NEVER ||
+        next_line_us <= time_max(now_us - SILENT_AFTER_US, suspected_us + SILENT_AFTER_US))
+        return false;
+
+    /* If its next line, in due time, is that it has lost that member, the member had failed. */
+    const struct entry *next = contact_aftermath(analysis, self->leader, suspected_us, NULL).own;
+    return !(next != NULL && entry_means(next, MEANS(GONE)) && next->who == member &&
+             next->at.from_us - suspected_us <= notices_within_us);
+}
+
 bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us) {
-    const int64_t within_us = timing_notices_within_us(analysis);
-    int64_t last_us = TIME_PAST;
-    for (const struct suspicion *s = self->suspicion; s < self->suspicion + NODES_MAX; s++) {
-        if (s->count == 0)
+    int64_t last_suspected_us = TIME_PAST;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (self->suspicion[i].count == 0)
             continue;
 
-        last_us = time_max(last_us, s->last_us);
+        last_suspected_us = time_max(last_suspected_us, self->suspicion[i].last_us);
 
-        /* one suspicion is enough if the leader would have noticed but has written nothing since */
-        const int64_t since_us = s->line[0]->at.to_us;
-        const int64_t next_us = activity_next_us(&analysis->member[self->leader], since_us);
-        if (within_us == TIME_NEVER || next_us == TIME_NEVER ||
-            next_us <= time_max(now_us - US_PER_S, since_us + US_PER_S))
-            continue;
-
-        /* unless it only misses that member in turn, shortly before it ends */
-        const struct entry *own = contact_aftermath(analysis, self->leader, since_us, NULL).own;
-        if (own == NULL || !entry_means(own, MEANS(GONE)) || own->who != s - self->suspicion ||
-            own->at.from_us - since_us > within_us)
+        /* One suspicion is enough if the leader's own silence confirms it. */
+        if (is_silent_since_suspected(self, analysis, i, now_us))
             return true;
     }
 
     return contact_suspicions(self) >= timing_quorum_loss(analysis) &&
-           last_us > now_us - timing_suspicion_lasts_us(analysis);
+           last_suspected_us > now_us - timing_suspicion_lasts_us(analysis);
 }

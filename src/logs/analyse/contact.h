@@ -1,4 +1,5 @@
-/* Which members have lost contact with a leader. */
+/* Which members have lost contact with a leader.  As with failure detectors, a member that has
+ * lost it is said to suspect the leader. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,45 +10,51 @@
 
 enum { SUSPICION_LINES_MAX = 4 };
 
-/* Lines that show that the leader and one member have lost contact, and none since that it is back.
- */
+/* The lines that show that the leader and one member have lost contact, since they last had it. */
 struct suspicion {
     const struct entry *line[SUSPICION_LINES_MAX]; /* the first of each kind */
-    int count;
-    int64_t last_us;
+    int count;                                     /* 0: they are in contact */
+    int64_t last_us;                               /* of the last such line */
 };
 
 /* The contact between a leader and the other members, up to some entry. */
 struct contact {
     uint8_t leader;
     uint8_t clock;                         /* the member on whose clock results are given */
-    int64_t since_us;                      /* the leader could act at least until then */
+    int64_t acted_until_us;                /* the leader could act at least until then */
     struct suspicion suspicion[NODES_MAX]; /* the leader's own slot is for its watcher */
     struct node_set missed;                /* those that it or its watcher does not hear */
     bool unlogged;                         /* it has no log that would show it stepping down */
     bool won_before;          /* its successor won some time before the line that shows it */
     bool replaced;            /* the watchers have agreed on a failover */
-    const struct entry *beat; /* its last `leads` */
+    const struct entry *beat; /* its last "I lead", if it logs that at a fixed interval; or NULL */
 };
 
-void contact_update(struct contact *self, const struct analysis *analysis,
-                    const struct entry *entry);
-
-int contact_suspicions(const struct contact *self);
-
-/* The number of other members that have a log. */
-int contact_witnesses(const struct contact *self, const struct analysis *analysis);
-
-/* Has the leader been without a majority for some time? */
-bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us);
-
-/* What is logged about the leader after since_us. */
+/* What is logged about the leader after some time. */
 struct aftermath {
-    int64_t since_us;
+    int64_t since_us;          /* that time */
     int64_t next_us;           /* its next line of any kind, or TIME_NEVER */
     const struct entry *own;   /* its next line that means something, or NULL */
     const struct entry *heard; /* the next line in which another member hears it, or NULL */
 };
 
+/* Takes the next entry into account. */
+void contact_update(struct contact *self, const struct analysis *analysis,
+                    const struct entry *entry);
+
+/* The number of members that suspect the leader; its own watcher counts as one. */
+int contact_suspicions(const struct contact *self);
+
+/* Does the watcher on the leader's own machine miss it?  Then the network is not the cause. */
+bool contact_own_watcher_suspects(const struct contact *self);
+
+/* The number of other members that have a log. */
+int contact_witnesses(const struct contact *self, const struct analysis *analysis);
+
+/* Has the leader been without a majority for some time before now_us? */
+bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us);
+
+/* Looks ahead from since_us for signs of life of a member.  Unless `won` is NULL, being heard only
+ * counts from that entry on. */
 struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
                                    int64_t since_us, const struct entry *won);

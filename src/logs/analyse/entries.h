@@ -19,8 +19,10 @@
 /* Lines that only give names and settings. */
 #define MEANS_NOTHING (MEANS(NOTE) | MEANS(SAME) | MEANS(TIMEOUT) | MEANS(TIMES))
 
+/* Lines in which the writer tries to become the leader: a pre-vote or a candidacy. */
 #define MEANS_CAMPAIGN (MEANS(PROBES) | MEANS(CANDIDATE))
 
+/* Has it any of these meanings, each a MEANS()? */
 static inline bool entry_means(const struct entry *entry, uint32_t meanings) {
     return (entry->means & meanings) != 0;
 }
@@ -30,6 +32,7 @@ static inline bool entry_is_of(const struct entry *entry, uint8_t member) {
     return entry->member == member && !entry->watcher;
 }
 
+/* One past the last entry. */
 static inline const struct entry *entries_end(const struct analysis *self) {
     return self->entries.at + self->entries.count;
 }

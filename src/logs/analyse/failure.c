@@ -4,7 +4,8 @@
  * delay.  So each line is a clue that gives a span, and the onset is where the spans intersect.
  *
  * A log that stops may mean dead, frozen, cut off or just quiet.  A member that is cut off logs
- * errors, a dead one restarts, and one that is heard again without a restart was alive. */
+ * errors, a dead one restarts, and one that is heard again without a restart was alive.
+ */
 #include "logs/analyse/failure.h"
 
 #include "base/node.h"
@@ -21,26 +22,37 @@
 #include "logs/read/rules.h"
 
 enum {
-    CLOSED_WITHIN_US = 100000, /* a closed connection is noticed within this time */
-    DUE_AFTER_US = 300000,     /* a pause is counted from when a timer was due */
-    LAST_LINES_US = 100000,    /* lines this soon after the onset may predate the failure */
-
+    /* A closed connection, or a request to take over, is logged within this time. */
+    LOGGED_WITHIN_US = 100000,
+    /* A silence whose length a line states may have begun this much before the failure. */
+    STATED_EARLY_US = 100000,
+    /* A member counts its pause from when a timer was due, up to this long after it began. */
+    TIMER_DUE_US = 300000,
+    /* Lines this soon after the onset may still have been written before the failure. */
+    LAST_LINES_US = 100000,
+    /* A member that started less than this before a failure may never have heard the leader. */
+    JUST_STARTED_US = 10000000,
+    /* A watcher that logs within this time of a win was running when the leader changed. */
+    WATCHER_NEAR_US = 5000000,
 };
 
 /* Lines that show that some member leads. */
 #define MEANS_WON (MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS) | MEANS(COPIES))
 
-/* ---- when it failed -------------------------------------------------------------------------- */
+/* ---- clues ----------------------------------------------------------------------------------- */
 
+/* What one line says about when the leader failed. */
 struct clue {
     const struct entry *entry;
-    struct span at; /* the onset, by this line alone */
-    struct delay delay;
-    bool assumed;
+    struct span at;     /* the onset, by this line alone */
+    struct delay delay; /* from the onset to the line; not `given` if it has no upper bound */
+    bool assumed;       /* the writer's clock is only assumed to agree */
 };
 
+/* All suspicions, the leader's own report, a closed connection, a missing "I lead". */
 enum { CLUES_MAX = NODES_MAX * SUSPICION_LINES_MAX + 3 };
 
+/* The clues that are taken to be about one failure. */
 struct clues {
     struct analyzer *analyzer;
     const struct analysis *analysis;
@@ -49,55 +61,73 @@ struct clues {
     int count;
 };
 
-/* How long after a failure this line is written. */
-static struct delay delay_of(const struct log_system *system, const struct entry *entry) {
-    const struct delay *rule = &entry->fact->rule->delay;
-    const int64_t long_us = entry->fact->long_us;
-    if (entry_means(entry, MEANS_WON))
-        return system->silence;
-    if (long_us >= 0) {
-        struct span extra = { -CLOSED_WITHIN_US,
-                              entry_means(entry, MEANS(WOKE)) ? DUE_AFTER_US : 0 };
-        if (rule->given)
-            extra = (struct span){ rule->least.plus_us, rule->most.plus_us };
-        return (struct delay){ true, { 0, long_us + extra.from_us }, { 0, long_us + extra.to_us } };
-    }
-
-    if (rule->given)
-        return *rule;
-    if (entry->means == MEANS(LOST))
-        return (struct delay){ true, .most = system->silence.most };
-    if (!entry_means(entry, MEANS(GONE) | MEANS(HANDED)))
-        return system->silence;
-
-    return (struct delay){ true, .most = { 0, CLOSED_WITHIN_US } };
+static struct delay fixed_delay(int64_t least_us, int64_t most_us) {
+    return (struct delay){ .given = true, .least.plus_us = least_us, .most.plus_us = most_us };
 }
 
-/* A writer that has only just started cannot know how long the leader has been silent. */
+/* How long after a failure this line is written.  Unless more is known, that is `system->silence`:
+ * the time from a fault to the first candidacy. */
+static struct delay delay_of(const struct log_system *system, const struct entry *entry) {
+    const struct delay *of_rule = &entry->fact->rule->delay;
+    if (entry_means(entry, MEANS_WON))
+        return system->silence;
+
+    /* The line says how long the silence or the pause has lasted; its rule may correct that. */
+    const int64_t stated_us = entry->fact->long_us;
+    if (stated_us >= 0) {
+        if (of_rule->given)
+            return fixed_delay(stated_us + of_rule->least.plus_us,
+                               stated_us + of_rule->most.plus_us);
+        const int64_t uncounted_us = entry_means(entry, MEANS(WOKE)) ? TIMER_DUE_US : 0;
+        return fixed_delay(stated_us - STATED_EARLY_US, stated_us + uncounted_us);
+    }
+
+    if (of_rule->given)
+        return *of_rule;
+
+    /* A member may drop its leader at once, or only after the timeout. */
+    if (entry->means == MEANS(LOST))
+        return (struct delay){ .given = true, .most = system->silence.most };
+
+    if (entry_means(entry, MEANS(GONE) | MEANS(HANDED)))
+        return fixed_delay(0, LOGGED_WITHIN_US);
+
+    return system->silence;
+}
+
+/* Did the writer of `entry` start around failed_us, and follow no leader since? */
 static bool has_just_started(const struct analysis *analysis, const struct entry *entry,
-                             int64_t since_us) {
-    const struct entry *first = entries_from(analysis, since_us - EXPIRES_US / 3);
-    for (const struct entry *e = entry; e > first;) {
-        if ((--e)->member != entry->member || e->watcher != entry->watcher)
+                             int64_t failed_us) {
+    const struct entry *first = entries_from(analysis, failed_us - JUST_STARTED_US);
+    for (const struct entry *earlier = entry; earlier > first;) {
+        earlier--;
+        if (earlier->member != entry->member || earlier->watcher != entry->watcher)
             continue;
-        if (entry_means(e, MEANS(FOLLOWS) | MEANS(COPIES)))
+        if (entry_means(earlier, MEANS(FOLLOWS) | MEANS(COPIES)))
             return false;
-        if (entry_means(e, MEANS(START)))
+        if (entry_means(earlier, MEANS(START)))
             return true;
     }
 
     return false;
 }
 
+/* When the leader failed, by this line alone: the line's time minus its delay. */
 static struct clue clue_of(const struct clues *self, const struct entry *entry) {
+    const struct contact *contact = self->contact;
     struct clue clue = { .entry = entry, .delay = delay_of(self->analysis->system, entry) };
     const struct span delay = timing_delay(self->analysis, &clue.delay);
-    const struct span at = { entry->at.from_us - delay.to_us, entry->at.to_us - delay.from_us };
-    clue.at =
-        clocks_convert(self->analyzer, at, entry->member, self->contact->clock, &clue.assumed);
-    if (clue.delay.most.permille > 0 && entry->member != self->contact->leader &&
-        (has_just_started(self->analysis, entry, clue.at.from_us) ||
-         (self->contact->won_before && entry_means(entry, MEANS_WON)))) {
+    const struct span onset = { entry->at.from_us - delay.to_us, entry->at.to_us - delay.from_us };
+    clue.at = clocks_convert(self->analyzer, onset, entry->member, contact->clock, &clue.assumed);
+
+    const bool others_timeout = clue.delay.most.permille > 0 && entry->member != contact->leader;
+    if (!others_timeout)
+        return clue;
+
+    /* The failure may be any time earlier if the writer's timer began with its own start, or if the
+     * line names a successor that had won some time before. */
+    if (has_just_started(self->analysis, entry, clue.at.from_us) ||
+        (contact->won_before && entry_means(entry, MEANS_WON))) {
         clue.at.from_us = TIME_PAST;
         clue.delay.given = false;
     }
@@ -105,8 +135,8 @@ static struct clue clue_of(const struct clues *self, const struct entry *entry) 
     return clue;
 }
 
-/* A line may come later than its delay says, but never earlier.  So the earliest end counts, and
- * the latest beginning that is not after it. */
+/* The onset on which the clues agree.  A line may come later than its delay says, but never
+ * earlier.  So the earliest end counts, and the latest beginning that is not after it. */
 static struct span intersect(const struct clue *clue, int count) {
     struct span all = { TIME_PAST, TIME_NEVER };
     for (int i = 0; i < count; i++)
@@ -120,12 +150,13 @@ static struct span intersect(const struct clue *clue, int count) {
     return all;
 }
 
-static void add_if_within(struct clues *self, struct clue clue, struct span span) {
-    if (clue.at.from_us <= span.to_us && span.from_us <= clue.at.to_us)
+/* Adds a clue unless it contradicts `onset`, in which case it is about something else. */
+static void add_if_it_fits(struct clues *self, struct clue clue, struct span onset) {
+    if (clue.at.from_us <= onset.to_us && onset.from_us <= clue.at.to_us)
         self->clue[self->count++] = clue;
 }
 
-/* Replaces the clues with those of one member's suspicion. */
+/* Replaces the clues with those of the lines that show that this member has lost the leader. */
 static void use_suspicion(struct clues *self, int member) {
     const struct suspicion *suspicion = &self->contact->suspicion[member];
     self->count = suspicion->count;
@@ -133,270 +164,372 @@ static void use_suspicion(struct clues *self, int member) {
         self->clue[i] = clue_of(self, suspicion->line[i]);
 }
 
-/* The member whose suspicion cost the leader its majority.  With fewer suspicions it is the
- * successor, or else the last one if that is recent.  NODE_NONE if there was no election and some
- * members suspected nothing. */
-static int deciding_member(struct clues *self, bool elected, int64_t until_us) {
+/* ---- when it failed -------------------------------------------------------------------------- */
+
+/* The member whose loss of contact cost the leader its majority, so that its lines date the
+ * failure; or NODE_NONE.  `surely_failed`: the leader is known to have failed by until_us, however
+ * few suspect it.  Leaves no clues behind. */
+static int deciding_member(struct clues *self, bool surely_failed, int64_t until_us) {
     const struct contact *contact = self->contact;
-    int64_t end_us[NODES_MAX];
-    int order[NODES_MAX], count = 0;
+
+    /* Sort the members that suspect the leader by when they lost it at the latest. */
+    int64_t lost_by_us[NODES_MAX];
+    int order[NODES_MAX];
+    int count = 0;
 
     for (int i = 0; i < NODES_MAX; i++) {
         if (contact->suspicion[i].count == 0)
             continue;
 
         use_suspicion(self, i);
-        end_us[i] = intersect(self->clue, self->count).to_us;
-        int at = count++;
-        for (; at > 0 && end_us[order[at - 1]] > end_us[i]; at--)
-            order[at] = order[at - 1];
+        lost_by_us[i] = intersect(self->clue, self->count).to_us;
 
-        order[at] = i;
+        int place = count++;
+        for (; place > 0 && lost_by_us[order[place - 1]] > lost_by_us[i]; place--)
+            order[place] = order[place - 1];
+        order[place] = i;
     }
 
     self->count = 0;
-    const int needed = timing_quorum_loss(self->analysis);
+
+    const int quorum_loss = timing_quorum_loss(self->analysis);
     if (count == 0)
         return NODE_NONE;
-    if (count >= needed)
-        return order[needed - 1];
-    if (!elected && !contact->replaced && count < contact_witnesses(contact, self->analysis))
+    if (count >= quorum_loss)
+        return order[quorum_loss - 1];
+
+    /* Too few suspect it.  If other members with a log do not, those few may have failed. */
+    if (!surely_failed && !contact->replaced && count < contact_witnesses(contact, self->analysis))
         return NODE_NONE;
+
+    /* The successor, on whose clock the result is given, is the best witness. */
     if (contact->suspicion[contact->clock].count > 0)
         return contact->clock;
 
-    const int64_t age_us = until_us - contact->suspicion[order[count - 1]].last_us;
-    return age_us < timing_suspicion_lasts_us(self->analysis) ? order[count - 1] : NODE_NONE;
+    /* Else the last to lose the leader is, if that was recently. */
+    const int last = order[count - 1];
+    const int64_t age_us = until_us - contact->suspicion[last].last_us;
+    return age_us < timing_suspicion_lasts_us(self->analysis) ? last : NODE_NONE;
 }
 
-/* Adds the other lines that may be about the same failure. */
-static void add_fitting(struct clues *self, int deciding, int64_t until_us) {
+/* Narrows the onset with other lines up to until_us that agree with the clues so far.  Those of the
+ * member `deciding` are among these already. */
+static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us) {
     const struct contact *contact = self->contact;
-    const struct span anchor = intersect(self->clue, self->count);
-    if (anchor.from_us == TIME_PAST)
-        return; /* any line would fit */
+    const struct span onset = intersect(self->clue, self->count);
+
+    /* Without an earliest time, a line about any older failure would fit. */
+    if (onset.from_us == TIME_PAST)
+        return;
+
     for (int i = 0; i < NODES_MAX; i++) {
-        for (int k = 0; k < contact->suspicion[i].count && i != deciding; k++)
-            add_if_within(self, clue_of(self, contact->suspicion[i].line[k]), anchor);
+        if (i == deciding)
+            continue;
+        for (int k = 0; k < contact->suspicion[i].count; k++)
+            add_if_it_fits(self, clue_of(self, contact->suspicion[i].line[k]), onset);
     }
 
-    const struct entry *e =
-        entries_from(self->analysis, time_max(anchor.from_us, contact->since_us));
-    for (; e < entries_end(self->analysis) && e->at.from_us <= until_us; e++) {
-        if (!entry_means(e, MEANS(GONE)) || e->member == contact->leader)
-            continue;
-        if (e->fact->who[0] != '\0')
-            continue; /* with a name it is a suspicion */
-        add_if_within(self, clue_of(self, e), anchor);
-        break;
+    /* The first connection that closes at that time, without a name, was the leader's. */
+    const struct entry *entry =
+        entries_from(self->analysis, time_max(onset.from_us, contact->acted_until_us));
+
+    for (; entry < entries_end(self->analysis) && entry->at.from_us <= until_us; entry++) {
+        if (entry_means(entry, MEANS(GONE)) && entry->member != contact->leader &&
+            entry->fact->who[0] == '\0') {
+            add_if_it_fits(self, clue_of(self, entry), onset);
+            break;
+        }
     }
 }
 
-/* A leader that logs `leads` at a steady rate failed before the next one was due. */
+/* A leader that logs "I lead" at a fixed interval, last with `beat`, failed before the next such
+ * line was due, unless it wrote something else before until_us. */
 static void add_missing_beat(struct clues *self, const struct entry *beat, int64_t until_us) {
     const int64_t interval_us = timing_beat_interval_us(self->analysis, beat);
-    const struct span at = { beat->last_us, beat->last_us + interval_us + interval_us / 20 };
-    if (activity_next_us(&self->analysis->member[beat->member], at.to_us) < until_us)
+    const int64_t jitter_us = interval_us / 20;
+    const struct span onset = { beat->last_us, beat->last_us + interval_us + jitter_us };
+    if (activity_next_us(&self->analysis->member[beat->member], onset.to_us) < until_us)
         return;
 
     struct clue clue = { .entry = beat, .delay.given = true };
-    clue.at = clocks_convert(self->analyzer, at, beat->member, self->contact->clock, &clue.assumed);
+    clue.at =
+        clocks_convert(self->analyzer, onset, beat->member, self->contact->clock, &clue.assumed);
 
-    /* it may have stepped down without logging it; then no one waited for a timeout */
+    /* If the other clues put the failure before its last "I lead", they are wrong: it stepped down
+     * without logging it, and no one waited for a timeout. */
     if (intersect(self->clue, self->count).to_us < clue.at.from_us)
         self->count = 0;
-    add_if_within(self, clue, intersect(self->clue, self->count));
+    add_if_it_fits(self, clue, intersect(self->clue, self->count));
 }
 
-/* If clues that do not depend on T give the onset, the other clues give T. */
+/* If clues whose delay is fixed give the onset, then clues whose delay is a multiple of the
+ * election timeout give that timeout.  Narrows analyzer->measured_timeout. */
 static void measure_timeout(const struct clues *self) {
     struct clue fixed[CLUES_MAX];
-    struct span *measured = &self->analyzer->measured;
-    int count = 0;
-
+    int fixed_count = 0;
     for (int i = 0; i < self->count; i++) {
         if (self->clue[i].delay.most.permille == 0)
-            fixed[count++] = self->clue[i];
+            fixed[fixed_count++] = self->clue[i];
     }
 
-    const struct span at = intersect(fixed, count);
-    for (int i = 0; i < self->count && count > 0; i++) {
+    if (fixed_count == 0)
+        return;
+
+    const struct span onset = intersect(fixed, fixed_count);
+    struct span *timeout = &self->analyzer->measured_timeout;
+    for (int i = 0; i < self->count; i++) {
         const struct delay *delay = &self->clue[i].delay;
-        const struct span line = self->clue[i].entry->at;
         if (!delay->given || delay->least.permille == 0 || delay->most.permille == 0)
             continue;
 
-        const int64_t least_us = line.from_us - at.to_us - delay->most.plus_us;
-        const int64_t most_us = line.to_us - at.from_us - delay->least.plus_us;
-        measured->from_us = time_max(measured->from_us, least_us / delay->most.permille * 1000);
-        measured->to_us = time_min(measured->to_us, most_us / delay->least.permille * 1000);
+        /* Solve `written - onset = timeout * permille / 1000 + plus_us` at both extremes. */
+        const struct span written = self->clue[i].entry->at;
+        const int64_t least_us = written.from_us - onset.to_us - delay->most.plus_us;
+        const int64_t most_us = written.to_us - onset.from_us - delay->least.plus_us;
+        timeout->from_us = time_max(timeout->from_us, least_us / delay->most.permille * 1000);
+        timeout->to_us = time_min(timeout->to_us, most_us / delay->least.permille * 1000);
     }
 }
 
-struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
-                           const struct entry *own, const struct entry *won, int64_t until_us) {
-    struct analysis *analysis = analyzer->analysis;
-    struct clues self = { analyzer, analysis, .contact = contact };
-    const bool lost = contact_is_lost(contact, analysis, until_us);
-    const bool knows =
-        own != NULL && (entry_means(own, MEANS(WOKE)) || (!lost && own->at.from_us <= until_us));
-    const int deciding = knows ? NODE_NONE : deciding_member(&self, won != NULL || lost, until_us);
-    const struct entry *line = knows || won == NULL ? own : won;
-    if (deciding != NODE_NONE)
-        use_suspicion(&self, deciding);
-    else if (line != NULL)
-        self.clue[self.count++] = clue_of(&self, line);
-    if (own != NULL && !knows)
-        add_if_within(&self, clue_of(&self, own), intersect(self.clue, self.count));
+/* The onset on which the clues agree, and what they say about it.  `evidence` stands if there is no
+ * clue.  *guessed: all clues that bound it rest on an election timeout that is only assumed. */
+static struct onset combine_clues(const struct clues *self, const struct entry *evidence,
+                                  bool *guessed) {
+    struct analysis *analysis = self->analyzer->analysis;
+    const struct contact *contact = self->contact;
+    struct onset onset = { .at = intersect(self->clue, self->count), .evidence = evidence };
+    *guessed = analysis->timeout_from == TIMEOUT_ASSUMED;
 
-    add_fitting(&self, deciding, until_us);
-    if (contact->beat != NULL)
-        add_missing_beat(&self, contact->beat, until_us);
-    measure_timeout(&self);
-
-    struct onset onset = { .at = intersect(self.clue, self.count), .evidence = line };
-    bool guessed = analysis->timeout_from == TIMEOUT_ASSUMED;
-    for (const struct clue *c = self.clue; c < self.clue + self.count; c++) {
-        const bool binding = c->at.from_us == onset.at.from_us || c->at.to_us == onset.at.to_us;
-        if (c->entry->member == contact->clock && c->entry->member != contact->leader)
+    for (const struct clue *clue = self->clue; clue < self->clue + self->count; clue++) {
+        const uint8_t writer = clue->entry->member;
+        if (writer == contact->clock && writer != contact->leader)
             onset.noticed_us =
-                time_max(onset.noticed_us, timing_delay(analysis, &c->delay).from_us);
-        if (c->at.to_us == onset.at.to_us)
-            onset.evidence = c->entry;
+                time_max(onset.noticed_us, timing_delay(analysis, &clue->delay).from_us);
+        if (clue->at.to_us == onset.at.to_us)
+            onset.evidence = clue->entry;
+        if (clue->at.from_us <= onset.at.to_us && entry_means(clue->entry, MEANS(GONE)))
+            onset.closed = true;
 
-        onset.closed |= c->at.from_us <= onset.at.to_us && entry_means(c->entry, MEANS(GONE));
-        onset.assumed |= binding && c->assumed;
-        analysis->timeout_matters |= binding && c->delay.most.permille > 0;
-        guessed &= !binding || c->delay.least.permille > 0;
+        const bool is_bound =
+            clue->at.from_us == onset.at.from_us || clue->at.to_us == onset.at.to_us;
+        if (!is_bound)
+            continue;
+
+        onset.assumed |= clue->assumed;
+        analysis->timeout_matters |= clue->delay.most.permille > 0;
+        *guessed &= clue->delay.least.permille > 0;
     }
 
-    /* the member that missed it may itself have been cut off, long before the next election */
-    const bool unsure = contact->won_before && won != NULL && own == NULL && !lost &&
-                        !onset.closed && contact->beat == NULL;
-    onset.at.to_us = unsure ? until_us : time_min(onset.at.to_us, until_us);
+    return onset;
+}
 
-    /* If the leader was still heard after the onset, the timeout is shorter than we thought.  For a
-     * guessed timeout it is enough that it was heard after most of the span. */
+struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
+                           const struct entry *own_report, const struct entry *won,
+                           int64_t until_us) {
+    const struct analysis *analysis = analyzer->analysis;
+    struct clues self = { analyzer, analysis, .contact = contact };
+    const bool lost = contact_is_lost(contact, analysis, until_us);
+
+    /* The leader knows best how long it was paused, and when it lost contact unless the others show
+     * that. */
+    const bool leader_knows = own_report != NULL && (entry_means(own_report, MEANS(WOKE)) ||
+                                                     (!lost && own_report->at.from_us <= until_us));
+
+    /* Begin with the best witness: the leader, the member that cost it the majority, or the win. */
+    const int deciding =
+        leader_knows ? NODE_NONE : deciding_member(&self, won != NULL || lost, until_us);
+    const struct entry *fallback = leader_knows || won == NULL ? own_report : won;
+    if (deciding != NODE_NONE)
+        use_suspicion(&self, deciding);
+    else if (fallback != NULL)
+        self.clue[self.count++] = clue_of(&self, fallback);
+
+    if (own_report != NULL && !leader_knows)
+        add_if_it_fits(&self, clue_of(&self, own_report), intersect(self.clue, self.count));
+    add_fitting_clues(&self, deciding, until_us);
+    if (contact->beat != NULL)
+        add_missing_beat(&self, contact->beat, until_us);
+
+    measure_timeout(&self);
+
+    bool guessed;
+    struct onset onset = combine_clues(&self, fallback, &guessed);
+
+    /* If no log saw the next election, the member that missed the leader may itself have been cut
+     * off, and the leader may have acted until its successor shows up. */
+    const bool weak_witness = contact->won_before && won != NULL && own_report == NULL && !lost &&
+                              !onset.closed && contact->beat == NULL;
+    onset.at.to_us = weak_witness ? until_us : time_min(onset.at.to_us, until_us);
+
+    /* The last quarter of a span that rests on a guessed timeout is not to be trusted. */
     int64_t latest_us = onset.at.to_us;
+
     if (guessed && onset.at.from_us != TIME_PAST)
         latest_us -= (latest_us - onset.at.from_us) / 4;
 
-    if (latest_us < contact->since_us) {
-        onset.at.to_us = time_max(until_us, contact->since_us);
+    /* If the leader still acted after the onset, the timeout is shorter than we thought. */
+    if (latest_us < contact->acted_until_us) {
+        onset.at.to_us = time_max(until_us, contact->acted_until_us);
         onset.noticed_us = 0;
     }
 
-    /* since_us is on the leader's clock, which may be unrelated */
-    if (onset.at.from_us < contact->since_us && analysis->member[contact->leader].has_log)
+    /* It failed after it last acted.  That time is on its own clock, so the onset now depends on
+     * whether that clock is known. */
+    if (onset.at.from_us < contact->acted_until_us && analysis->member[contact->leader].has_log)
         (void)clocks_convert(analyzer, onset.at, contact->leader, contact->clock, &onset.assumed);
-    onset.at.from_us = time_min(time_max(onset.at.from_us, contact->since_us), onset.at.to_us);
+    onset.at.from_us =
+        time_min(time_max(onset.at.from_us, contact->acted_until_us), onset.at.to_us);
     return onset;
 }
 
 /* ---- how it failed --------------------------------------------------------------------------- */
 
-/* The failure lasts until another member hears it. */
+/* A failure that lasts until another member hears the leader, in the line `heard`; NULL: never. */
 static struct diagnosis until_heard(enum ending ending, const struct entry *heard) {
     return (struct diagnosis){ ending, span_at(heard != NULL ? heard->at.to_us : TIME_NEVER),
                                heard };
 }
 
-/* The failure lasts until it logs again, or is heard before that. */
+/* A failure that lasts until the leader logs again, or is heard before that. */
 static struct diagnosis until_running(enum ending ending, const struct aftermath *after) {
     if (after->heard != NULL && after->heard->at.to_us < after->next_us)
         return until_heard(ending, after->heard);
-    const int64_t stamp_us = after->own != NULL ? after->own->at.to_us - after->own->at.from_us : 0;
-    return (
-        struct diagnosis){ ending, { after->next_us, time_plus(after->next_us, stamp_us) }, NULL };
+
+    const struct entry *own = after->own;
+    const int64_t precision_us = own != NULL ? own->at.to_us - own->at.from_us : 0;
+    const struct span back = { after->next_us, time_plus(after->next_us, precision_us) };
+    return (struct diagnosis){ ending, back, NULL };
 }
 
-static struct diagnosis classify(const struct analysis *analysis, const struct contact *contact,
-                                 bool closed, const struct aftermath *after, int64_t won_us) {
-    const struct entry *own = after->own, *heard = after->heard;
-    const struct diagnosis cut_off = until_heard(ENDING_CUT_OFF, heard);
-    const struct diagnosis vanished =
-        until_heard(closed && heard == NULL ? ENDING_DIED : ENDING_SILENT, heard);
-    if (own != NULL && entry_means(own, MEANS(START)))
-        return (struct diagnosis){ ENDING_DIED, own->at, own };
-    if (contact->suspicion[contact->leader].count > 0) /* its own watcher misses it */
-        return after->next_us != TIME_NEVER ? until_running(ENDING_FROZEN, after) : vanished;
+/* How a leader failed whose log goes on after the failure, if that log is all there is to go by.
+ * won_us is when another member won, or TIME_NEVER. */
+static struct diagnosis classify_by_own_log(const struct analysis *analysis,
+                                            const struct aftermath *after, int64_t won_us) {
+    const struct diagnosis cut_off = until_heard(ENDING_CUT_OFF, after->heard);
+    const bool wrote_before_win = after->next_us < won_us;
 
-    const int64_t enough =
-        time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
-    if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
-        return cut_off; /* its watcher misses the others */
-    if (heard != NULL && entry_means(heard, MEANS(RIVAL)) && own == NULL)
-        return cut_off;
-    if (after->next_us == TIME_NEVER)
-        return vanished;
-
-    /* its log continues, and is all there is to go by */
-    const uint32_t errors =
-        MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
-    const int64_t within_us = timing_notices_within_us(analysis);
-    if (within_us == TIME_NEVER) {
-        const bool ran =
-            after->next_us < won_us || rules_have_meaning(analysis->system, MEANS(WOKE));
+    /* In this system a leader that is cut off may log nothing.  It ran if it wrote meanwhile, or if
+     * it would have reported a pause. */
+    const int64_t notices_within_us = timing_notices_within_us(analysis);
+    if (notices_within_us == TIME_NEVER) {
+        const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(WOKE));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }
 
-    if (own == NULL)
-        return until_heard(ENDING_SILENT, heard); /* other programs write there */
-    if (after->next_us - after->since_us > within_us)
+    /* Lines that mean nothing may be from other programs that write to the same log. */
+    if (after->own == NULL)
+        return until_heard(ENDING_SILENT, after->heard);
+
+    /* Had it run, it would have complained sooner. */
+    if (after->next_us - after->since_us > notices_within_us)
         return until_running(ENDING_FROZEN, after);
-    if (entry_means(own, errors) || after->next_us < won_us)
+
+    /* It complains in due time, or writes anything while the others elect. */
+    const uint32_t complaints =
+        MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
+    if (entry_means(after->own, complaints) || wrote_before_win)
         return cut_off;
 
-    return until_running(entry_means(own, MEANS(LEADS)) ? ENDING_FROZEN : ENDING_SILENT, after);
+    /* If it says "I lead" as though nothing had happened, it was frozen. */
+    const bool unaware = entry_means(after->own, MEANS(LEADS));
+    return until_running(unaware ? ENDING_FROZEN : ENDING_SILENT, after);
+}
+
+/* How the leader failed, by what is logged about it `after` the failure.
+ *   closed  a connection to it was closed at the onset
+ *   won_us  when another member won, or TIME_NEVER */
+static struct diagnosis classify(const struct analysis *analysis, const struct contact *contact,
+                                 bool closed, const struct aftermath *after, int64_t won_us) {
+    const struct entry *own = after->own;
+    const struct entry *heard = after->heard;
+    const bool log_goes_on = after->next_us != TIME_NEVER;
+
+    /* If the next thing that it does is to start, it had died. */
+    if (own != NULL && entry_means(own, MEANS(START)))
+        return (struct diagnosis){ ENDING_DIED, own->at, own };
+
+    /* If its log ends, it died only if its connections closed and it is never heard again. */
+    const struct diagnosis vanished =
+        until_heard(closed && heard == NULL ? ENDING_DIED : ENDING_SILENT, heard);
+
+    /* The watcher on its own machine misses it, so the network is not the cause. */
+    if (contact_own_watcher_suspects(contact))
+        return log_goes_on ? until_running(ENDING_FROZEN, after) : vanished;
+
+    /* That watcher misses the other members instead, so it is the network. */
+    const int64_t enough =
+        time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
+    if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
+        return until_heard(ENDING_CUT_OFF, heard);
+
+    /* It has no more lines, but is later heard acting as a leader: it was running. */
+    if (heard != NULL && entry_means(heard, MEANS(RIVAL)) && own == NULL)
+        return until_heard(ENDING_CUT_OFF, heard);
+
+    return log_goes_on ? classify_by_own_log(analysis, after, won_us) : vanished;
+}
+
+/* Narrows the onset of a death or a freeze by the leader's own log: it ran until its last line. */
+static void narrow_by_last_line(const struct member *leader, const struct diagnosis *how,
+                                struct onset *onset) {
+    if (how->ending != ENDING_DIED && how->ending != ENDING_FROZEN)
+        return;
+
+    /* Lines after its downtime are from the restart, and no sign that it still ran. */
+    int64_t failed_by_us = onset->at.to_us;
+    if (how->ending == ENDING_DIED && how->line != NULL && entry_means(how->line, MEANS(START))) {
+        failed_by_us = time_min(failed_by_us, activity_downtime(leader, how->line).to_us);
+        onset->at.to_us =
+            time_max(onset->at.from_us, time_min(onset->at.to_us, how->line->at.to_us));
+    }
+
+    const int64_t last_line_us = activity_last_us(leader, failed_by_us);
+    if (last_line_us < failed_by_us)
+        onset->at.from_us = time_max(onset->at.from_us, time_minus(last_line_us, LAST_LINES_US));
+}
+
+/* Did any watcher write a line shortly before or after this one? */
+static bool is_watcher_near(const struct analysis *analysis, const struct entry *line) {
+    const int64_t until_us = line->at.to_us + WATCHER_NEAR_US;
+    const struct entry *entry = entries_from(analysis, line->at.from_us - WATCHER_NEAR_US);
+    for (; entry < entries_end(analysis) && entry->at.from_us < until_us; entry++) {
+        if (entry->watcher)
+            return true;
+    }
+
+    return false;
 }
 
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
                                   struct onset *onset, const struct entry *won,
-                                  const struct entry *start) {
-    enum { NEAR_US = 5000000 };
-    const struct member *member = &analysis->member[contact->leader];
-    const int64_t since_us =
-        time_min(onset->at.to_us + LAST_LINES_US, start != NULL ? start->at.from_us : TIME_NEVER);
-    const struct aftermath after = contact_aftermath(analysis, contact->leader, since_us, won);
-    struct diagnosis result = classify(analysis, contact, onset->closed, &after,
-                                       won != NULL ? won->at.to_us : TIME_NEVER);
-    int64_t by_us = onset->at.to_us;
-    if (result.ending == ENDING_DIED && result.line != NULL &&
-        entry_means(result.line, MEANS(START))) {
-        /* lines after that pause may be from the restart, or it was only quiet then */
-        by_us = time_min(by_us, activity_downtime(member, result.line).to_us);
-        onset->at.to_us =
-            time_max(onset->at.from_us, time_min(onset->at.to_us, result.line->at.to_us));
-    }
+                                  const struct entry *restart) {
+    const int64_t restart_us = restart != NULL ? restart->at.from_us : TIME_NEVER;
+    const int64_t failed_us = time_min(onset->at.to_us + LAST_LINES_US, restart_us);
+    const int64_t won_us = won != NULL ? won->at.to_us : TIME_NEVER;
+    const struct aftermath after = contact_aftermath(analysis, contact->leader, failed_us, won);
+    struct diagnosis how = classify(analysis, contact, onset->closed, &after, won_us);
+    narrow_by_last_line(&analysis->member[contact->leader], &how, onset);
 
-    if (result.ending == ENDING_DIED || result.ending == ENDING_FROZEN) {
-        const int64_t last_us = activity_last_us(member, by_us); /* it ran until its last line */
-        if (last_us < by_us)
-            onset->at.from_us = time_max(onset->at.from_us, time_minus(last_us, LAST_LINES_US));
-    }
+    const bool only_the_win_is_known = won != NULL && onset->evidence == won;
+    if (!only_the_win_is_known || how.ending == ENDING_DIED)
+        return how;
 
-    if (won == NULL || onset->evidence != won || result.ending == ENDING_DIED)
-        return result;
-
-    /* No one missed it, and all we know is that another member won.  It may have handed over. */
-    const struct entry *e = entries_from(analysis, won->at.from_us - NEAR_US);
-    for (; e < entries_end(analysis) && e->at.from_us < won->at.to_us + NEAR_US; e++) {
-        if (!e->watcher)
-            continue;
-        *onset =
-            (struct onset){ .at = won->at, .evidence = won }; /* a watcher would have missed it */
+    /* No one missed it.  A running watcher would have, so it was replaced on request. */
+    if (is_watcher_near(analysis, won)) {
+        *onset = (struct onset){ .at = won->at, .evidence = won };
         return until_heard(ENDING_REPLACED, NULL);
     }
 
-    const int64_t soon_us =
-        won->at.to_us + 10 * timing_delay(analysis, &analysis->system->silence).to_us;
-    const bool back_late = result.back.to_us > soon_us;
-    if ((result.ending == ENDING_SILENT && (back_late || result.line != NULL)) ||
-        (result.ending == ENDING_FROZEN && back_late)) {
-        result.ending = ENDING_REPLACED;
-        onset->at.to_us = won->at.to_us;
+    /* It may also have handed over, unless it is back within the time of ten elections and its own
+     * log shows that it was away. */
+    const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
+    const bool back_late = how.back.to_us > won_us + 10 * election_us;
+    if ((how.ending == ENDING_SILENT && (back_late || how.line != NULL)) ||
+        (how.ending == ENDING_FROZEN && back_late)) {
+        how.ending = ENDING_REPLACED;
+        onset->at.to_us = won_us;
         onset->noticed_us = 0;
     }
 
-    return result;
+    return how;
 }

@@ -12,9 +12,9 @@
 
 /* When a leader failed. */
 struct onset {
-    struct span at;
-    const struct entry *evidence; /* the most telling line */
-    int64_t noticed_us;           /* the member `clock` noticed it at least this much later */
+    struct span at;               /* on the clock of the member `contact->clock` */
+    const struct entry *evidence; /* the most telling line, or NULL */
+    int64_t noticed_us;           /* that member noticed it at least this much later */
     bool closed;                  /* a connection was closed at that time */
     bool assumed;                 /* some clocks are assumed to agree */
 };
@@ -26,16 +26,18 @@ struct diagnosis {
     const struct entry *line; /* the evidence for `back`, or NULL */
 };
 
-/* Needs a suspicion, `own` or `won`.  Also narrows analyzer->measured.
- *   own       the leader's `woke` or `down`, or NULL
- *   won       the line that shows that another member leads, or NULL
- *   until_us  the failure has begun by then */
+/* Dates a failure.  Needs a suspicion in `contact`, `own_report` or `won`.  Also narrows
+ * analyzer->measured_timeout.
+ *   own_report  the leader's line that it was paused or has lost contact, or NULL
+ *   won         the line that shows that another member leads, or NULL
+ *   until_us    the failure has begun by then */
 struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
-                           const struct entry *own, const struct entry *won, int64_t until_us);
+                           const struct entry *own_report, const struct entry *won,
+                           int64_t until_us);
 
 /* DIED, FROZEN, CUT_OFF, SILENT or REPLACED, judged by later lines; these may narrow the onset.
- *   won    the line that shows that another member leads or that the failure is over, or NULL
- *   start  the leader's restart if it has not stepped down before, or NULL */
+ *   won      the line that shows that another member leads or that the failure is over, or NULL
+ *   restart  the leader's next start if it has not stepped down before, or NULL */
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
                                   struct onset *onset, const struct entry *won,
-                                  const struct entry *start);
+                                  const struct entry *restart);

@@ -19,7 +19,8 @@
 
 enum { MEMBER_NAME_BYTES = 64 };
 
-/* A fact with its names resolved to members and its times on the common clock. */
+/* A log line that matches a rule, with its names resolved to members and its times on the common
+ * clock. */
 struct entry {
     struct span at;
     int64_t last_us; /* of its last repetition */

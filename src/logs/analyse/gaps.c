@@ -17,17 +17,35 @@
 #include "logs/read/rules.h"
 #include "trace/logged.h"
 
-enum { NOTICEABLE_US = 100000, MARGIN_US = 2000000 };
+enum {
+    /* A gap or an overlap that is shorter than this is not worth telling. */
+    NOTICEABLE_US = 100000,
+    /* A failover takes at most this much longer than the wait for the first candidacy. */
+    FAILOVER_MARGIN_US = 2000000,
+    /* An overlap that is not certain is told only if it may have lasted this long. */
+    POSSIBLE_OVERLAP_US = 1000000,
+    /* Two leaders may hear each other this long before the first line that reveals the newer
+     * one. */
+    RIVAL_EARLY_US = 1000000,
+    /* The closed connection of a dead member is logged within this time. */
+    CLOSED_WITHIN_US = 100000,
+    /* What a member logs this soon after its tenure ended is about the failure that ended it. */
+    SAME_FAILURE_US = 1000000,
+    /* A follower's pause is a failure if it lasts this long. */
+    LONG_PAUSE_US = 1000000,
+};
 
 static const struct tenure *tenures_end(const struct analysis *analysis) {
     return analysis->tenures.at + analysis->tenures.count;
 }
 
-/* The member on whose clock its beginning was measured. */
+/* The member on whose clock the beginning of a tenure was measured. */
 static uint8_t beginning_clock(const struct tenure *tenure) {
     return tenure->began != NULL ? tenure->began->member : tenure->member;
 }
 
+/* The shortest and longest time from one span to another, allowing for the uncertainty between the
+ * clocks of the two members that measured them. */
 static struct duration_range time_between(const struct analyzer *self, struct span from,
                                           uint8_t from_clock, struct span until,
                                           uint8_t until_clock) {
@@ -40,6 +58,8 @@ static struct duration_range time_between(const struct analyzer *self, struct sp
 
 /* ---- no leader ------------------------------------------------------------------------------- */
 
+/* Adds a period without a leader.  If some leader may have acted in it, it may have had no length
+ * at all. */
 static void add_gap(struct analyzer *self, struct gap gap) {
     if (gap.length.most_us < NOTICEABLE_US)
         return;
@@ -48,44 +68,55 @@ static void add_gap(struct analyzer *self, struct gap gap) {
     self->no_memory |= !list_add(&self->analysis->gaps, gap);
 }
 
-/* How many members log near the end of the gap that they have no leader; all if watchers agree. */
+/* How many members log, at most within_us before the end of the gap, that they have no leader. */
 static int count_leaderless(const struct analysis *analysis, const struct gap *gap,
                             int64_t within_us) {
     const uint32_t trouble = MEANS_CAMPAIGN | MEANS(MISSED) | MEANS(LOST) | MEANS(START);
-    struct node_set set = SET_EMPTY;
-    const struct entry *e = entries_from(analysis, gap->from.from_us);
+    struct node_set leaderless = SET_EMPTY;
+    const struct entry *entry = entries_from(analysis, gap->from.from_us);
 
-    for (; e < entries_end(analysis) && e->at.from_us <= gap->until.to_us; e++) {
-        if (entry_means(e, MEANS(ELECTED)))
+    for (; entry < entries_end(analysis) && entry->at.from_us <= gap->until.to_us; entry++) {
+        /* Watchers elect one of themselves only when they agree that there is no leader. */
+        if (entry_means(entry, MEANS(ELECTED)))
             return analysis->members;
-        if (entry_means(e, trouble) && e->last_us >= gap->until.from_us - within_us)
-            set = set_with(set, e->member);
-        if (entry_means(e, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
-            set = set_without(set, e->member);
+        if (entry_means(entry, trouble) && entry->last_us >= gap->until.from_us - within_us)
+            leaderless = set_with(leaderless, entry->member);
+
+        /* At the end of the logs, a member that follows again has some leader. */
+        if (entry_means(entry, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
+            leaderless = set_without(leaderless, entry->member);
     }
 
-    return set_count(set);
+    return set_count(leaderless);
 }
 
-/* In a gap longer than a failover, a member whose log is missing may have led.  Consecutive terms
- * rule that out, and so do the logs of all members.  But members that only wait for a lock do not
- * log who holds it, and their number is unknown. */
+/* May a member whose log is missing have led during this gap? */
 static bool may_hide_a_leader(const struct analysis *analysis, const struct gap *gap) {
     const int64_t failover_us =
-        timing_delay(analysis, &analysis->system->silence).to_us + MARGIN_US;
+        timing_delay(analysis, &analysis->system->silence).to_us + FAILOVER_MARGIN_US;
     const struct tenure *before = gap->before, *after = gap->after;
+
+    /* The next leader's election is in no log, so there may have been others. */
     if (after != NULL && after->led_before)
         return true;
+
+    /* The gap is no longer than one failover. */
     if (after != NULL && gap->length.least_us <= failover_us)
         return false;
+
+    /* There is no term in between. */
     if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
         return false;
 
     const bool too_few =
         count_leaderless(analysis, gap, failover_us) < timing_quorum_loss(analysis);
+
+    /* Members that only wait for a lock do not log who holds it, and their number is unknown.  So
+     * only their complaints count. */
     if (leads_alone(analysis))
         return too_few;
 
+    /* Otherwise the logs of a whole cluster rule it out. */
     int witnesses = 0; /* members whose logs reach into the gap */
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
@@ -97,10 +128,13 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
     return (witnesses < analysis->members || witnesses < 3) && (after != NULL || too_few);
 }
 
-/* `after` is NULL at the end of the logs. */
+/* Adds the gap from the end of one tenure until the next leader can act.  `after` is NULL at the
+ * end of the logs. */
 static void add_gap_between(struct analyzer *self, const struct tenure *before,
                             const struct tenure *after) {
     const struct analysis *analysis = self->analysis;
+
+    /* A leader that yields to a second one leaves no gap. */
     const bool to_a_rival = before->reason != NULL && entry_means(before->reason, MEANS(RIVAL));
     if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival)
         return;
@@ -109,21 +143,27 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
                        .after = after };
     if (after != NULL)
         gap.until = after->ready;
+
+    /* If the next election is in no log, the gap ends by the first line that names the winner. */
     if (after != NULL && after->led_before)
         gap.until =
             (struct span){ time_max(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
-
     const uint8_t clock = after != NULL ? beginning_clock(after) : before->clock;
     gap.length = time_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
+
+    /* The successor waited for its timeout, so the gap is at least that long. */
     if (after != NULL && clock == before->clock && !after->resumed && !after->hearsay)
         gap.length.least_us =
             time_min(gap.length.most_us, time_max(gap.length.least_us, before->noticed_us));
+
+    /* What a dead leader had set up, such as an address, may have kept working. */
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
-
     const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
                          (before->hearsay || timing_notices_within_us(analysis) == TIME_NEVER);
+
+    /* A leader that needs no majority may have gone on serving those who could reach it. */
     gap.one_side = leads_alone(analysis) && after != NULL &&
                    (may_run || before->claimed.to_us > gap.until.to_us);
     gap.unsure = may_hide_a_leader(analysis, &gap);
@@ -158,37 +198,38 @@ static void add_opening_gap(struct analyzer *self) {
     const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.at : NULL;
     const struct span until = after != NULL ? after->ready : span_at(analysis->logs.to_us);
 
-    for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (entry_means(e, MEANS(START)) || e->at.to_us > until.from_us)
+    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+        if (entry_means(entry, MEANS(START)) || entry->at.to_us > until.from_us)
             return;
-        if (!entry_means(e, MEANS_CAMPAIGN | MEANS(HANDED)))
+        if (!entry_means(entry, MEANS_CAMPAIGN | MEANS(HANDED)))
             continue;
 
-        const uint8_t clock = after != NULL ? beginning_clock(after) : e->member;
-        add_gap(self,
-                (struct gap){ e->at, until, time_between(self, e->at, e->member, until, clock),
-                              .after = after });
+        const uint8_t clock = after != NULL ? beginning_clock(after) : entry->member;
+        add_gap(self, (struct gap){ entry->at, until,
+                                    time_between(self, entry->at, entry->member, until, clock),
+                                    .after = after });
         return;
     }
 }
 
 /* ---- two leaders ----------------------------------------------------------------------------- */
 
-/* Did one of them hear the other while it was leading itself? */
+/* Did one of the two leaders hear the other while it was leading itself?  That proves an overlap
+ * whatever the clocks say. */
 static bool have_met(const struct analysis *analysis, const struct overlap *overlap) {
-    const int64_t from_us = overlap->from.to_us - (overlap->newer->led_before ? US_PER_S : 0);
-    const struct entry *e = entries_from(analysis, from_us);
-    for (; e < entries_end(analysis) && e->at.from_us <= overlap->until.to_us; e++) {
+    const int64_t from_us = overlap->from.to_us - (overlap->newer->led_before ? RIVAL_EARLY_US : 0);
+    const struct entry *entry = entries_from(analysis, from_us);
+    for (; entry < entries_end(analysis) && entry->at.from_us <= overlap->until.to_us; entry++) {
         const bool theirs =
-            e->member == overlap->older->member || e->member == overlap->newer->member;
-        if (theirs && entry_means(e, MEANS(RIVAL)) && entry_means(e, MEANS(LEADS)))
+            entry->member == overlap->older->member || entry->member == overlap->newer->member;
+        if (theirs && entry_means(entry, MEANS(RIVAL)) && entry_means(entry, MEANS(LEADS)))
             return true;
     }
 
     return false;
 }
 
-/* Until when it certainly believed that it led, as far as its own log reaches. */
+/* Until when a leader certainly believed that it led. */
 static int64_t surely_claimed_us(const struct analysis *analysis, const struct tenure *tenure) {
     const struct member *member = &analysis->member[tenure->member];
     const int64_t claimed_us = tenure->claimed.from_us;
@@ -196,34 +237,45 @@ static int64_t surely_claimed_us(const struct analysis *analysis, const struct t
         return claimed_us;
     if (activity_next_us(member, claimed_us) != TIME_NEVER)
         return claimed_us;
+
+    /* Its log ends before the claim does.  If it was cut off, or never seen elected, only its last
+     * line is certain. */
     if (tenure->isolated.to_us == 0 && !tenure->led_before)
         return claimed_us;
 
     return time_max(tenure->from.from_us, activity_last_us(member, claimed_us));
 }
 
+/* Adds that two members claimed to lead at once, if that is certain or likely enough. */
 static void add_overlap(struct analyzer *self, const struct tenure *older,
                         const struct tenure *newer) {
     struct analysis *analysis = self->analysis;
-    const struct tenure *ends = older->claimed.to_us <= newer->claimed.to_us ? older : newer;
-    const bool logged = ends->quit != NULL && ends->claimed.from_us == ends->quit->at.from_us;
-    struct overlap overlap = { older, newer, .from = newer->from, .until = ends->claimed };
+    const struct tenure *first_to_end =
+        older->claimed.to_us <= newer->claimed.to_us ? older : newer;
+    const bool end_is_logged = first_to_end->quit != NULL &&
+                               first_to_end->claimed.from_us == first_to_end->quit->at.from_us;
+    struct overlap overlap = { older, newer, .from = newer->from, .until = first_to_end->claimed };
     overlap.until.from_us =
         time_min(surely_claimed_us(analysis, older), surely_claimed_us(analysis, newer));
     overlap.length = time_between(self, overlap.from, beginning_clock(newer), overlap.until,
-                                  logged ? ends->quit->member : ends->clock);
+                                  end_is_logged ? first_to_end->quit->member : first_to_end->clock);
 
-    /* neither the coarse stamps of a handover nor the uncertain time of a death is an overlap */
+    /* Neither the coarse stamps of a handover nor the uncertain time of a death is an overlap: the
+     * older leader must have gone on claiming. */
     const bool lingers = older->claimed.to_us > older->until.to_us ||
                          (older->until.from_us > newer->from.to_us && leads_alone(analysis));
-    const bool possible = lingers && ends->claimed.to_us - newer->from.to_us >= US_PER_S;
+    const bool possible =
+        lingers && first_to_end->claimed.to_us - newer->from.to_us >= POSSIBLE_OVERLAP_US;
     const bool certain = overlap.length.least_us >= NOTICEABLE_US;
+
+    /* However short it was, it counts if they heard each other. */
     if (!certain && !possible && !have_met(analysis, &overlap))
         return;
 
+    /* With a majority needed, at most one of them could act. */
     overlap.can_have_acted = leads_alone(analysis) && (older->until.to_us > newer->from.from_us ||
                                                        older->claimed.from_us < newer->from.to_us);
-    overlap.proven = overlap.can_have_acted && certain && logged && !older->hearsay &&
+    overlap.proven = overlap.can_have_acted && certain && end_is_logged && !older->hearsay &&
                      !newer->hearsay && (!overlap.length.assumed || have_met(analysis, &overlap));
     self->no_memory |= !list_add(&analysis->overlaps, overlap);
 }
@@ -240,21 +292,26 @@ struct follower {
     const struct tenure *tenure;  /* its last one */
 };
 
-/* A start without a shutdown before it means that the member died. */
-static void on_start(struct analyzer *self, const struct follower *f, const struct entry *start) {
-    if (f->last == NULL || f->stops || entry_means(f->last, MEANS(START)))
+/* A start without a shutdown before it means that the member died.  Adds that absence. */
+static void on_start(struct analyzer *self, const struct follower *follower,
+                     const struct entry *start) {
+    if (follower->last == NULL || follower->stops || entry_means(follower->last, MEANS(START)))
         return;
-    if (f->tenure != NULL && f->tenure->ending == ENDING_DIED &&
-        f->tenure->until.to_us + US_PER_S >= f->last->at.from_us)
+
+    /* If it died as the leader, that is known already. */
+    if (follower->tenure != NULL && follower->tenure->ending == ENDING_DIED &&
+        follower->tenure->until.to_us + SAME_FAILURE_US >= follower->last->at.from_us)
         return;
 
     struct span from = activity_downtime(&self->analysis->member[start->member], start);
     const struct entry *line = start;
-    if (f->missed != NULL && f->missed->at.to_us >= from.from_us) {
-        line = f->missed;
+
+    /* Another member that missed it tells better when it died. */
+    if (follower->missed != NULL && follower->missed->at.to_us >= from.from_us) {
+        line = follower->missed;
         from.to_us = time_min(from.to_us, line->at.to_us);
         if (entry_means(line, MEANS(GONE)))
-            from.from_us = time_max(from.from_us, line->at.from_us - NOTICEABLE_US);
+            from.from_us = time_max(from.from_us, line->at.from_us - CLOSED_WITHIN_US);
     }
 
     from.from_us = time_min(from.from_us, from.to_us);
@@ -262,57 +319,66 @@ static void on_start(struct analyzer *self, const struct follower *f, const stru
     self->no_memory |= !list_add(&self->analysis->absences, absence);
 }
 
-/* A member that campaigned repeatedly while the others kept their leader was cut off. */
-static void end_campaign(struct analyzer *self, struct follower *f, int64_t until_us) {
+/* A member is in contact again at until_us.  If it campaigned before while the others kept their
+ * leader, adds that it was cut off. */
+static void end_campaign(struct analyzer *self, struct follower *follower, int64_t until_us) {
     struct analysis *analysis = self->analysis;
-    const struct entry *first = f->tries > 1 ? f->campaign : NULL;
-    f->campaign = NULL;
-    f->tries = 0;
+
+    /* A single candidacy does not show that. */
+    const struct entry *first = follower->tries > 1 ? follower->campaign : NULL;
+    follower->campaign = NULL;
+    follower->tries = 0;
     if (first == NULL)
         return;
-    if (f->tenure != NULL && f->tenure->ending == ENDING_CUT_OFF &&
-        first->at.from_us - f->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
-        return; /* known from its tenure */
+
+    /* If it was cut off as the leader, that is known already. */
+    if (follower->tenure != NULL && follower->tenure->ending == ENDING_CUT_OFF &&
+        first->at.from_us - follower->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
+        return;
+
     const struct span delay = timing_delay(analysis, &analysis->system->silence);
     const struct span from = { first->at.from_us - delay.to_us, first->at.to_us - delay.from_us };
     const struct absence absence = { first->member, ENDING_CUT_OFF, from, until_us, first };
     self->no_memory |= !list_add(&analysis->absences, absence);
 }
 
-/* `current` is the last tenure of any member that began before this line, or NULL. */
-static void on_own_line(struct analyzer *self, struct follower *f, const struct entry *e,
+/* Looks for a failure of a follower in one of its own lines.  `current` is the last tenure of any
+ * member that began before this line, or NULL. */
+static void on_own_line(struct analyzer *self, struct follower *follower, const struct entry *entry,
                         const struct tenure *current) {
     const uint32_t in_contact = MEANS(FOLLOWS) | MEANS(LEADER) | MEANS(HEARS) | MEANS(COPIES) |
                                 MEANS(START) | MEANS(FOLLOWER);
-    const struct span paused = { e->at.from_us - e->fact->long_us, e->at.to_us - e->fact->long_us };
-    const bool was_leader =
-        f->tenure != NULL && f->tenure->until.to_us + US_PER_S >= paused.from_us;
-    const bool has_leader = current != NULL && current->member != e->member &&
-                            current->ready.to_us < e->at.from_us &&
-                            e->at.to_us < current->until.from_us;
-    if (entry_means(e, MEANS(START)))
-        on_start(self, f, e);
+    const struct span paused = { entry->at.from_us - entry->fact->long_us,
+                                 entry->at.to_us - entry->fact->long_us };
+    const bool was_leader = follower->tenure != NULL &&
+                            follower->tenure->until.to_us + SAME_FAILURE_US >= paused.from_us;
+    const bool has_leader = current != NULL && current->member != entry->member &&
+                            current->ready.to_us < entry->at.from_us &&
+                            entry->at.to_us < current->until.from_us;
+    if (entry_means(entry, MEANS(START)))
+        on_start(self, follower, entry);
 
-    if (entry_means(e, MEANS(WOKE)) && e->fact->long_us >= US_PER_S && !was_leader) {
-        const struct absence absence = { e->member, ENDING_PAUSED, paused, e->at.from_us, e };
+    if (entry_means(entry, MEANS(WOKE)) && entry->fact->long_us >= LONG_PAUSE_US && !was_leader) {
+        const struct absence absence = { entry->member, ENDING_PAUSED, paused, entry->at.from_us,
+                                         entry };
         self->no_memory |= !list_add(&self->analysis->absences, absence);
     }
 
-    if (entry_means(e, MEANS_CAMPAIGN) && has_leader) {
-        if (f->campaign == NULL)
-            f->campaign = e;
-        f->tries += e->fact->times;
-    } else if (entry_means(e, in_contact)) {
-        end_campaign(self, f, e->at.from_us);
+    if (entry_means(entry, MEANS_CAMPAIGN) && has_leader) {
+        if (follower->campaign == NULL)
+            follower->campaign = entry;
+        follower->tries += entry->fact->times;
+    } else if (entry_means(entry, in_contact)) {
+        end_campaign(self, follower, entry->at.from_us);
     }
 
-    if (entry_means(e, MEANS(START) | MEANS(STOP) | MEANS(STOPPING)))
-        f->stops = !entry_means(e, MEANS(START));
-    if (!entry_means(e, MEANS_ROLE | MEANS(START)))
+    if (entry_means(entry, MEANS(START) | MEANS(STOP) | MEANS(STOPPING)))
+        follower->stops = !entry_means(entry, MEANS(START));
+    if (!entry_means(entry, MEANS_ROLE | MEANS(START)))
         return;
 
-    f->last = e;
-    f->missed = NULL;
+    follower->last = entry;
+    follower->missed = NULL;
 }
 
 static int absences_by_time(const void *left, const void *right) {
@@ -321,26 +387,28 @@ static int absences_by_time(const void *left, const void *right) {
     return from != 0 ? from : compare(a->member, b->member);
 }
 
+/* Adds the failures of members that did not lead, and sorts all absences by time. */
 static void find_absences(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
-    struct follower all[NODES_MAX] = { { 0 } };
+    struct follower followers[NODES_MAX] = { { 0 } };
     const struct tenure *next = analysis->tenures.at, *current = NULL;
 
-    for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        for (; next < tenures_end(analysis) && next->from.to_us < e->at.from_us; next++)
-            all[next->member].tenure = current = next;
-        if (!e->watcher)
-            on_own_line(self, &all[e->member], e, current);
-        if (e->who == NODE_NONE || entry_is_of(e, e->who))
+    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+        for (; next < tenures_end(analysis) && next->from.to_us < entry->at.from_us; next++)
+            followers[next->member].tenure = current = next;
+        if (!entry->watcher)
+            on_own_line(self, &followers[entry->member], entry, current);
+        if (entry->who == NODE_NONE || entry_is_of(entry, entry->who))
             continue;
-        if (entry_hears(e, e->who))
-            all[e->who].missed = NULL;
-        else if (entry_means(e, MEANS(GONE) | MEANS(MISSED)) && all[e->who].missed == NULL)
-            all[e->who].missed = e;
+        if (entry_hears(entry, entry->who))
+            followers[entry->who].missed = NULL;
+        else if (entry_means(entry, MEANS(GONE) | MEANS(MISSED)) &&
+                 followers[entry->who].missed == NULL)
+            followers[entry->who].missed = entry;
     }
 
     for (uint8_t i = 0; i < analysis->members; i++)
-        end_campaign(self, &all[i], TIME_NEVER);
+        end_campaign(self, &followers[i], TIME_NEVER);
     qsort(analysis->absences.at, analysis->absences.count, sizeof(struct absence),
           absences_by_time);
 }
@@ -353,22 +421,23 @@ static int gaps_by_time(const void *left, const void *right) {
 
 void gaps_find(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
-    const struct tenure *latest = NULL, *last[NODES_MAX] = { NULL }; /* latest: ends last so far */
+    const struct tenure *latest = NULL; /* of the tenures so far, the one that ends last */
+    const struct tenure *last[NODES_MAX] = { NULL }; /* of each member */
+
     find_absences(self);
     add_opening_gap(self);
-
-    for (const struct tenure *t = analysis->tenures.at; t < tenures_end(analysis); t++) {
-        if (latest != NULL && t->ready.to_us > latest->until.from_us)
-            add_gap_between(self, latest, t);
-        if (latest == NULL || span_middle(t->until) >= span_middle(latest->until))
-            latest = t;
-
+    for (const struct tenure *tenure = analysis->tenures.at; tenure < tenures_end(analysis);
+         tenure++) {
+        if (latest != NULL && tenure->ready.to_us > latest->until.from_us)
+            add_gap_between(self, latest, tenure);
+        if (latest == NULL || span_middle(tenure->until) >= span_middle(latest->until))
+            latest = tenure;
         for (uint8_t i = 0; i < analysis->members; i++) {
-            if (i != t->member && last[i] != NULL && last[i]->claimed.to_us >= t->from.to_us)
-                add_overlap(self, last[i], t);
+            if (i != tenure->member && last[i] != NULL &&
+                last[i]->claimed.to_us >= tenure->from.to_us)
+                add_overlap(self, last[i], tenure);
         }
-
-        last[t->member] = t;
+        last[tenure->member] = tenure;
     }
 
     if (latest != NULL)

@@ -8,7 +8,6 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "base/time.h"
 #include "logs/analyse/analyzer.h"
 #include "logs/analyse/entries.h"
 #include "logs/analyse/findings.h"
@@ -18,6 +17,12 @@
 
 enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 
+enum {
+    /* A name that others give a leader is that of a member that wins within this time of it. */
+    NAMED_NEAR_US = 6000000,
+};
+
+/* One of the names of a member: that of its file, an id, an address, a host name. */
 struct alias {
     const char *name;
     struct slice host;
@@ -41,7 +46,8 @@ struct resolver {
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* "b" of rabbit@b, "10.0.0.2" of http://10.0.0.2:2380, "" of a port alone */
+/* The host part of a name: "b" of rabbit@b, "10.0.0.2" of http://10.0.0.2:2380, "" of a port
+ * alone. */
 static struct slice host_of(const char *name) {
     const char *scheme = strstr(name, "://"), *user = strrchr(name, '@');
     const char *at = user != NULL ? user + 1 : scheme != NULL ? scheme + 3 : name;
@@ -61,36 +67,45 @@ static bool is_short_for(struct slice a, struct slice b) {
            strspn(a.data, "0123456789.") < a.length && strncasecmp(a.data, b.data, a.length) == 0;
 }
 
-/* 4: the same name, 3: the name of its file, 2: the same host, 1: a similar host, 0: no match. */
-static int match_score(const struct resolver *self, const struct alias *alias, const char *name,
-                       struct slice host) {
-    if (alias->name == name || strcasecmp(alias->name, name) == 0)
-        return alias->of_file ? 3 : 4;
-    if (alias->of_file && set_has(self->named, alias->member))
-        return 0;
-    if (alias->watcher && !self->by_watchers)
-        return 0;
+/* How well a name matches an alias, the worst first. */
+enum likeness { UNLIKE, SIMILAR_HOST, SAME_HOST, SAME_FILE_NAME, SAME_NAME };
 
+/* Compares a name from a line, whose host part is `host`, with one alias. */
+static enum likeness match_score(const struct resolver *self, const struct alias *alias,
+                                 const char *name, struct slice host) {
+    /* What members call themselves counts for more than the names of their files. */
+    if (alias->name == name || strcasecmp(alias->name, name) == 0)
+        return alias->of_file ? SAME_FILE_NAME : SAME_NAME;
+    if (alias->of_file && set_has(self->named, alias->member))
+        return UNLIKE;
+
+    /* A watcher may run on another member's host, so its host is only a last resort. */
+    if (alias->watcher && !self->by_watchers)
+        return UNLIKE;
+
+    /* A host with several members tells nothing. */
     for (int i = 0; i < self->shared_count; i++) {
         if (same_host(self->shared[i], host))
-            return 0;
+            return UNLIKE;
     }
 
+    /* Otherwise the port may differ, or the domain be left out. */
     if (same_host(alias->host, host))
-        return alias->watcher ? 1 : 2;
+        return alias->watcher ? SIMILAR_HOST : SAME_HOST;
 
-    return is_short_for(alias->host, host) || is_short_for(host, alias->host);
+    return is_short_for(alias->host, host) || is_short_for(host, alias->host) ? SIMILAR_HOST
+                                                                              : UNLIKE;
 }
 
-/* NODE_NONE: the name is unknown or ambiguous. */
+/* The member whose alias matches the name best.  NODE_NONE: the name is unknown or ambiguous. */
 static uint8_t find_member(const struct resolver *self, const char *name) {
     const struct slice host = host_of(name);
     uint8_t found = NODE_NONE;
-    int best = 0;
+    enum likeness best = UNLIKE;
 
     for (int i = 0; i < self->alias_count && name[0] != '\0'; i++) {
-        const int score = match_score(self, &self->alias[i], name, host);
-        if (score == 0 || score < best)
+        const enum likeness score = match_score(self, &self->alias[i], name, host);
+        if (score == UNLIKE || score < best)
             continue;
         found = score > best || found == self->alias[i].member ? self->alias[i].member : NODE_NONE;
         best = score;
@@ -99,7 +114,7 @@ static uint8_t find_member(const struct resolver *self, const char *name) {
     return found;
 }
 
-/* False: nothing was added. */
+/* Gives a member, or its watcher, another name.  False: nothing was added. */
 static bool add_alias(struct resolver *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX)
         return false;
@@ -116,7 +131,8 @@ static bool add_alias(struct resolver *self, const char *name, uint8_t member, b
     return true;
 }
 
-/* The same for a name that appears in the lines. */
+/* Adds an alias that appears in the lines, and so marks the member as named.  False: nothing was
+ * added. */
 static bool add_name(struct resolver *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] != '\0' && member != NODE_NONE && !watcher)
         self->named = set_with(self->named, member);
@@ -141,12 +157,14 @@ static uint8_t add_member(struct resolver *self, const char *name, bool has_log)
     analysis->member[analysis->members] = member;
     if (add_alias(self, name, analysis->members, false))
         self->alias[self->alias_count - 1].of_file = has_log;
+
     return analysis->members++;
 }
 
 /* ---- whose log it is ------------------------------------------------------------------------- */
 
-/* The first fact with a {me}, of this rule unless that is NULL. */
+/* The log's first fact in which the writer names itself ({me}), of this rule unless that is NULL;
+ * or NULL. */
 static const struct fact *first_me(const struct log_info *log, const struct log_rule *rule) {
     for (size_t i = 0; i < log->count; i++) {
         const struct fact *fact = log->entries[i].fact;
@@ -156,7 +174,7 @@ static const struct fact *first_me(const struct log_info *log, const struct log_
     return NULL;
 }
 
-/* Do two logs give different {me} in the same kind of line? */
+/* Do the writers of two logs give themselves different names in the same kind of line? */
 static bool writers_differ(const struct log_info *one, const struct log_info *other) {
     enum { LINES_MAX = 200 };
     for (size_t i = 0; i < one->count && i < LINES_MAX; i++) {
@@ -169,7 +187,7 @@ static bool writers_differ(const struct log_info *one, const struct log_info *ot
     return false;
 }
 
-/* The name of its file, unless that has several writers or is a pipe. */
+/* The name for the member that wrote the log with this index: usually that of its file. */
 static const char *writer_name(const struct resolver *self, size_t index) {
     const struct facts *facts = self->facts;
     const struct log *log = &facts->logs[index];
@@ -178,6 +196,9 @@ static const char *writer_name(const struct resolver *self, size_t index) {
 
     for (size_t i = 0; i < facts->log_count && log->source[0] != '\0'; i++) {
         const struct log *other = &facts->logs[i];
+
+        /* In a pipe, or a file with several writers, it is the host or container before each
+         * line. */
         if (piped || (other->source[0] != '\0' && !text_equal(other->source, log->source) &&
                       text_equal(other->path, log->path)))
             return log->source;
@@ -187,15 +208,21 @@ static const char *writer_name(const struct resolver *self, size_t index) {
     const bool joined =
         (log->resumes && writers_differ(info, info - 1)) ||
         (index + 1 < facts->log_count && log[1].resumes && writers_differ(info, info + 1));
+
+    /* In a pipe, or in files of several members that were concatenated, it is what the writer calls
+     * itself. */
     return me != NULL && (joined || piped) ? me->me : log->stem;
 }
 
-/* A log without facts is a rotated part, a quiet member, or something unrelated. */
+/* Finds the member of a log in which no line matches a rule of this system.  It is a rotated part
+ * of another log, a quiet member, or something unrelated. */
 static void assign_quiet_log(struct resolver *self, size_t index) {
     enum { QUIET_MEMBERS_MAX = 5 };
     const struct log *log = &self->facts->logs[index];
     struct log_info *info = &self->logs[index];
     const char *name = writer_name(self, index);
+
+    /* Of the logs with entries and the same name, take the one whose path is most alike. */
     size_t longest = 0; /* common prefix of the paths */
     bool file_has_facts = false;
 
@@ -221,11 +248,14 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
 
     if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0'))
         return;
+
+    /* Among a few logs, one that matches no rule at all is a member that had nothing to say. */
     if (self->facts->log_count <= QUIET_MEMBERS_MAX)
         info->member = add_member(self, name, true);
 }
 
-/* Does it interleave several members that only {me} tells apart: A, B, and A again? */
+/* Does the log interleave several members that only their own names in the lines tell apart: A, B,
+ * and A again? */
 static bool is_mixed(const struct log_info *log) {
     const struct fact *first = first_me(log, NULL);
     bool other = false;
@@ -241,62 +271,71 @@ static bool is_mixed(const struct log_info *log) {
     return false;
 }
 
+/* Finds or adds the member that wrote a log, and sets it in the log's entries.  `only_log`: no
+ * other log has entries. */
 static void assign_log(struct resolver *self, size_t index, bool only_log) {
     const struct log *log = &self->facts->logs[index];
     struct log_info *info = &self->logs[index];
     struct entry *const end = info->entries + info->count;
+
+    /* One file may hold all members' lines without a prefix. */
     const bool mixed = only_log && is_mixed(info);
+
+    /* Where stamps go back within a file, the same member goes on unless its name changes. */
     const bool continues = log->resumes && info[-1].count > 0 && !writers_differ(info, info - 1);
     const char *name = mixed ? first_me(info, NULL)->me : writer_name(self, index);
     uint8_t member = continues ? info[-1].member : add_member(self, name, true);
     bool watches = false, has_role = false, campaigns = false;
 
-    for (const struct entry *e = info->entries; e < end; e++) {
-        if (entry_means(e, MEANS(WATCHER)))
+    for (const struct entry *entry = info->entries; entry < end; entry++) {
+        if (entry_means(entry, MEANS(WATCHER)))
             watches = true;
         else
-            has_role |= entry_means(e, MEANS_ROLE);
+            has_role |= entry_means(entry, MEANS_ROLE);
     }
 
     info->watcher = watches && !has_role;
     info->member = mixed ? NODE_NONE : member;
     (void)add_alias(self, log->source, info->member, info->watcher);
 
-    for (struct entry *e = info->entries; e < end; e++) {
-        if (mixed && e->fact->me[0] != '\0')
-            member = add_member(self, e->fact->me, true);
-        e->member = member;
-        e->watcher = info->watcher || entry_means(e, MEANS(WATCHER));
-        (void)add_name(self, e->fact->me, member, e->watcher);
+    for (struct entry *entry = info->entries; entry < end; entry++) {
+        if (mixed && entry->fact->me[0] != '\0')
+            member = add_member(self, entry->fact->me, true);
+        entry->member = member;
+        entry->watcher = info->watcher || entry_means(entry, MEANS(WATCHER));
+        (void)add_name(self, entry->fact->me, member, entry->watcher);
 
-        /* the first vote of a watcher that is a candidate is for itself */
-        const bool votes = e->fact->rule->sends[0] != '\0';
+        const bool votes = entry->fact->rule->sends[0] != '\0';
+
+        /* The first vote of a watcher that is a candidate is for itself, which gives away its
+         * id. */
         if (campaigns && votes)
-            (void)add_name(self, e->fact->who, member, true);
-        campaigns = !votes && (campaigns || (e->watcher && entry_means(e, MEANS(CANDIDATE))));
+            (void)add_name(self, entry->fact->who, member, true);
+        campaigns =
+            !votes && (campaigns || (entry->watcher && entry_means(entry, MEANS(CANDIDATE))));
     }
 }
 
 /* ---- whose name it is ------------------------------------------------------------------------ */
 
+/* Finds the hosts on which leaders or writers appear with different ports. */
 static void find_shared_hosts(struct resolver *self) {
     const char *seen[4 * NODES_MAX];
     int count = 0;
-    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        const char *own = e->watcher ? "" : e->fact->me;
-        const char *name = entry_means(e, MEANS_WHO_LEADS) ? e->fact->who : own;
+    for (const struct entry *entry = self->analysis->entries.at;
+         entry < entries_end(self->analysis); entry++) {
+        const char *own = entry->watcher ? "" : entry->fact->me;
+        const char *name = entry_means(entry, MEANS_WHO_LEADS) ? entry->fact->who : own;
         const struct slice host = host_of(name);
         int i = 0;
         while (i < count && seen[i] != name)
             i++;
         if (i < count || host.data[host.length] == '\0' || count == 4 * NODES_MAX)
             continue;
-
         for (i = 0; i < count && self->shared_count < SHARED_HOSTS_MAX; i++) {
             if (same_host(host_of(seen[i]), host))
                 self->shared[self->shared_count++] = host;
         }
-
         seen[count++] = name;
     }
 }
@@ -305,57 +344,58 @@ static void find_shared_hosts(struct resolver *self) {
 static void join_names(struct resolver *self) {
     for (bool changed = true; changed;) {
         changed = false;
-        for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis);
-             e++) {
-            if (!entry_means(e, MEANS(SAME)))
+        for (const struct entry *entry = self->analysis->entries.at;
+             entry < entries_end(self->analysis); entry++) {
+            if (!entry_means(entry, MEANS(SAME)))
                 continue;
-            const uint8_t who = find_member(self, e->fact->who),
-                          as = find_member(self, e->fact->as);
+            const uint8_t who = find_member(self, entry->fact->who),
+                          as = find_member(self, entry->fact->as);
             if (who == NODE_NONE)
-                changed |= add_name(self, e->fact->who, as, e->watcher);
+                changed |= add_name(self, entry->fact->who, as, entry->watcher);
             else if (as == NODE_NONE)
-                changed |= add_name(self, e->fact->as, who, e->watcher);
+                changed |= add_name(self, entry->fact->as, who, entry->watcher);
         }
     }
 }
 
-/* The unnamed member that claims to lead in the term of this line, or at about its time. */
+/* `naming` calls the leader by an unknown name.  Returns the member without a name of its own that
+ * claims to lead in that term, or at about that time; or NODE_NONE. */
 static uint8_t leader_by_time(const struct resolver *self, const struct entry *naming) {
     const uint32_t claims = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
-    int64_t nearest_us = 6 * US_PER_S;
+    int64_t nearest_us = NAMED_NEAR_US;
     uint8_t found = NODE_NONE;
-
-    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        if (!entry_means(e, claims) || e->member == NODE_NONE)
+    for (const struct entry *entry = self->analysis->entries.at;
+         entry < entries_end(self->analysis); entry++) {
+        if (!entry_means(entry, claims) || entry->member == NODE_NONE)
             continue;
-        if (set_has(self->named, e->member) || entry_is_of(naming, e->member))
+        if (set_has(self->named, entry->member) || entry_is_of(naming, entry->member))
             continue;
-        if (e->fact->group != naming->fact->group && e->fact->group[0] != '\0')
+        if (entry->fact->group != naming->fact->group && entry->fact->group[0] != '\0')
             continue;
-        if (e->term != FACT_NO_TERM && e->term == naming->term)
-            return e->member;
-
-        const int64_t apart_us = llabs(e->at.from_us - naming->at.from_us);
+        if (entry->term != FACT_NO_TERM && entry->term == naming->term)
+            return entry->member;
+        const int64_t apart_us = llabs(entry->at.from_us - naming->at.from_us);
         if (apart_us >= nearest_us)
             continue;
-
         nearest_us = apart_us;
-        found = e->member;
+        found = entry->member;
     }
 
     return found;
 }
 
-/* No member follows itself.  So this is the only unnamed leader that never mentions the name. */
+/* Whose is this unknown name of a leader?  No member follows itself, so it is the only leader
+ * without a name that never mentions it; or NODE_NONE. */
 static uint8_t leader_by_elimination(const struct resolver *self, const char *name) {
     struct node_set left = SET_EMPTY, excluded = self->named;
-    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        if (e->member == NODE_NONE || e->watcher)
+    for (const struct entry *entry = self->analysis->entries.at;
+         entry < entries_end(self->analysis); entry++) {
+        if (entry->member == NODE_NONE || entry->watcher)
             continue;
-        if (e->fact->who == name)
-            excluded = set_with(excluded, e->member);
-        if (entry_means(e, MEANS(LEADS)))
-            left = set_with(left, e->member);
+        if (entry->fact->who == name)
+            excluded = set_with(excluded, entry->member);
+        if (entry_means(entry, MEANS(LEADS)))
+            left = set_with(left, entry->member);
     }
 
     left = set_minus(left, excluded);
@@ -365,34 +405,37 @@ static uint8_t leader_by_elimination(const struct resolver *self, const char *na
 /* The ways to place an unknown name, the surest first.  The last two add a member without a log. */
 enum guess { BY_TIME, BY_ELIMINATION, NEW_LEADER, NEW_PEER, GUESS_COUNT };
 
+/* Gives the names that match no member yet to members, in one way of guessing. */
 static void guess_names(struct resolver *self, enum guess guess) {
     enum { TRIES_MAX = 200 }; /* each try reads all entries */
     int tries = 0;
     self->by_watchers = guess >= NEW_LEADER;
     join_names(self);
-
-    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
-        const struct fact *fact = e->fact;
+    for (const struct entry *entry = self->analysis->entries.at;
+         entry < entries_end(self->analysis); entry++) {
+        const struct fact *fact = entry->fact;
         if (fact->who[0] == '\0' || find_member(self, fact->who) != NODE_NONE)
             continue;
+        const bool leads = entry_means(entry, MEANS_WHO_LEADS);
 
-        const bool leads = entry_means(e, MEANS_WHO_LEADS);
+        /* A name is a member's, not a client's, if it takes part in an election, has a term or is
+         * missed for a stated time. */
         const bool peer = fact->rule->sends[0] != '\0' || fact->rule->receives[0] != '\0' ||
-                          (entry_means(e, MEANS(HEARS)) && e->term != FACT_NO_TERM) ||
-                          (entry_means(e, MEANS(MISSED)) && fact->long_us >= 0);
-        if (guess == NEW_PEER ? !peer || e->watcher : !leads)
+                          (entry_means(entry, MEANS(HEARS)) && entry->term != FACT_NO_TERM) ||
+                          (entry_means(entry, MEANS(MISSED)) && fact->long_us >= 0);
+        if (guess == NEW_PEER ? !peer || entry->watcher : !leads)
             continue;
         if (guess < NEW_LEADER && ++tries > TRIES_MAX)
             break;
 
+        /* A member that never logs its own name is recognised by when it led, or by elimination. */
         uint8_t member;
         if (guess == BY_TIME)
-            member = leader_by_time(self, e);
+            member = leader_by_time(self, entry);
         else if (guess == BY_ELIMINATION)
             member = leader_by_elimination(self, fact->who);
         else
             member = add_member(self, fact->who, false);
-
         (void)add_name(self, fact->who, member, false);
         if (member != NODE_NONE)
             join_names(self);
@@ -407,38 +450,50 @@ static void resolve_entries(struct resolver *self) {
     const char *voted[NODES_MAX] = { NULL }; /* the candidate of the last vote that each received */
     const struct entry *candidacies[NODES_MAX] = { NULL };
 
-    for (struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
-        if (e->member == NODE_NONE)
+    for (struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+        if (entry->member == NODE_NONE)
             continue;
 
-        e->who = find_member(self, e->fact->who);
-        if (e->fact->rule->receives[0] != '\0' && e->fact->as[0] != '\0')
-            voted[e->member] = e->fact->as;
-        if (entry_means(e, MEANS(FOLLOWS)) && e->fact->who[0] == '\0' && voted[e->member] != NULL) {
-            const uint8_t winner = find_member(self, voted[e->member]);
+        entry->who = find_member(self, entry->fact->who);
+        if (entry->fact->rule->receives[0] != '\0' && entry->fact->as[0] != '\0')
+            voted[entry->member] = entry->fact->as;
+
+        /* It follows a leader that it does not name: the candidate of the last vote it received,
+         * unless that has a log to speak for it. */
+        if (entry_means(entry, MEANS(FOLLOWS)) && entry->fact->who[0] == '\0' &&
+            voted[entry->member] != NULL) {
+            const uint8_t winner = find_member(self, voted[entry->member]);
             if (winner != NODE_NONE && !analysis->member[winner].has_log)
-                e->who = winner;
+                entry->who = winner;
         }
 
-        if (entry_means(e, MEANS(RIVAL)) && e->fact->who[0] == '\0' && analysis->members == 2)
-            e->who = 1 - e->member;
-        if (entry_is_of(e, e->who) && entry_means(e, MEANS(NAMES)))
-            e->means = MEANS(LEADS);
-        if (entry_is_of(e, e->who))
-            e->means &= ~MEANS(FOLLOWS);
-        if (entry_means(e, MEANS(CANDIDATE)))
-            candidacies[e->member] = e;
+        /* Of two members, an unnamed second leader is the other one. */
+        if (entry_means(entry, MEANS(RIVAL)) && entry->fact->who[0] == '\0' &&
+            analysis->members == 2)
+            entry->who = 1 - entry->member;
 
-        const struct entry *candidacy = candidacies[e->member];
-        if (entry_means(e, MEANS(LEADER)) && e->term == FACT_NO_TERM && candidacy != NULL &&
-            candidacy->fact->group == e->fact->group)
-            e->term = candidacy->term;
-        if (entry_means(e, MEANS(LEADER) | MEANS(START)))
-            candidacies[e->member] = NULL;
-        if (!e->watcher)
-            real = set_with(real, e->member);
-        if (e->who != NODE_NONE && entry_means(e, MEANS_WHO_LEADS))
-            real = set_with(real, e->who);
+        /* A member that names itself as the leader leads. */
+        if (entry_is_of(entry, entry->who) && entry_means(entry, MEANS(NAMES)))
+            entry->means = MEANS(LEADS);
+
+        /* Nor does it follow itself. */
+        if (entry_is_of(entry, entry->who))
+            entry->means &= ~MEANS(FOLLOWS);
+        if (entry_means(entry, MEANS(CANDIDATE)))
+            candidacies[entry->member] = entry;
+
+        const struct entry *candidacy = candidacies[entry->member];
+
+        /* A win without a term has that of the candidacy before it. */
+        if (entry_means(entry, MEANS(LEADER)) && entry->term == FACT_NO_TERM && candidacy != NULL &&
+            candidacy->fact->group == entry->fact->group)
+            entry->term = candidacy->term;
+        if (entry_means(entry, MEANS(LEADER) | MEANS(START)))
+            candidacies[entry->member] = NULL;
+        if (!entry->watcher)
+            real = set_with(real, entry->member);
+        if (entry->who != NODE_NONE && entry_means(entry, MEANS_WHO_LEADS))
+            real = set_with(real, entry->who);
     }
 
     for (uint8_t i = 0; i < analysis->members && analysis->system->leading == LEADS_WATCHED; i++)

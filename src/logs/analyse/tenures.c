@@ -1,8 +1,9 @@
 /* Who led, and until when it could act.
  *
- * The first pass finds claims: periods in which a member believed that it led.  Its own log counts;
- * where it has none, the lines of others do.  The second pass follows each claim through time and
- * cuts it into tenures, which end when the leader really could no longer act. */
+ * A claim (claims.c) is a period in which a member believed that it led.  This file follows each
+ * claim through the entries, the log lines that match a rule, and cuts it into tenures: unbroken
+ * periods in which the leader could really act.  A tenure may end long before its claim does.
+ */
 #include "logs/analyse/tenures.h"
 
 #include <stdlib.h>
@@ -25,54 +26,73 @@
 #include "logs/read/rules.h"
 
 enum {
-    LEARNS_WITHIN_US = 300000, /* a leader that is replaced learns of it within this time */
-    BREAK_US = 1000000,        /* a shorter interruption does not end a tenure */
-    FIRST_WRITE_US = 15000000, /* a later `copies` is not about the beginning of a tenure */
+    /* A leader that is replaced while it is in contact learns of that within this time. */
+    LEARNS_WITHIN_US = 300000,
+    /* A shorter interruption does not end a tenure, and lines this close are about one event. */
+    BREAK_US = 1000000,
+    /* A member that begins to copy from a leader later than this after its win is only catching
+     * up. */
+    FIRST_WRITE_US = 15000000,
+    /* Members may miss a leader this long before the first line that names it. */
+    MISSED_BEFORE_NAMED_US = 2000000,
 };
 
 /* ---- the beginning of a tenure --------------------------------------------------------------- */
 
-/* Do the logs of all members cover this time? */
+/* Are there logs of a whole cluster, three members or more, that all cover this time? */
 static bool all_logs_cover(const struct analysis *analysis, int64_t t_us) {
-    for (const struct member *m = analysis->member; m < analysis->member + analysis->members; m++) {
-        if (!m->has_log || t_us < m->logs.from_us || t_us > m->logs.to_us)
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const struct member *member = &analysis->member[i];
+        if (!member->has_log || t_us < member->logs.from_us || t_us > member->logs.to_us)
             return false;
     }
     return analysis->members >= 3;
 }
 
-/* A write needs members that copy it, and clients need watchers that tell them where to go. */
+/* Did it lead already when the logs begin?  Such a tenure begins at an instant, the first line of a
+ * log; any other whose election is not logged begins somewhere in a span. */
+static bool led_from_the_start(const struct tenure *tenure) {
+    return tenure->led_before && tenure->from.from_us == tenure->from.to_us;
+}
+
+/* Delays `tenure->ready`, when the winner could first act, by what other members log after the win.
+ * A write needs members that copy it, and clients need watchers that tell them where to go. */
 static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
     const bool watched = analysis->system->leading == LEADS_WATCHED;
     struct span *ready = &tenure->ready;
-    struct node_set seen = SET_EMPTY;
     const int64_t until_us =
         ready->to_us + (watched ? 2 * analysis->system->news_us : FIRST_WRITE_US);
+    struct node_set joined = SET_EMPTY; /* those that name the winner or copy from it */
 
-    for (const struct entry *e = tenure->began; e < entries_end(analysis); e++) {
-        if (e->at.from_us >= until_us || e == tenure->quit)
+    for (const struct entry *entry = tenure->began; entry < entries_end(analysis); entry++) {
+        if (entry->at.from_us >= until_us || entry == tenure->quit)
             break;
-        if (entry_means(e, MEANS(LEADER)) && e->member != tenure->member)
+        if (entry_means(entry, MEANS(LEADER)) && entry->member != tenure->member)
             break;
-        if (e->who != tenure->member || set_has(seen, e->member))
+        if (entry->who != tenure->member || set_has(joined, entry->member))
             continue;
 
-        if (watched && e->watcher && entry_means(e, MEANS(NAMES))) {
-            ready->to_us = time_max(ready->to_us, e->at.to_us);
-            seen = set_with(seen, e->member);
-        } else if (entry_means(e, MEANS(COPIES))) {
-            const struct span delay = timing_delay(analysis, &e->fact->rule->delay);
-            if (set_is_empty(seen) && all_logs_cover(analysis, e->at.from_us))
-                ready->from_us = time_max(ready->from_us, e->at.from_us + delay.from_us);
+        /* Clients may ask any watcher, so it may take until the last one names the winner. */
+        if (watched && entry->watcher && entry_means(entry, MEANS(NAMES))) {
+            ready->to_us = time_max(ready->to_us, entry->at.to_us);
+            joined = set_with(joined, entry->member);
+            continue;
+        }
 
-            ready->to_us = time_max(ready->to_us, e->at.to_us + delay.to_us);
-            seen = set_with(seen, e->member);
-            if (set_count(seen) + 1 >= timing_quorum_loss(analysis))
+        /* It can act after the first member copies from it, and surely when a majority does. */
+        if (entry_means(entry, MEANS(COPIES))) {
+            const struct span delay = timing_delay(analysis, &entry->fact->rule->delay);
+            if (set_is_empty(joined) && all_logs_cover(analysis, entry->at.from_us))
+                ready->from_us = time_max(ready->from_us, entry->at.from_us + delay.from_us);
+
+            ready->to_us = time_max(ready->to_us, entry->at.to_us + delay.to_us);
+            joined = set_with(joined, entry->member);
+            if (set_count(joined) + 1 >= timing_quorum_loss(analysis))
                 return;
         }
     }
 
-    /* the member that copied first has no log here */
+    /* The members that copied from it have no log here: allow them one election timeout. */
     if (rules_have_meaning(analysis->system, MEANS(COPIES)) &&
         !all_logs_cover(analysis, tenure->from.to_us))
         ready->to_us = time_max(ready->to_us, tenure->from.to_us + analysis->timeout.to_us);
@@ -84,41 +104,49 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
 struct tracker {
     struct analyzer *analyzer;
     struct analysis *analysis;
-    const struct member *member;
-    const struct claim *claim, *next; /* next: the successor, or NULL */
-    struct tenure tenure;             /* the current one */
-    const struct entry *at;           /* the next entry to read */
-    const struct entry *stopping;     /* the leader's `stopping`, or NULL */
-    struct contact contact;
+    const struct member *leader;
+    const struct claim *claim;
+    const struct claim *successor; /* the next claim that won an election, or NULL */
+    struct tenure tenure;          /* the current one */
+    const struct entry *unread;    /* the next entry to read */
+    const struct entry *stopping;  /* the leader's line that it is asked to stop, or NULL */
+    struct contact contact;        /* who has lost contact with the leader */
 };
 
 static struct span span_max(struct span a, struct span b) {
     return (struct span){ time_max(a.from_us, b.from_us), time_max(a.to_us, b.to_us) };
 }
 
+/* Ends the current tenure within `until` and adds it to the analysis, with its times in order:
+ * it begins, is ready to act, can no longer act, no longer claims to lead. */
 static void finish(struct tracker *self, enum ending ending, struct span until) {
-    struct tenure *t = &self->tenure;
-    if (t->led_before) { /* it may have failed before the first line */
-        const bool first = t->from.from_us == t->from.to_us;
-        t->from.from_us = time_min(t->from.from_us, until.from_us);
-        t->from.to_us = first ? t->from.from_us : time_min(t->from.to_us, until.to_us);
-        t->ready = t->from;
+    struct tenure *tenure = &self->tenure;
+
+    /* A leader whose election is not logged may have failed before the first line about it. */
+    if (tenure->led_before) {
+        const bool from_the_start = led_from_the_start(tenure);
+        tenure->from.from_us = time_min(tenure->from.from_us, until.from_us);
+        tenure->from.to_us =
+            from_the_start ? tenure->from.from_us : time_min(tenure->from.to_us, until.to_us);
+        tenure->ready = tenure->from;
     }
 
-    t->ending = ending;
-    t->until = span_max(until, span_at(t->from.from_us));
-    t->ready.from_us = time_min(t->ready.from_us, t->until.from_us);
-    t->ready.to_us = time_min(t->ready.to_us, t->until.to_us);
-    t->claimed = span_max(t->claimed, t->until);
-    self->analyzer->no_memory |= !list_add(&self->analysis->tenures, *t);
+    tenure->ending = ending;
+    tenure->until = span_max(until, span_at(tenure->from.from_us));
+    tenure->ready.from_us = time_min(tenure->ready.from_us, tenure->until.from_us);
+    tenure->ready.to_us = time_min(tenure->ready.to_us, tenure->until.to_us);
+    tenure->claimed = span_max(tenure->claimed, tenure->until);
+    self->analyzer->no_memory |= !list_add(&self->analysis->tenures, *tenure);
 }
 
+/* Ends the current tenure where the logs about it end: nothing shows that the leader failed. */
 static void finish_open(struct tracker *self) {
     const int64_t unknown_us = self->claim->unknown_us;
     finish(self, unknown_us != TIME_NEVER ? ENDING_UNKNOWN : ENDING_NONE,
            span_at(time_min(unknown_us, self->analysis->logs.to_us)));
 }
 
+/* Records that the leader was dead, frozen or cut off from the onset of its failure to until_us. */
 static void add_absence(struct tracker *self, enum ending kind, const struct onset *onset,
                         int64_t until_us) {
     const struct absence absence = { self->tenure.member, kind, onset->at, until_us,
@@ -126,6 +154,7 @@ static void add_absence(struct tracker *self, enum ending kind, const struct ons
     self->analyzer->no_memory |= !list_add(&self->analysis->absences, absence);
 }
 
+/* Ends the current tenure at the onset of a failure, which is over at back_us. */
 static void finish_failed(struct tracker *self, enum ending ending, const struct onset *onset,
                           int64_t back_us) {
     self->tenure.ended = onset->evidence;
@@ -133,42 +162,45 @@ static void finish_failed(struct tracker *self, enum ending ending, const struct
     self->tenure.assumed = onset->assumed;
     self->tenure.noticed_us = onset->noticed_us;
     finish(self, ending, onset->at);
+
     if (ending != ENDING_STOPPED && ending != ENDING_REPLACED && onset->evidence != NULL)
         add_absence(self, ending, onset, back_us);
 }
 
-/* Begins another tenure of the same claim. */
+/* Begins another tenure of the same claim: the leader acts again, without an election.  `began` is
+ * the line that shows it, or NULL. */
 static void resume(struct tracker *self, struct span from, const struct entry *began) {
-    const struct tenure was = self->tenure;
-    self->tenure = (struct tenure){ was.member,
-                                    was.term,
+    const struct tenure previous = self->tenure;
+    self->tenure = (struct tenure){ .member = previous.member,
+                                    .term = previous.term,
                                     .from = from,
                                     .ready = from,
-                                    .hearsay = was.hearsay,
+                                    .hearsay = previous.hearsay,
                                     .resumed = true,
                                     .other = NODE_NONE,
-                                    .clock = was.member,
+                                    .clock = previous.member,
                                     .began = began,
                                     .quit = self->claim->tenure.quit };
-    self->contact = (struct contact){ was.member, self->contact.clock, .since_us = from.from_us };
+    self->contact = (struct contact){ .leader = previous.member,
+                                      .clock = self->contact.clock,
+                                      .acted_until_us = from.from_us };
 }
 
-/* Looks for the leader's `stopping` in [from, end).  Is one known now? */
+/* Looks in [from, end) for the leader's line that it is asked to stop.  Is one known now? */
 static bool find_stopping(struct tracker *self, const struct entry *from, const struct entry *end) {
-    for (const struct entry *e = from; e < end && self->stopping == NULL; e++) {
-        if (entry_is_of(e, self->tenure.member) && entry_means(e, MEANS(STOPPING)))
-            self->stopping = e;
+    for (const struct entry *entry = from; entry < end && self->stopping == NULL; entry++) {
+        if (entry_is_of(entry, self->tenure.member) && entry_means(entry, MEANS(STOPPING)))
+            self->stopping = entry;
     }
     return self->stopping != NULL;
 }
 
-/* Why it stepped down, by the lines around `quit`. */
+/* Why a leader that had not failed stepped down, judged by the lines around its `quit`, the line
+ * that shows it.  Also sets the tenure's `reason`, and `other`, to whom it yielded. */
 static enum ending explain_quit(struct tracker *self) {
     struct tenure *tenure = &self->tenure;
     const struct entry *quit = tenure->quit;
-
-    /* with stamps of whole seconds, `stopping` may come after the successor's win */
-    enum ending ending = find_stopping(self, self->at, quit) ? ENDING_STOPPED : ENDING_GAVE_WAY;
+    enum ending ending = find_stopping(self, self->unread, quit) ? ENDING_STOPPED : ENDING_GAVE_WAY;
     tenure->reason = self->stopping;
     if (entry_means(quit, MEANS(FOLLOWS) | MEANS(NAMES)))
         tenure->other = quit->who;
@@ -177,25 +209,34 @@ static enum ending explain_quit(struct tracker *self) {
     if (entry_means(quit, MEANS(DOWN)))
         return ENDING_CUT_OFF;
 
-    const struct entry *e = entries_from(self->analysis, quit->at.from_us - BREAK_US);
-    for (; e < entries_end(self->analysis) && e->at.from_us <= quit->at.to_us + BREAK_US; e++) {
-        const bool own = entry_is_of(e, tenure->member);
-        const bool newer = tenure->term == FACT_NO_TERM || e->term > tenure->term;
-        if (!own && entry_means(e, MEANS(HANDED))) {
-            tenure->other = e->member;
+    const int64_t until_us = quit->at.to_us + BREAK_US;
+    const struct entry *entry = entries_from(self->analysis, quit->at.from_us - BREAK_US);
+    for (; entry < entries_end(self->analysis) && entry->at.from_us <= until_us; entry++) {
+        const bool own = entry_is_of(entry, tenure->member);
+
+        /* Another member says that it was asked to take over. */
+        if (!own && entry_means(entry, MEANS(HANDED))) {
+            tenure->other = entry->member;
             return ending == ENDING_STOPPED ? ending : ENDING_RESIGNED;
         }
 
         if (!own || ending != ENDING_GAVE_WAY)
             continue;
-        if (entry_means(e, MEANS(RESIGNS)) && e->fact->rule->words[0] != '\0' &&
-            tenure->other == NODE_NONE) {
+
+        /* The leader gives a reason of its own, for which the rule has words. */
+        const bool gives_reason = entry_means(entry, MEANS(RESIGNS)) &&
+                                  entry->fact->rule->words[0] != '\0' && tenure->other == NODE_NONE;
+
+        /* Just before, it heard a higher term or a second leader. */
+        const bool higher_term = tenure->term == FACT_NO_TERM || entry->term > tenure->term;
+        const bool hears_other = entry_means(entry, MEANS(RIVAL)) ||
+                                 (entry_means(entry, MEANS(HEARS)) && entry->who != NODE_NONE);
+        if (gives_reason) {
             ending = ENDING_RESIGNED;
-            tenure->reason = e;
-        } else if (entry_means(e, MEANS(HEARS) | MEANS(RIVAL)) && e <= quit && newer &&
-                   (e->who != NODE_NONE || entry_means(e, MEANS(RIVAL)))) {
-            tenure->other = e->who;
-            tenure->reason = e;
+            tenure->reason = entry;
+        } else if (hears_other && higher_term && entry <= quit) {
+            tenure->other = entry->who;
+            tenure->reason = entry;
         }
     }
 
@@ -204,14 +245,19 @@ static enum ending explain_quit(struct tracker *self) {
 
 /* ---- interruptions: the leader continues, and no one else was elected ------------------------ */
 
+/* Does the leader say here that it has not run for so long that its tenure was broken? */
 static bool is_long_pause(const struct tracker *self, const struct entry *entry) {
-    const int64_t long_us = entry->fact->long_us;
-    return entry_is_of(entry, self->tenure.member) && entry_means(entry, MEANS(WOKE)) &&
-           long_us >= BREAK_US &&
-           (self->tenure.led_before ||
-            entry->at.to_us - long_us + LEARNS_WITHIN_US > self->tenure.from.from_us);
+    const int64_t pause_us = entry->fact->long_us;
+    if (!entry_is_of(entry, self->tenure.member) || !entry_means(entry, MEANS(WOKE)) ||
+        pause_us < BREAK_US)
+        return false;
+
+    /* A pause that began before the tenure did is not about it. */
+    const int64_t paused_us = entry->at.to_us - pause_us;
+    return self->tenure.led_before || paused_us + LEARNS_WITHIN_US > self->tenure.from.from_us;
 }
 
+/* Ends the current tenure at the onset of a failure, and begins the next at the line `back`. */
 static void interrupt(struct tracker *self, enum ending ending, struct onset onset,
                       const struct entry *back) {
     self->tenure.quit = NULL;
@@ -219,112 +265,151 @@ static void interrupt(struct tracker *self, enum ending ending, struct onset ons
     resume(self, back->at, back);
 }
 
-/* Some `leads` are missing before this one, but too few to have cost it the leadership. */
-static void check_beats(struct tracker *self, const struct entry *beat, const struct entry *entry) {
-    const int64_t interval_us = timing_beat_interval_us(self->analysis, beat);
-    const int64_t pause_us = entry->at.from_us - beat->last_us;
+/* For a leader that logs "I lead" at a fixed interval; `previous` and `entry` are two such lines in
+ * a row.  If some are missing between them, but too few to cost it the leadership, and it logged
+ * nothing else either, it was frozen. */
+static void check_missing_beats(struct tracker *self, const struct entry *previous,
+                                const struct entry *entry) {
+    const int64_t interval_us = timing_beat_interval_us(self->analysis, previous);
+    const int64_t pause_us = entry->at.from_us - previous->last_us;
     if (pause_us < interval_us * 3 / 2 || pause_us > self->analysis->timeout.to_us + interval_us)
         return;
-    if (activity_next_us(self->member, beat->last_us + BREAK_US) < entry->at.from_us - BREAK_US)
+
+    const int64_t next_line_us = activity_next_us(self->leader, previous->last_us + BREAK_US);
+    if (next_line_us < entry->at.from_us - BREAK_US)
         return;
 
-    const struct onset onset = { { beat->last_us, beat->last_us + interval_us }, .evidence = beat };
+    const struct onset onset = { .at = { previous->last_us, previous->last_us + interval_us },
+                                 .evidence = previous };
     interrupt(self, ENDING_FROZEN, onset, entry);
 }
 
-/* Reads up to `end`: the leader's `quit`, the successor's win, or the end of the entries. */
+/* A majority had lost the leader, as `lost` records, and hears it again with the line `back`.
+ * Interrupts the tenure if the leader really could not act meanwhile. */
+static void on_contact_regained(struct tracker *self, const struct contact *lost,
+                                const struct entry *back) {
+    const struct analysis *analysis = self->analysis;
+
+    /* This may have been no failure at all, so it must not count as a measure of the timeout. */
+    const struct span measured_timeout = self->analyzer->measured_timeout;
+    struct onset onset = failure_onset(self->analyzer, lost, NULL, NULL, back->at.to_us);
+    const enum ending ending = failure_diagnose(analysis, lost, &onset, back, NULL).ending;
+    self->analyzer->measured_timeout = measured_timeout;
+
+    /* A running leader that acts alone was not hindered, and one that would have logged the loss of
+     * its majority has not lost it. */
+    const bool unhindered =
+        leads_alone(analysis) || timing_notices_within_us(analysis) != TIME_NEVER;
+    if (back->at.from_us - onset.at.to_us >= BREAK_US && (ending == ENDING_FROZEN || !unhindered))
+        interrupt(self, ending, onset, back);
+}
+
+/* Reads the entries before `end`, whose time is end_us: the leader's stepping down, its successor's
+ * win, or the end of all entries.  Keeps `contact` up to date, and cuts the tenure wherever the
+ * leader was interrupted and then went on. */
 static void track_until(struct tracker *self, const struct entry *end, int64_t end_us) {
     const struct analysis *analysis = self->analysis;
     struct contact *contact = &self->contact;
-    const int needed = timing_quorum_loss(analysis);
+    const int quorum_loss = timing_quorum_loss(analysis);
 
-    for (; self->at < end; self->at++) {
-        const struct entry *e = self->at;
-        const bool continues = e->at.to_us + BREAK_US < end_us || end == entries_end(analysis);
-        (void)find_stopping(self, e, e + 1);
-        if (is_long_pause(self, e) && continues)
-            interrupt(self, ENDING_PAUSED,
-                      failure_onset(self->analyzer, contact, e, NULL, e->at.to_us), e);
-        if (contact->beat != NULL && entry_is_of(e, contact->leader) &&
-            entry_means(e, MEANS(LEADS)))
-            check_beats(self, contact->beat, e);
+    for (; self->unread < end; self->unread++) {
+        const struct entry *entry = self->unread;
+        const bool leads_on = entry->at.to_us + BREAK_US < end_us || end == entries_end(analysis);
+        (void)find_stopping(self, entry, entry + 1);
 
+        /* It logs that it was paused, and still leads afterwards. */
+        if (is_long_pause(self, entry) && leads_on) {
+            const struct onset onset =
+                failure_onset(self->analyzer, contact, entry, NULL, entry->at.to_us);
+            interrupt(self, ENDING_PAUSED, onset, entry);
+        }
+
+        if (contact->beat != NULL && entry_is_of(entry, contact->leader) &&
+            entry_means(entry, MEANS(LEADS)))
+            check_missing_beats(self, contact->beat, entry);
+
+        /* The others had lost it and hear it again. */
         const struct contact before = *contact;
-        contact_update(contact, analysis, e);
-        if (!continues || contact->beat != NULL)
-            continue;
-        if (contact_suspicions(&before) < needed || contact_suspicions(contact) >= needed)
-            continue;
-
-        /* the majority had lost it, and hears it again with this line */
-        const struct span measured = self->analyzer->measured;
-        struct onset onset = failure_onset(self->analyzer, &before, NULL, NULL, e->at.to_us);
-        const enum ending ending = failure_diagnose(analysis, &before, &onset, e, NULL).ending;
-        const bool would_know =
-            leads_alone(analysis) || timing_notices_within_us(analysis) != TIME_NEVER;
-        self->analyzer->measured = measured;
-        if (e->at.from_us - onset.at.to_us >= BREAK_US && (ending == ENDING_FROZEN || !would_know))
-            interrupt(self, ending, onset, e);
+        contact_update(contact, analysis, entry);
+        if (leads_on && contact->beat == NULL && contact_suspicions(&before) >= quorum_loss &&
+            contact_suspicions(contact) < quorum_loss)
+            on_contact_regained(self, &before, entry);
     }
 }
 
 /* ---- one claim ------------------------------------------------------------------------------- */
 
-/* The leader's `woke` about a pause that covers end_us, or NULL. */
+/* The line in which the leader, running again after end_us, says that it was paused since before
+ * then; or NULL. */
 static const struct entry *find_pause(const struct tracker *self, int64_t end_us) {
-    int64_t until_us = activity_next_us(self->member, end_us);
+    int64_t runs_again_us = activity_next_us(self->leader, end_us);
     if (self->tenure.quit != NULL)
-        until_us = time_min(until_us, self->tenure.quit->at.to_us);
-    if (until_us == TIME_NEVER)
+        runs_again_us = time_min(runs_again_us, self->tenure.quit->at.to_us);
+    if (runs_again_us == TIME_NEVER)
         return NULL;
 
-    const struct entry *e = entries_from(self->analysis, end_us - BREAK_US);
-    for (; e < entries_end(self->analysis) && e->at.from_us <= until_us + BREAK_US; e++) {
-        if (is_long_pause(self, e) && e->at.from_us - e->fact->long_us < end_us)
-            return e;
+    const int64_t until_us = runs_again_us + BREAK_US;
+    const struct entry *entry = entries_from(self->analysis, end_us - BREAK_US);
+    for (; entry < entries_end(self->analysis) && entry->at.from_us <= until_us; entry++) {
+        if (is_long_pause(self, entry) && entry->at.from_us - entry->fact->long_us < end_us)
+            return entry;
     }
 
     return NULL;
 }
 
-/* Its `quit` unless that is a restart; or NULL. */
-static const struct entry *step_down(const struct tenure *tenure) {
+/* The line in which the leader stepped down; NULL if there is none, or only a restart shows that
+ * its claim has ended. */
+static const struct entry *step_down_line(const struct tenure *tenure) {
     return tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START)) ? tenure->quit : NULL;
 }
 
-/* A leader that acts alone has not learned that another has won.  False: it continues. */
-static bool finish_alone(struct tracker *self, struct onset *onset, struct diagnosis how,
-                         int64_t won_us) {
+/* Another member has won at won_us, and this leader has not learned of it.  It needs no majority,
+ * so it acts whenever it runs.  `onset` and `how` tell when and how it seems to have failed.
+ * True: its claim is finished.  False: it goes on, or runs again, beside the winner. */
+static bool finish_leading_alone(struct tracker *self, struct onset *onset, struct diagnosis how,
+                                 int64_t won_us) {
     struct tenure *tenure = &self->tenure;
-    const struct entry *quit = step_down(tenure);
+    const struct entry *step_down = step_down_line(tenure);
     const int64_t quit_us = tenure->quit != NULL ? tenure->quit->at.to_us : TIME_NEVER;
-    const int64_t alive_us =
-        quit != NULL ? quit_us : activity_last_us(self->member, quit_us - BREAK_US);
-    if (how.ending == ENDING_REPLACED && onset->at.from_us >= won_us - BREAK_US && quit != NULL &&
-        !tenure->hearsay)
-        return false; /* a manual failover that it knows nothing about */
+    const int64_t last_alive_us =
+        step_down != NULL ? quit_us : activity_last_us(self->leader, quit_us - BREAK_US);
+
+    /* Nothing failed: this is a manual failover that it knows nothing about yet. */
+    if (how.ending == ENDING_REPLACED && onset->at.from_us >= won_us - BREAK_US &&
+        step_down != NULL && !tenure->hearsay)
+        return false;
+
+    /* It is cut off but alive, and leads on for its side of the network. */
     if (how.ending == ENDING_CUT_OFF &&
-        (alive_us >= won_us || how.line != NULL || tenure->hearsay)) {
+        (last_alive_us >= won_us || how.line != NULL || tenure->hearsay)) {
         if (tenure->isolated.to_us == 0)
             tenure->isolated = onset->at;
         add_absence(self, ENDING_CUT_OFF, onset, time_min(how.back.to_us, quit_us));
         return false;
     }
 
-    if (how.ending == ENDING_CUT_OFF) { /* but its lines end before the other has won */
+    /* It seemed cut off, but its lines end before the other has won: it may as well be dead. */
+    if (how.ending == ENDING_CUT_OFF) {
         how.ending = ENDING_SILENT;
-        onset->at = (struct span){ time_max(onset->at.from_us, alive_us), won_us };
+        onset->at = (struct span){ time_max(onset->at.from_us, last_alive_us), won_us };
         onset->noticed_us = 0;
     }
 
-    const bool unknown = how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED;
+    /* If even its own watcher missed it, it did not run. */
+    const bool cause_unknown = how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED;
     const bool did_not_run = how.ending == ENDING_FROZEN || how.ending == ENDING_PAUSED ||
-                             (unknown && self->contact.suspicion[tenure->member].count > 0);
-    const bool resumes = (did_not_run || (unknown && quit != NULL)) &&
-                         time_plus(how.back.to_us, quit != NULL ? LEARNS_WITHIN_US : 0) <= alive_us;
+                             (cause_unknown && contact_own_watcher_suspects(&self->contact));
+
+    /* It acts again if it is back for a while before it steps down. */
+    const int64_t learns_us = time_plus(how.back.to_us, step_down != NULL ? LEARNS_WITHIN_US : 0);
+    const bool resumes =
+        (did_not_run || (cause_unknown && step_down != NULL)) && learns_us <= last_alive_us;
     if (resumes)
         tenure->quit = NULL;
-    if (unknown && !did_not_run && quit != NULL)
+
+    /* It may have run all along, and then it claimed to lead until it shows up again. */
+    if (cause_unknown && !did_not_run && step_down != NULL)
         tenure->claimed = (struct span){ onset->at.from_us, resumes ? how.back.from_us : quit_us };
 
     finish_failed(self, how.ending, onset, how.back.to_us);
@@ -332,147 +417,207 @@ static bool finish_alone(struct tracker *self, struct onset *onset, struct diagn
         return true;
 
     resume(self, how.back, how.line);
-    self->at = entries_from(self->analysis, how.back.from_us);
+    self->unread = entries_from(self->analysis, how.back.from_us);
     return false;
 }
 
-/* The leader failed before it stepped down, if it ever did.  False: it continues.
- *   own  its `woke` or `down`, or NULL
- *   end  its `quit` or the successor's win, whichever is first; or NULL */
-static bool finish_by_failure(struct tracker *self, const struct entry *own,
+/* Ends the tenure of a leader that failed before it stepped down, if it ever did.
+ *   own_report  its own line that it was paused or has lost contact, or NULL
+ *   end         the line that ends its claim or its successor's win, whichever is first; or NULL
+ * True: its claim is finished.  False: it goes on beside the winner. */
+static bool finish_by_failure(struct tracker *self, const struct entry *own_report,
                               const struct entry *end, int64_t end_us) {
     struct tenure *tenure = &self->tenure;
-    const struct entry *quit = step_down(tenure), *start = quit == NULL ? tenure->quit : NULL;
-    const struct entry *won = self->next != NULL && end == self->next->tenure.began ? end : NULL;
-    if (self->stopping != NULL)
-        self->contact.since_us = self->stopping->at.from_us;
+    const struct entry *step_down = step_down_line(tenure);
+    const struct entry *restart = step_down == NULL ? tenure->quit : NULL;
+    const bool ends_by_win = self->successor != NULL && end == self->successor->tenure.began;
+    const struct entry *won = ends_by_win ? end : NULL;
 
-    struct onset onset = failure_onset(self->analyzer, &self->contact, own, won, end_us);
-    struct diagnosis how = failure_diagnose(self->analysis, &self->contact, &onset, won, start);
+    /* When and how it failed, going by the other members' lines. */
+    if (self->stopping != NULL)
+        self->contact.acted_until_us = self->stopping->at.from_us;
+    struct onset onset = failure_onset(self->analyzer, &self->contact, own_report, won, end_us);
+    struct diagnosis how = failure_diagnose(self->analysis, &self->contact, &onset, won, restart);
     if (onset.evidence == NULL)
         onset.evidence = end;
+
+    /* What it says itself counts for more: that it was asked to stop, that it was paused, or that
+     * it gave up for want of contact. */
     if (self->stopping != NULL)
         how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), NULL };
-    else if (own != NULL && entry_means(own, MEANS(WOKE)))
-        how = (struct diagnosis){ ENDING_PAUSED, own->at, own };
-    else if (own != NULL && own == end && how.ending != ENDING_FROZEN)
+    else if (own_report != NULL && entry_means(own_report, MEANS(WOKE)))
+        how = (struct diagnosis){ ENDING_PAUSED, own_report->at, own_report };
+    else if (own_report != NULL && own_report == end && how.ending != ENDING_FROZEN)
         how.ending = ENDING_CUT_OFF;
 
-    tenure->reason = how.ending == ENDING_PAUSED ? own : self->stopping;
+    tenure->reason = how.ending == ENDING_PAUSED ? own_report : self->stopping;
     if (how.ending == ENDING_REPLACED && won != NULL)
-        tenure->other = self->next->tenure.member;
-    if (leads_alone(self->analysis) && won != NULL)
-        return finish_alone(self, &onset, how, end_us);
+        tenure->other = self->successor->tenure.member;
 
+    if (leads_alone(self->analysis) && won != NULL)
+        return finish_leading_alone(self, &onset, how, end_us);
+
+    /* A leader that needs no majority, and is only cut off, still leads when the logs end. */
     if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_CUT_OFF) {
         finish_open(self);
         return true;
     }
 
-    if (quit != NULL && how.ending == ENDING_CUT_OFF)
-        tenure->claimed = quit->at;
-    if (quit != NULL && (how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED))
-        tenure->claimed.to_us = quit->at.to_us;
+    /* One that was cut off believed that it led until it stepped down. */
+    if (step_down != NULL && how.ending == ENDING_CUT_OFF)
+        tenure->claimed = step_down->at;
+
+    /* One that fell silent for an unknown reason may have. */
+    if (step_down != NULL && (how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED))
+        tenure->claimed.to_us = step_down->at.to_us;
     finish_failed(self, how.ending, &onset, how.back.to_us);
     return true;
 }
 
-/* The logs end without a successor.  Have all members that could tell lost the leader? */
+/* The logs end without a successor.  Do they show that the leader is lost all the same? */
 static bool is_lost_at_the_end(const struct tracker *self) {
-    const int count = contact_suspicions(&self->contact);
-    if (count == 0)
+    const int suspicions = contact_suspicions(&self->contact);
+    if (suspicions == 0)
         return false;
-    if (count >= timing_quorum_loss(self->analysis) || self->contact.replaced)
+
+    /* A majority misses it, or the watchers have agreed to replace it. */
+    if (suspicions >= timing_quorum_loss(self->analysis) || self->contact.replaced)
         return true;
 
-    return count >= contact_witnesses(&self->contact, self->analysis) &&
-           self->member->activity.count == 0;
+    /* It has no lines of its own, and all members that have a log miss it. */
+    return suspicions >= contact_witnesses(&self->contact, self->analysis) &&
+           self->leader->activity.count == 0;
 }
 
-/* Follows the claim up to the next election.  False: it continues beside the winner. */
+/* Forgets who missed the leader, to track it afresh up to end_us.  `won` is the line that shows its
+ * successor's win, or NULL. */
+static void reset_contact(struct tracker *self, const struct entry *won, int64_t end_us) {
+    const struct tenure *tenure = &self->tenure;
+
+    /* A leader that the first lines name may have failed before them. */
+    const int64_t acted_us =
+        tenure->from.from_us - (led_from_the_start(tenure) ? STALE_NAME_US : 0);
+    const bool has_own_lines = activity_next_us(self->leader, end_us - STALE_NAME_US) != TIME_NEVER;
+    self->contact =
+        (struct contact){ .leader = tenure->member,
+                          .clock = won != NULL ? won->member : tenure->member,
+                          .acted_until_us = time_max(self->contact.acted_until_us, acted_us),
+                          .unlogged = tenure->hearsay && !has_own_lines,
+                          .won_before =
+                              self->successor != NULL && self->successor->tenure.led_before };
+}
+
+/* Did the leader step down before its successor won, or right after?  Either line may be NULL. */
+static bool stepped_down_in_time(const struct tracker *self, const struct entry *step_down,
+                                 const struct entry *won) {
+    if (step_down == NULL)
+        return false;
+    if (won == NULL || step_down <= won)
+        return true;
+
+    bool assumed = false;
+    const struct span on_winners_clock =
+        clocks_convert(self->analyzer, step_down->at, step_down->member, won->member, &assumed);
+    return on_winners_clock.from_us <= won->at.to_us + LEARNS_WITHIN_US;
+}
+
+/* Follows the claim until the leader steps down or `self->successor` wins, and decides how its
+ * tenure ended.  True: the claim is finished.  False: it goes on beside the winner. */
 static bool track_to_successor(struct tracker *self) {
     const struct analysis *analysis = self->analysis;
     struct tenure *tenure = &self->tenure;
-    const struct entry *quit = tenure->quit;
-    const struct entry *won = self->next != NULL ? self->next->tenure.began : NULL;
-    const struct entry *end = quit != NULL && (won == NULL || quit < won) ? quit : won;
-    const int64_t end_us = end != NULL ? end->at.to_us : analysis->logs.to_us;
-
     if (self->claim->unknown_us != TIME_NEVER) {
         finish_open(self);
         return true;
     }
 
-    const bool first = tenure->led_before && tenure->from.from_us == tenure->from.to_us;
-    self->contact = (struct contact){
-        .leader = tenure->member,
-        .clock = won != NULL ? won->member : tenure->member,
-        .since_us = time_max(self->contact.since_us, tenure->from.from_us - (first ? STALE_US : 0)),
-        .unlogged =
-            tenure->hearsay && activity_next_us(self->member, end_us - STALE_US) == TIME_NEVER,
-        .won_before = self->next != NULL && self->next->tenure.led_before
-    };
+    const struct entry *quit = tenure->quit; /* it steps down or restarts; or NULL */
+    const struct entry *step_down = step_down_line(tenure);
+    const struct entry *won = self->successor != NULL ? self->successor->tenure.began : NULL;
+    const struct entry *end = quit != NULL && (won == NULL || quit < won) ? quit : won;
+    const int64_t end_us = end != NULL ? end->at.to_us : analysis->logs.to_us;
+    reset_contact(self, won, end_us);
     track_until(self, end != NULL ? end : entries_end(analysis), end_us);
 
-    const struct entry *own = find_pause(self, end_us);
-    if (own == NULL && quit != NULL && entry_means(quit, MEANS(DOWN)) &&
-        quit->fact->rule->delay.given && !(tenure->resumed && leads_alone(analysis)))
-        own = quit;
-    bool in_time = quit != NULL && !entry_means(quit, MEANS(START)), assumed = false;
+    /* The leader may date its failure itself: by the length of a pause, or by giving up after a
+     * delay that its rule states. */
+    const struct entry *own_report = find_pause(self, end_us);
+    const bool gives_up =
+        quit != NULL && entry_means(quit, MEANS(DOWN)) && quit->fact->rule->delay.given;
 
-    if (in_time && end != quit) {
-        const struct span at =
-            clocks_convert(self->analyzer, quit->at, quit->member, won->member, &assumed);
-        in_time = at.from_us <= won->at.to_us + LEARNS_WITHIN_US;
-    }
+    /* Not so one that acts alone and has resumed: that failure is known already. */
+    if (own_report == NULL && gives_up && !(tenure->resumed && leads_alone(analysis)))
+        own_report = quit;
 
+    /* With coarse stamps, the line that it is asked to stop may come after the other's win. */
+    const bool in_time = stepped_down_in_time(self, step_down, won);
     const bool stops_late =
-        in_time && self->stopping == NULL && find_stopping(self, self->at, quit);
+        in_time && self->stopping == NULL && find_stopping(self, self->unread, quit);
+
     if (end == NULL && !is_lost_at_the_end(self)) {
         finish_open(self);
-    } else if (in_time && own == NULL &&
-               (leads_alone(analysis) || stops_late ||
-                !contact_is_lost(&self->contact, analysis, end_us))) {
-        tenure->ended = quit;
-        finish(self, explain_quit(self), quit->at);
-    } else if (!finish_by_failure(self, own, end, end_us)) {
-        self->contact.since_us = end_us;
-        return false;
+        return true;
     }
 
-    return true;
+    /* Stepping down in time is no orderly end if the majority had lost it before. */
+    if (in_time && own_report == NULL &&
+        (leads_alone(analysis) || stops_late ||
+         !contact_is_lost(&self->contact, analysis, end_us))) {
+        tenure->ended = quit;
+        finish(self, explain_quit(self), quit->at);
+        return true;
+    }
+
+    if (finish_by_failure(self, own_report, end, end_us))
+        return true;
+
+    self->contact.acted_until_us = end_us;
+    return false;
 }
 
-static void track_claim(const struct claims *claims, const struct claim *claim) {
-    struct analysis *analysis = claims->analyzer->analysis;
+/* Adds the tenures of one claim to the analysis, and the absences of its leader. */
+static void track_claim(struct analyzer *analyzer, const struct claims *claims,
+                        const struct claim *claim) {
+    struct analysis *analysis = analyzer->analysis;
     const struct tenure *tenure = &claim->tenure;
-    struct tracker self = { claims->analyzer,
-                            analysis,
-                            &analysis->member[tenure->member],
-                            claim,
+    struct tracker self = { .analyzer = analyzer,
+                            .analysis = analysis,
+                            .leader = &analysis->member[tenure->member],
+                            .claim = claim,
                             .tenure = *tenure,
-                            .at = tenure->began + 1,
-                            .contact.since_us = TIME_PAST };
-    const bool first = tenure->led_before && tenure->from.from_us == tenure->from.to_us;
-    if (first)
-        self.at = entries_from(analysis, tenure->from.from_us);
+                            .unread = tenure->began + 1,
+                            .contact.acted_until_us = TIME_PAST };
+
+    /* If its election is not logged, lines before the one that reveals it are about it, too. */
+    const bool from_the_start = led_from_the_start(tenure);
+    if (from_the_start)
+        self.unread = entries_from(analysis, tenure->from.from_us);
     else if (tenure->led_before)
-        self.at = entries_from(analysis, tenure->began->at.from_us - 2 * BREAK_US);
+        self.unread = entries_from(analysis, tenure->began->at.from_us - MISSED_BEFORE_NAMED_US);
     else
         find_ready(analysis, &self.tenure);
 
+    /* Try each later winner as its successor: a leader that acts alone can outlast several. */
     const struct claim *end = claims->list.at + claims->list.count;
-    for (self.next = first ? claims->list.at : claim + 1; self.next < end; self.next++) {
-        const struct tenure *next = &self.next->tenure;
-        const bool older = tenure->term != FACT_NO_TERM && next->term < tenure->term;
-        if (self.next == claim || !self.next->elected || older || next->began < self.at)
+    for (const struct claim *other = from_the_start ? claims->list.at : claim + 1; other < end;
+         other++) {
+        /* A winner of a lower term only seems later, by a wrong clock. */
+        const bool lower_term = tenure->term != FACT_NO_TERM && other->tenure.term < tenure->term;
+        if (other == claim || !other->elected || lower_term || other->tenure.began < self.unread)
             continue;
+
+        self.successor = other;
         if (track_to_successor(&self))
             return;
     }
 
-    self.next = NULL;
+    self.successor = NULL;
     (void)track_to_successor(&self);
+}
+
+static void track_claims(struct analyzer *analyzer, const struct claims *claims) {
+    for (size_t i = 0; i < claims->list.count; i++)
+        track_claim(analyzer, claims, &claims->list.at[i]);
 }
 
 static int by_beginning(const void *left, const void *right) {
@@ -483,21 +628,20 @@ static int by_beginning(const void *left, const void *right) {
 
 void tenures_find(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
-    struct claims claims = { analyzer, analysis, .term = FACT_NO_TERM };
-    claims_find(&claims);
-    analyzer->measured = analysis->timeout;
-    for (size_t i = 0; i < claims.list.count; i++)
-        track_claim(&claims, &claims.list.at[i]);
+    const struct claims claims = claims_find(analyzer);
+    analyzer->measured_timeout = analysis->timeout;
+    track_claims(analyzer, &claims);
 
-    /* Failures whose time is known have narrowed the timeout, which now dates the others better. */
-    const struct span measured = analyzer->measured;
+    /* Failures whose time is known may have narrowed an assumed election timeout.  Then start over,
+     * for it dates the other failures better. */
+    const struct span measured = analyzer->measured_timeout;
     if (analysis->timeout_from == TIMEOUT_ASSUMED && measured.from_us <= measured.to_us &&
         memcmp(&measured, &analysis->timeout, sizeof measured) != 0) {
         analysis->timeout = measured;
         analysis->timeout_from = TIMEOUT_MEASURED;
-        analysis->tenures.count = analysis->absences.count = 0;
-        for (size_t i = 0; i < claims.list.count; i++)
-            track_claim(&claims, &claims.list.at[i]);
+        analysis->tenures.count = 0;
+        analysis->absences.count = 0;
+        track_claims(analyzer, &claims);
     }
 
     qsort(analysis->tenures.at, analysis->tenures.count, sizeof(struct tenure), by_beginning);

@@ -1,4 +1,4 @@
-/* What the rules of a system say about its timing and its quorum. */
+/* What the rules of a system say about its timing and its quorum.  T is its election timeout. */
 #pragma once
 
 #include <stdint.h>
@@ -7,19 +7,20 @@
 #include "logs/read/fact.h"
 #include "logs/read/rules.h"
 
-enum { EXPIRES_US = 30000000 }; /* a suspicion lasts at least this long */
+/* What a member had sent may still be read this long after its connection has closed. */
+enum { READ_AFTER_CLOSE_US = 500000 };
 
-/* The range of a delay, given what is known of T. */
+/* The shortest and the longest that a delay such as "0.9T..2T" can be, given what is known of T. */
 struct span timing_delay(const struct analysis *analysis, const struct delay *delay);
 
-/* The interval between a leader's `leads` lines. */
+/* The interval at which a leader logs "I lead"; `beat` is such a line, with its repetitions. */
 int64_t timing_beat_interval_us(const struct analysis *analysis, const struct entry *beat);
 
-/* After this time a suspicion that was not repeated may be out of date. */
+/* How long a line that misses the leader stays valid if it is not repeated. */
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis);
 
 /* A leader that is cut off logs something within this time; TIME_NEVER: it need not. */
 int64_t timing_notices_within_us(const struct analysis *analysis);
 
-/* How many members a leader must lose to lose its majority. */
+/* How many members a leader must lose to lose its majority; at least 2. */
 int timing_quorum_loss(const struct analysis *analysis);

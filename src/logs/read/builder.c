@@ -47,11 +47,28 @@ struct segment {
     int fold_count;
 };
 
-#define PAUSE_US (US_PER_S / 2)
-#define NEAR_US (30 * US_PER_S) /* pauses this close to a fact are always kept */
-#define PACE_MAX_US (60 * US_PER_S)
-#define JITTER_US (US_PER_S / 4)
-enum { FAR_PAUSES_MAX = 2048 };
+enum {
+    /* A log that has no line for this long has a pause, which separates two spans. */
+    PAUSE_US = 500000,
+    /* Pauses this close to a fact are kept however long the log is. */
+    NEAR_US = 30000000,
+    /* Equal lines that are further apart than this are never folded into one fact. */
+    PACE_MAX_US = 60000000,
+    /* Lines at a steady pace may be this much early or late. */
+    JITTER_US = 250000,
+    /* The last lines of a log, within this time of its end, may be incomplete where another
+     * overlaps it. */
+    OVERLAP_EDGE_US = 1000000,
+    /* Stamps that go back by more than this may be a jump of the clock; otherwise they are late
+     * lines. */
+    JUMP_US = 2000000,
+    /* No line is written later than this after its stamp. */
+    LATE_MAX_US = 60000000,
+    /* A stamp whose precision is no better than this is narrowed by the lines around it. */
+    COARSE_US = 100000,
+};
+
+enum { FAR_PAUSES_MAX = 2048 }; /* how many other pauses are kept */
 
 /* ---- spans ----------------------------------------------------------------------------------- */
 
@@ -68,6 +85,7 @@ static bool thin_out(struct segment *self) {
         return false;
 
     struct span *spans = self->spans.at;
+
     for (size_t i = 0; i < self->facts.count; i++) {
         times[2 * i] = self->facts.at[i].at.from_us;
         times[2 * i + 1] = self->facts.at[i].last_us;
@@ -77,6 +95,8 @@ static bool thin_out(struct segment *self) {
     qsort(times, count + 1, sizeof *times, by_value);
 
     size_t far = SIZE_MAX;
+
+    /* Close ever longer pauses until few enough are left. */
     for (int64_t shorter_us = 2 * PAUSE_US; far > FAR_PAUSES_MAX; shorter_us *= 2) {
         const int64_t *next = times;
         size_t kept = 0;
@@ -105,6 +125,8 @@ static bool thin_out(struct segment *self) {
     return true;
 }
 
+/* Notes that a line was written at this time: adds it to the spans, joining those that no pause
+ * separates.  False: no memory. */
 static bool add_span(struct segment *self, struct span at) {
     if (!list_grow(&self->spans))
         return false;
@@ -141,6 +163,8 @@ static bool add_span(struct segment *self, struct span at) {
 
 /* ---- which facts can be folded --------------------------------------------------------------- */
 
+/* May repetitions of this rule's lines be folded into one fact?  They may if they state a
+ * condition, not an event. */
 static bool folds(const struct log_rule *rule) {
     const uint32_t folding = 0
 #define X(symbol, word, folds, says) | ((folds) ? MEANS(symbol) : 0)
@@ -150,12 +174,14 @@ static bool folds(const struct log_rule *rule) {
     return (rule->means & ~folding) == 0 && rule->sends[0] == '\0' && rule->receives[0] == '\0';
 }
 
+/* Do they say the same, at whatever time?  Names are interned, so pointers are compared. */
 static bool same_content(const struct fact *a, const struct fact *b) {
     return a->rule == b->rule && a->me == b->me && a->who == b->who && a->as == b->as &&
            a->group == b->group && a->key == b->key && a->term == b->term && a->count == b->count &&
            a->long_us == b->long_us;
 }
 
+/* Are both interned names given, and different? */
 static bool differ(const char *a, const char *b) {
     return a != b && *a != '\0' && *b != '\0';
 }
@@ -163,6 +189,7 @@ static bool differ(const char *a, const char *b) {
 /* Who the process thinks is the leader. */
 enum belief { BELIEVES_NOTHING, BELIEVES_ITSELF, BELIEVES_ANOTHER, BELIEVES_NOBODY };
 
+/* Who leads, according to this fact. */
 static enum belief belief_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
     if ((means & MEANS(LEADS)) != 0)
@@ -175,6 +202,8 @@ static enum belief belief_of(const struct fact *fact) {
     return *fact->who != '\0' && fact->who == fact->me ? BELIEVES_ITSELF : BELIEVES_ANOTHER;
 }
 
+/* What the fact says about contact with a member: MEANS(HEARS), MEANS(MISSED), MEANS(GONE), or 0
+ * for nothing. */
 static uint32_t contact_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
     if ((means & (MEANS(HEARS) | MEANS(RIVAL) | MEANS(FOLLOWS))) != 0)
@@ -208,8 +237,9 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
 
 /* ---- facts ----------------------------------------------------------------------------------- */
 
-/* It takes two similar gaps to establish a pace.  So the first line of a series stays a separate
- * fact, and no pause can hide between the first two. */
+/* Does `newer` continue the steady repetitions of `older`?  gap_before_us is the time from the
+ * previous equal fact to `older`, or -1.  It takes two similar gaps to establish a pace.  So the
+ * first line of a series stays a separate fact, and no pause can hide between the first two. */
 static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const struct fact *newer) {
     const int64_t gap_us = newer->at.from_us - older->last_us;
     if (older->times == UINT32_MAX || newer->at.to_us < older->last_us)
@@ -222,9 +252,10 @@ static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const st
                                 : gap_before_us;
     const int64_t width_us = newer->at.to_us - newer->at.from_us;
     int64_t slack_us = pace_us / 4 > JITTER_US ? pace_us / 4 : JITTER_US;
+
+    /* Stamps of whole seconds make a steady pace look uneven. */
     if (width_us > slack_us && width_us < US_PER_S)
         slack_us = US_PER_S;
-
     return pace_us >= 0 && gap_us <= PACE_MAX_US && gap_us <= pace_us + slack_us &&
            (older->times > 1 || gap_us >= pace_us - slack_us);
 }
@@ -235,6 +266,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     bool folded = false;
     int open = 0;
 
+    /* Of the facts that are open to repetitions, close those that this one contradicts. */
     for (int i = 0; i < self->fold_count; i++) {
         struct fact *older = &self->facts.at[self->folds[i].fact];
         if (!same_content(older, fact)) {
@@ -272,7 +304,8 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
 
 /* ---- logs that overlap ----------------------------------------------------------------------- */
 
-/* A folded fact only has the text of its first line. */
+/* Is `line` the line that `known` stands for, or one of its repetitions?  A folded fact only has
+ * the text of its first line. */
 static bool is_same_line(const struct fact *known, const struct fact *line) {
     const int64_t to_us = known->at.to_us + (known->last_us - known->at.from_us);
     return known->at.from_us <= line->at.to_us && line->at.from_us <= to_us &&
@@ -311,13 +344,14 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
             continue;
         if (has_line(earlier, fact, &from))
             repeats = true;
-        else if (fact->at.to_us < end_us - US_PER_S)
+        else if (fact->at.to_us < end_us - OVERLAP_EDGE_US)
             return;
     }
 
     if (!repeats)
         return;
 
+    /* Drop the facts that the earlier log has, too. */
     size_t kept = 0;
     for (size_t i = 0, from = 0; i < later->fact_count; i++) {
         struct fact fact = later->facts[i];
@@ -332,7 +366,7 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
             fact.at = (struct span){ first_us, first_us + fact.at.to_us - fact.at.from_us };
             fact.times = (uint32_t)left + 1;
         } else if (fact.at.from_us <= end_us &&
-                   (fact.at.to_us < end_us - US_PER_S || has_line(earlier, &fact, &from))) {
+                   (fact.at.to_us < end_us - OVERLAP_EDGE_US || has_line(earlier, &fact, &from))) {
             continue;
         }
 
@@ -340,6 +374,8 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
     }
 
     later->fact_count = kept;
+
+    /* Drop the spans before what is left. */
     const int64_t from_us =
         kept > 0 && later->facts[0].at.from_us < end_us ? later->facts[0].at.from_us : end_us + 1;
     size_t gone = 0;
@@ -354,21 +390,20 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
 }
 
 enum {
-    QUEUE_MAX = 1024,
+    QUEUE_MAX = 1024,   /* lines */
     AHEAD = 64,         /* look-ahead: lines that stay in the queue */
     SEGMENTS_MAX = 100, /* after that, clock jumps count as late lines */
-    LATE_LINES_MAX = 2,
-    RECENT_FACTS = 64,
+    LATE_LINES_MAX = 2, /* more in a row may be a jump of the clock */
+    RECENT_FACTS = 64,  /* among which a late line is looked for */
 };
-#define JUMP_US (2 * US_PER_S)
-#define LATE_MAX_US (60 * US_PER_S)
 
+/* A log with the newest line first is built with negated times, so that they ascend. */
 static struct span negated(struct span span) {
     return (struct span){ -span.to_us, -span.from_us };
 }
 
 static bool is_coarse(struct span span) {
-    return span.to_us - span.from_us >= US_PER_S / 10;
+    return span.to_us - span.from_us >= COARSE_US;
 }
 
 /* ---- where a clock went back ----------------------------------------------------------------- */
@@ -387,8 +422,12 @@ static bool jumps(const struct builder *self, size_t index) {
         const struct queued_line *line = &self->lines.at[i];
         if (!line->stamped)
             continue;
+
+        /* If the stamps soon go back again, the lines are merely shuffled. */
         if (line->at.to_us < reached.from_us - JUMP_US)
             return following > AHEAD / 4;
+
+        /* They are back at the latest time so far: after a jump, they get there step by step. */
         if (line->at.to_us >= self->high_us)
             return following > LATE_LINES_MAX &&
                    reached.to_us - first.from_us > (self->high_us - first.from_us) / 2;
@@ -428,6 +467,7 @@ static struct span narrowed(const struct queued_line *line, const struct span *b
     return at.from_us <= at.to_us ? at : line->at;
 }
 
+/* Is its time missing or coarse, so that the lines around it can narrow it? */
 static bool needs_neighbours(const struct queued_line *line) {
     return !line->stamped || is_coarse(line->at);
 }
@@ -459,9 +499,14 @@ static bool narrow(struct builder *self, size_t from, size_t to, size_t end,
 
         if (line->stamped)
             before = &line->at;
+
+        /* A line whose time is vague stays behind its predecessor if its span allows that. */
         const bool stays = vague && line->at.from_us < order_us && line->at.to_us >= order_us;
         sorted &= stays || line->at.from_us >= order_us;
-        line->order_us = order_us = stays ? order_us : line->at.from_us;
+        if (!stays)
+            order_us = line->at.from_us;
+
+        line->order_us = order_us;
         line->number = (uint32_t)i;
     }
 
@@ -476,6 +521,8 @@ static int by_order(const void *left, const void *right) {
                                       : compare(a->number, b->number);
 }
 
+/* Adds the facts and the time of a line that leaves the queue to the current segment.  False: no
+ * memory. */
 static bool add_line(struct builder *self, const struct queued_line *line, struct pool *texts) {
     struct segment *segment = &self->segments.at[self->segments.count - 1];
     for (uint32_t i = 0; i < line->facts; i++) {
@@ -502,7 +549,8 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
     return !line->stamped || add_span(segment, line->at);
 }
 
-/* Moves the first `count` lines from the queue into segments. */
+/* Moves the first `count` lines from the queue into segments, in order of time.  False: no
+ * memory. */
 static bool release(struct builder *self, size_t count, struct direction *direction,
                     struct pool *texts) {
     struct queued_line *lines = self->lines.at;
@@ -510,6 +558,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
     if (has_time) {
+        /* Some tools export the newest line first. */
         if (!direction->decided)
             direction->newest_first = direction->back > 1 && direction->back > direction->forward;
         direction->decided = true;
@@ -549,6 +598,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
             self->settled = false;
     }
 
+    /* Move the rest to the front of the queue. */
     const size_t facts = count < self->lines.count ? lines[count].first : self->queued.count;
     self->lines.count -= count;
     self->queued.count -= facts;
@@ -576,8 +626,10 @@ bool builder_add(struct builder *self, struct slice text, const struct span *at,
     if (at != NULL) {
         direction->forward += self->stamped && at->from_us > self->newest.to_us;
         direction->back += self->stamped && at->to_us < self->newest.from_us;
-        line.at = self->newest = *at;
-        line.stamped = self->stamped = true;
+        line.at = *at;
+        line.stamped = true;
+        self->newest = *at;
+        self->stamped = true;
         if (!is_coarse(*at))
             line.hash = XXH3_64bits_withSeed(text.data, text.length, (uint64_t)at->from_us);
     }

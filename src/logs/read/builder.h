@@ -54,6 +54,7 @@ bool builder_copy(struct builder *out, const struct builder *self);
 void builder_take(struct builder *self, size_t index, const struct direction *direction,
                   struct log *out);
 
+/* Frees what it owns, and leaves it empty. */
 void builder_free(struct builder *self);
 
 /* If `later` starts within `earlier` and repeats its lines, removes those.  It may end up empty. */

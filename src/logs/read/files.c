@@ -27,6 +27,7 @@
 
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
+/* A descriptor that is being read, and perhaps decompressed. */
 struct source {
     struct log_input *input;
     int fd;
@@ -55,15 +56,19 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
 
     while (self->unused.length < least && !self->ended) {
         char *to = self->in + self->unused.length;
-        const size_t room = sizeof self->in - self->unused.length;
-        ssize_t got = (ssize_t)(head->length < room ? head->length : room);
+        const size_t space = sizeof self->in - self->unused.length;
+        ssize_t got = (ssize_t)(head->length < space ? head->length : space);
+
         if (got > 0) {
             memcpy(to, head->data, (size_t)got);
             *head = (struct slice){ head->data + got, head->length - (size_t)got };
-        } else if ((got = read_some(self->fd, to, room)) < 0) {
+        } else {
+            got = read_some(self->fd, to, space);
+        }
+
+        if (got < 0)
             return err_describe(info, ERR_READ, "cannot read %s: %s", self->input->path,
                                 strerror(errno));
-        }
 
         self->unused.length += (size_t)got;
         self->ended = got == 0;
@@ -72,6 +77,7 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Marks so many of the bytes that were read as consumed. */
 static void use(struct source *self, size_t bytes) {
     self->unused = (struct slice){ self->unused.data + bytes, self->unused.length - bytes };
 }
@@ -109,6 +115,7 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
     return log_input_feed(input, bytes.data, bytes.length, info);
 }
 
+/* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
 static enum err unpack_zstd(struct source *self, struct err_info *info) {
     ZSTD_DCtx *context = ZSTD_createDCtx();
     enum err err = context != NULL ? ERR_NONE : ERR_NO_MEMORY;
@@ -205,9 +212,9 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     if (error != 0)
         return err_describe(info, err, "cannot start %s for %s: %s", program, path,
                             strerror(error));
+
     while (waitpid(child, &status, 0) < 0 && errno == EINTR)
         continue;
-
     self->broken = status != 0;
     return err;
 }
@@ -264,9 +271,9 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (source == NULL)
         return logs_no_memory(info);
     if (is_file) {
-        /* Some archives date their files to 1970. */
+        /* Some archives date their files to 1970: believe only the years 2001 to 2191. */
         const bool is_believable =
-            file.st_mtime > 1000000000 && file.st_mtime < INT64_C(7000000000);
+            file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
         input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;
         input->device = file.st_dev;
         input->inode = file.st_ino;
@@ -288,13 +295,14 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (broken && !begun)
         input->refusal = "is a damaged archive";
     if (broken && input->partial.count > 0)
-        input->overlong = true;
+        input->partial_is_cut = true;
     else if (broken)
         input->damaged++;
 
     return log_input_end(input, info);
 }
 
+/* The error for the current errno. */
 static enum err cannot_open(const char *path, struct err_info *info) {
     if (errno == ENOMEM)
         return logs_no_memory(info);
@@ -312,6 +320,7 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 
 /* ---- folders --------------------------------------------------------------------------------- */
 
+/* Records a path that is no log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
     struct log_input *input = log_input_open(self, path, NULL);
@@ -330,6 +339,7 @@ static int by_name(const struct dirent **a, const struct dirent **b) {
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
+/* Reads all logs in and below a folder, in order of their names.  What is no log is skipped. */
 static enum err read_folder(struct log_reader *self, const char *path, int depth,
                             struct err_info *info) {
     struct dirent **entries;
@@ -338,6 +348,7 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         return cannot_open(path, info);
 
     enum err err = ERR_NONE;
+
     for (int i = 0; i < count; i++) {
         struct text inner = text_local(PATH_MAX);
         text_add(&inner, path);

@@ -25,10 +25,14 @@ enum { FIRST_SAMPLES = 16 };    /* later, only lines whose number is a power of 
 enum { ORIGINS_MAX = 256 };     /* per input; any more share one unnamed origin */
 enum { LINES_IN_ONE_MAX = 64 }; /* run together without line breaks */
 
+/* A stream that seems to be older than this has been dated to an earlier year on purpose. */
+#define STREAM_AGE_MAX_US (300 * US_PER_DAY)
+
 static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
 }
 
+/* Allocates what parsing needs, the first time.  False: no memory. */
 static bool prepare(struct log_reader *self) {
     if (self->buffers == NULL)
         self->buffers = malloc(sizeof *self->buffers);
@@ -42,7 +46,8 @@ static bool is_origin(const struct origin *origin, struct slice part, struct sli
            slice_equal(part, (struct slice){ origin->part, origin->part_length });
 }
 
-/* Finds or adds the line's origin.  A line without stamp and host continues the previous one. */
+/* Finds or adds the line's origin: which of the processes in this input wrote it.  A line without
+ * stamp and host continues the previous one.  NULL: no memory. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
     struct slice part = line->part.length > 0 ? line->part : slice_of(self->tail_file);
     struct slice source = line->source;
@@ -59,6 +64,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
             return last;
     }
 
+    /* Look for it; if there is no space for another, then for the unnamed one. */
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last = 0; self->last < count; self->last++) {
             struct origin *origin = &self->origins.at[self->last];
@@ -83,6 +89,8 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     return &self->origins.at[count];
 }
 
+/* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
+ * line->rest.  False: no memory. */
 static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     if (line->kind == LINE_TAIL_HEADER)
@@ -106,8 +114,9 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     self->unstamped += !stamped;
     if (stamped && self->samples.count == 0)
         self->first_us = at.from_us;
-    const uint64_t number = self->lines - self->unstamped;
 
+    /* Keep a few lines, by which a copy of this input is recognised. */
+    const uint64_t number = self->lines - self->unstamped;
     if (stamped && !line->damaged && (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
         const struct stamp *stamp = line->stamps;
         const struct sample sample = { pool_name(&reader->pool, line->text),
@@ -119,8 +128,10 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 
     matcher_begin(reader->matcher, line->text);
     const struct slice *match = matcher_next(reader->matcher);
+
+    /* Another line may begin in the middle of this one, and the match may belong to that. */
     const char *splice = match != NULL ? line_splice(line) : NULL;
-    if (splice != NULL) { /* the match may belong to the other line */
+    if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
         line->damaged = true;
     }
@@ -145,7 +156,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
                        &reader->pool);
 }
 
-/* Parses one row.  After a power cut, NULs stand for lost data and separate lines. */
+/* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
+ * missing.  After a power cut, NULs stand for lost data and separate lines.  False: no memory. */
 static bool parse_row(struct log_input *self, struct slice row, bool cut) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
@@ -184,7 +196,8 @@ struct fragment {
     bool of_stderr, is_last;
 };
 
-/* `STAMP stderr P text`; the last one has F. */
+/* Is the row in the kubelet's format, `STAMP stderr P text`?  The last fragment of a line has F for
+ * P. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
     if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
@@ -226,6 +239,8 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
     return true;
 }
 
+/* Parses the fragments collected so far as one row, under the line number of the first.  False: no
+ * memory. */
 static bool take_joined(struct log_input *self, struct split_line *line, bool cut) {
     if (line->bytes.count == 0)
         return true;
@@ -267,12 +282,12 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
 
 /* Buffers an unfinished line.  Runs of NULs are collapsed. */
 static bool keep_partial(struct log_input *self, const char *at, const char *end) {
-    for (; at < end && !self->overlong; at++) {
+    for (; at < end && !self->partial_is_cut; at++) {
         const size_t count = self->partial.count;
         if (*at == '\0' && (count == 0 || self->partial.at[count - 1] == '\0'))
             continue;
         if (count == LOG_LINE_BYTES)
-            self->overlong = true;
+            self->partial_is_cut = true;
         else if (!list_add(&self->partial, *at))
             return false;
     }
@@ -280,12 +295,13 @@ static bool keep_partial(struct log_input *self, const char *at, const char *end
     return true;
 }
 
+/* Takes the buffered bytes as a row.  False: no memory. */
 static bool take_partial(struct log_input *self) {
     const struct slice row = { self->partial.count > 0 ? self->partial.at : "",
                                self->partial.count };
-    const bool cut = self->overlong;
+    const bool cut = self->partial_is_cut;
     self->partial.count = 0;
-    self->overlong = false;
+    self->partial_is_cut = false;
     return take_row(self, row, cut);
 }
 
@@ -299,7 +315,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     /* A stream is current, unless a 29 February has shown that it is from an earlier year. */
     for (size_t i = 0; self->written_us == 0 && i < self->origins.count; i++) {
         struct date_state *dates = &self->origins.at[i].dates;
-        if (now_us() - dates->written_us < 300 * US_PER_DAY)
+        if (now_us() - dates->written_us < STREAM_AGE_MAX_US)
             dates->written_us = now_us();
     }
 

@@ -53,6 +53,7 @@ static inline size_t copy_plain(const char *at, char *to) {
     }
 }
 
+/* Does an escape of the form \uXXXX begin here? */
 static bool is_code(const char *at) {
     return at[0] == '\\' && at[1] == 'u' && strspn(at + 2, "0123456789abcdefABCDEF") >= 4;
 }
@@ -98,6 +99,7 @@ static inline char *copy_string(struct json_parser *self, char *to) {
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
+/* Consumes this character, and any blanks before it, if it is next. */
 static bool take(struct json_parser *self, char c) {
     if (*self->at != c)
         self->at = skip_blanks(self->at);
@@ -107,10 +109,14 @@ static bool take(struct json_parser *self, char c) {
     return true;
 }
 
+/* Reads a JSON object, after its `{`.  False: it is truncated or malformed. */
 static bool read_members(struct json_parser *self, int depth);
+/* Reads a JSON value into the pairs, as " key=value".  The key is already there, one byte past
+ * their end.  False: it is truncated, and dropped. */
 static bool read_value(struct json_parser *self, struct slice key, int depth);
 
-/* Repeats the key for each item, as long as that leaves room for a whole line. */
+/* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
+ * that leaves space for a whole line.  False: it is truncated or malformed. */
 static bool read_list(struct json_parser *self, struct slice key, int depth) {
     char name[64];
     if (key.length > sizeof name)
@@ -160,7 +166,8 @@ static bool read_value(struct json_parser *self, struct slice key, int depth) {
 
 /* ---- the message and the time ---------------------------------------------------------------- */
 
-/* A truncated message keeps its whole words.  journald writes coloured ones as lists of bytes. */
+/* Reads the value that is the record's message.  False: it is truncated, and keeps only its whole
+ * words.  journald writes coloured messages as lists of bytes. */
 static bool read_message(struct json_parser *self) {
     char *message = self->buffers->message, *end = message;
     bool whole;
@@ -188,6 +195,8 @@ static bool read_message(struct json_parser *self) {
 #define IS(key, word)                                                                              \
     ((key).length == sizeof(word) - 1 && memcmp((key).data, word, (key).length) == 0)
 
+/* Reads a value of the outermost object, where the message, the time and journald's fields are.
+ * False: it is truncated or malformed. */
 static bool read_top_value(struct json_parser *self, struct slice key) {
     struct record *out = self->out;
     const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
@@ -245,10 +254,11 @@ static bool read_members(struct json_parser *self, int depth) {
         if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth)))
             return false;
     } while (take(self, ','));
+
     return take(self, '}');
 }
 
-/* `at` is a `{` in a loaded line. */
+/* Parses the JSON record at `at`, a `{` in a loaded line. */
 static void record_read(const char *at, struct record_buffers *buffers, struct record *out) {
     struct json_parser json_parser = { at + 1, buffers->pairs, buffers, out };
     *out = (struct record){ 0 };
@@ -261,6 +271,8 @@ enum { NAME_BYTES_MAX = 253, LABEL_BYTES_MAX = 100, OUTER_LABELS = 3, INNER_LABE
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
+/* Removes colours, a byte order mark and trailing blanks in place, and zeroes the slack after the
+ * text. */
 static struct slice clean(char *at, char *end) {
     char *to = memchr(at, '\x1b', (size_t)(end - at));
     if (to != NULL) {
@@ -314,6 +326,7 @@ static bool has_digit(struct slice word) {
     return false;
 }
 
+/* Is it a level of severity, such as "WARN" or "E"? */
 static bool is_level(struct slice word) {
     char lower[8];
     if (word.length == 1)
@@ -330,6 +343,7 @@ static bool is_level(struct slice word) {
 
 /* ---- prefixes added by tools ----------------------------------------------------------------- */
 
+/* Does the text before a colon look like the path of a log, as grep puts it before a line? */
 static bool is_file(struct slice path) {
     const char *slash = memrchr(path.data, '/', path.length), *end = path.data + path.length;
     const char *at = slash != NULL ? slash + 1 : path.data;
@@ -447,6 +461,8 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
     return false;
 }
 
+/* Looks for a stamp at `at` or after a few labels.  Before the `outermost` stamp of a line, the
+ * first word may be a host name. */
 static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
                        struct found_stamp *out) {
     out->name = (struct slice){ 0 };
@@ -496,12 +512,14 @@ struct parser {
     bool unwrapped; /* the text is now in the `wrapped` buffer */
 };
 
+/* Notes who wrote the line, unless an outer wrapper has said so. */
 static void name_source(struct log_line *out, struct slice name) {
     if (out->source.length == 0)
         out->source = name;
 }
 
-/* ` HOST TAG[PID]: `, perhaps with `daemon.info` before the tag. */
+/* Passes what syslog puts after its stamp, if that follows: ` HOST TAG[PID]: `, perhaps with
+ * `daemon.info` before the tag. */
 static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     const char *host = self->at + 1, *host_end = skip_name(host);
     if (*self->at != ' ' || host_end == host || *host_end != ' ')
@@ -525,6 +543,7 @@ static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     self->at = end + 1;
 }
 
+/* Copies at most `most` bytes, and returns the end of the copy. */
 static char *put(char *to, struct slice text, size_t most) {
     const size_t length = text.length < most ? text.length : most;
     if (length > 0)
@@ -559,13 +578,15 @@ static void unwrap(struct parser *self, const struct record *record) {
     self->unwrapped = true;
 }
 
+/* The next field of an RFC 5424 header; empty if that is "-". */
 static struct slice take_word(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
     return slice_is(slice_between(word, *at), "-") ? (struct slice){ 0 } : slice_between(word, *at);
 }
 
-/* RFC 5424: `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` */
+/* If the stamp just read is that of `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` (RFC 5424),
+ * continues in the message. */
 static bool pass_rfc5424(struct parser *self) {
     const struct slice before = self->before;
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
@@ -589,6 +610,8 @@ static bool pass_rfc5424(struct parser *self) {
     return true;
 }
 
+/* Reads the next stamp, and passes the header of the wrapper that it belongs to.  False: there is
+ * none. */
 static bool pass_stamp(struct parser *self) {
     struct log_line *out = self->out;
     struct stamp *stamp = &out->stamps[out->stamp_count];
@@ -633,7 +656,8 @@ static const char *record_at(const char *at) {
     return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
 }
 
-/* False: the record wraps another line, which is parsed next. */
+/* Makes the line's text from the JSON record at `start`: its message, then its other fields as
+ * key=value.  False: the record wraps another line, which is parsed next. */
 static bool read_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
@@ -760,7 +784,7 @@ const char *line_splice(const struct log_line *self) {
 
 void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
-    enum { ROOM = FACT_TEXT_BYTES - 2 * sizeof dots };
+    enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots };
     if (self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES) {
         *put(out,
              slice_between(skip_blanks(self->plain.data), self->plain.data + self->plain.length),
@@ -770,12 +794,12 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
 
     const char *text = self->text.data, *end = text + self->text.length;
     const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
-    if (match.data + match.length - from > ROOM && match.data > from) {
+    if (match.data + match.length - from > TEXT_BYTES && match.data > from) {
         from = match.data;
         out = put(out, slice_of(dots), SIZE_MAX);
     }
 
-    const char *to = end - from > ROOM ? from + ROOM : end;
+    const char *to = end - from > TEXT_BYTES ? from + TEXT_BYTES : end;
     while (to > from && (*to & 0xC0) == 0x80)
         to--;
     out = put(out, slice_between(from, to), SIZE_MAX);

@@ -15,6 +15,7 @@
 
 enum { RULES_BYTES_MAX = 1 << 18 };
 
+/* Adds the rules in a file of the user's.  ERR_USAGE: it cannot be read, or has a mistake. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
     struct lines lines;
     char *text = malloc(RULES_BYTES_MAX);

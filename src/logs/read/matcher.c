@@ -84,6 +84,7 @@ bool matcher_compile(struct matcher *self) {
 
     for (size_t f = 0; f < self->files.count; f++) {
         const struct rule_file *file = self->files.at[f];
+
         for (size_t i = 0; i < file->rules.count; i++) {
             const struct compiled_rule rule = { &file->rules.at[i], &file->patterns.at[i] };
             struct slice literals[CHOICES_MAX];

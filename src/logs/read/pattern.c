@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "logs/read/slice.h"
 
+/* What a token of a pattern matches. */
 enum shape {
     CAPTURE_TEXT,
     CAPTURE_CHOICE,
@@ -21,9 +22,10 @@ enum shape {
     CAPTURE_PHRASE
 };
 
+/* The budget for backtracking in one line. */
 enum { STEPS_AT_LEAST = 4000, STEPS_PER_BYTE = 16 };
 
-#define LONG_MAX_US 1e15 /* thirty years */
+#define DURATION_MAX_US 1e15 /* thirty years: a bound against overflow */
 
 static const char *const field_names[] = {
 #define X(symbol, name, shape) name,
@@ -50,6 +52,7 @@ static struct slice next_choice(const struct pattern_token *token, struct slice 
     return bar != NULL ? slice_between(all.data, bar) : all;
 }
 
+/* {w} and {n} match a word or a number that nobody needs. */
 static bool is_captured(unsigned field) {
     return field != PATTERN_W && field != PATTERN_N;
 }
@@ -99,6 +102,7 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
     return 0;
 }
 
+/* Appends a token, merging adjacent text and adjacent gaps.  False: there are too many. */
 static bool add_token(struct pattern *self, struct pattern_token token) {
     struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
     if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP))
@@ -119,9 +123,8 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
     return true;
 }
 
-/* Finds the token whose shortest alternative is longest: a matching line must contain one of its
- * literals.  Returns how many those are; 0 if the pattern has no plain text. */
 int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
+    /* Take the token whose shortest alternative is longest. */
     size_t longest = 0;
     int best_count = 0;
     for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
@@ -146,7 +149,6 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
     return best_count;
 }
 
-/* On failure, *wrong is the offset in `text` that `message` refers to. */
 bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
     *self = (struct pattern){ .text = text.data };
     *wrong = 0;
@@ -202,6 +204,7 @@ static bool is_hex(char c) {
     return is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'f');
 }
 
+/* Can this character be part of a field of this shape? */
 static bool in_shape(unsigned shape, char c) {
     switch (shape) {
     case CAPTURE_WORD:
@@ -295,7 +298,8 @@ static size_t field_length(unsigned shape, const char *at) {
 
 struct backtracker {
     const struct pattern *pattern;
-    const char *end;
+    const char *end;       /* of the line */
+    const char *match_end; /* set when the last token has matched */
     struct match *match;
     long steps; /* remaining */
     /* For each `...`: the rest is known not to match from here on; or NULL. */
@@ -304,6 +308,7 @@ struct backtracker {
 
 static bool matches(struct backtracker *self, int index, const char *at);
 
+/* Is `text` here, and do the tokens after `index` match behind it? */
 static bool matches_text(struct backtracker *self, int index, const char *at, struct slice text) {
     return (size_t)(self->end - at) >= text.length && memcmp(at, text.data, text.length) == 0 &&
            matches(self, index + 1, at + text.length);
@@ -354,6 +359,8 @@ static const char *find_match(struct backtracker *self, int index, const char *f
     return NULL;
 }
 
+/* Does the field at `index` match here, and the rest of the pattern behind it?  Tries the longest
+ * text first, but for a phrase the shortest. */
 static bool matches_field(struct backtracker *self, int index, const char *at) {
     const struct pattern_token *token = &self->pattern->tokens[index];
     struct slice *field = &self->match->field[token->field];
@@ -384,9 +391,10 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
     return false;
 }
 
+/* Do the tokens from `index` on match exactly here? */
 static bool matches(struct backtracker *self, int index, const char *at) {
     if (index == self->pattern->count) {
-        self->match->whole.data = at;
+        self->match_end = at;
         return true;
     }
 
@@ -395,6 +403,7 @@ static bool matches(struct backtracker *self, int index, const char *at) {
 
     const struct pattern_token *token = &self->pattern->tokens[index];
     struct slice text = text_of(self->pattern, token);
+
     switch (token->shape) {
     case CAPTURE_TEXT:
         return *at == *text.data && matches_text(self, index, at, text);
@@ -421,8 +430,6 @@ static bool matches(struct backtracker *self, int index, const char *at) {
     }
 }
 
-/* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
- * line's length; beyond that, the line does not match. */
 bool pattern_find(const struct pattern *self, struct slice line, struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
     const char *from = line.data, *end = line.data + line.length;
@@ -442,11 +449,10 @@ bool pattern_find(const struct pattern *self, struct slice line, struct match *o
 
     const char *start = find_match(&backtracker, 0, line.data);
     if (start != NULL)
-        out->whole = slice_between(start, out->whole.data);
+        out->whole = slice_between(start, backtracker.match_end);
     return start != NULL;
 }
 
-/* `none` if the field is absent or too large. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
@@ -480,5 +486,5 @@ int64_t pattern_duration_us(const struct match *match) {
         us *= units[i].us;
     }
 
-    return us >= 0 && us <= LONG_MAX_US ? (int64_t)(us + 0.5) : -1;
+    return us >= 0 && us <= DURATION_MAX_US ? (int64_t)(us + 0.5) : -1;
 }

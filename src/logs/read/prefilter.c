@@ -21,6 +21,7 @@ struct literal {
     uint16_t next;   /* with the same hash, counted from 1; 0: none */
 };
 
+/* The hash of the GRAM bytes here; reads eight. */
 static uint32_t hash_at(const char *at) {
     static const unsigned char ones[8] = { 0xFF, 0xFF, 0xFF, 0xFF, 0xFF };
     _Static_assert(GRAM == 5 && sizeof ones <= LOG_SLACK_BYTES, "the mask covers one gram");
@@ -30,7 +31,7 @@ static uint32_t hash_at(const char *at) {
     return (uint32_t)((bytes & mask) * UINT64_C(0x9E3779B97F4A7C15) >> (64 - HASH_BITS));
 }
 
-/* The same for a text without slack after it. */
+/* The hash of a gram in a text that has no slack after it. */
 static uint32_t hash_in(struct slice text, size_t offset) {
     char gram[sizeof(uint64_t)] = { 0 };
     memcpy(gram, text.data + offset, GRAM);

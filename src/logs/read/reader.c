@@ -18,6 +18,9 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
+/* Two logs cover the same days if they end within this time of each other. */
+#define SAME_DAYS_US (31 * US_PER_DAY)
+
 /* ---- the reader ------------------------------------------------------------------------------ */
 
 struct log_reader *log_reader_open(void) {
@@ -36,6 +39,7 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
     return matcher_add_rules(self->matcher, path, text, length, info);
 }
 
+/* Frees what the last log_reader_facts() returned. */
 static void free_result(struct log_reader *self) {
     for (size_t i = 0; i < self->logs.count; i++) {
         free(self->logs.at[i].facts);
@@ -103,7 +107,7 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* Turns paths into their stems.  False: no memory. */
+/* Replaces each path by its stem, the part that tells it from the others.  False: no memory. */
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool good = stems != NULL;
@@ -119,7 +123,8 @@ static bool to_stems(struct log_reader *self, const char **paths, size_t count) 
     return good;
 }
 
-/* For each origin, the source named in its lines, else the file that grep or tail named. */
+/* For each process whose lines are in the input, its name: the host or container in its lines, else
+ * the file that grep or tail named.  The caller frees the array.  NULL: no memory. */
 static const char **sources_of(struct log_reader *self, const struct log_input *input) {
     const struct origin *origins = input->origins.at;
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
@@ -148,7 +153,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 
 /* ---- the parts of a rotated log -------------------------------------------------------------- */
 
-/* Compares the second in which they end, then the one in which they begin, then their names. */
+/* Is `a` the older part of a rotated log?  Compares the second in which they end, then the one in
+ * which they begin, then their names. */
 static bool is_older(const struct log_input *a, const struct log_input *b) {
     const int64_t a_us = a->origins.count > 0 ? a->origins.at[a->last].dates.last_us : TIME_PAST;
     const int64_t b_us = b->origins.count > 0 ? b->origins.at[b->last].dates.last_us : TIME_PAST;
@@ -181,7 +187,8 @@ static void order_parts(struct log_reader *self) {
     }
 }
 
-/* Does another input with the same stem contain all its lines?  Of equal ones the first is kept. */
+/* Does another input of the same member (an equal stem) contain all lines of this one, judging by
+ * samples?  Of equal ones the first is kept. */
 static bool is_copy(const struct log_reader *self, const char *const *stems, size_t index) {
     const struct log_input *input = self->inputs.at[index];
     const struct sample *samples = input->samples.at;
@@ -211,7 +218,8 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
     return false;
 }
 
-/* Overlaps come from two exports of a journal, a tail next to the whole, or concatenated files. */
+/* Removes the lines that two logs of one writer share, and logs that are then empty.  Overlaps come
+ * from two exports of a journal, a tail next to the whole, or concatenated files. */
 static void cut_overlaps(struct log_reader *self) {
     struct log *logs = self->logs.at;
     size_t kept = 0;
@@ -269,7 +277,8 @@ static void join_parts(struct log *older, struct log *newer) {
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
-/* Corrects a guessed year from another log that covers the same days and states its year. */
+/* The shift that corrects a guessed year, by another log that covers the same days and states its
+ * year; or 0. */
 static int64_t better_year_us(const struct log_reader *self, const struct date_state *guessed) {
     for (size_t i = 0; !guessed->dated && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];
@@ -278,7 +287,7 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
             if (!known->dated)
                 continue;
             const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
-            if (llabs(guessed->last_us + years_us - known->last_us) < 31 * US_PER_DAY)
+            if (llabs(guessed->last_us + years_us - known->last_us) < SAME_DAYS_US)
                 return years_us;
         }
     }
@@ -286,7 +295,8 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
     return 0;
 }
 
-/* Flushes a copy of the builder, because the original may still receive lines. */
+/* Adds what one process wrote into one input to the result; `log` has its names.  Flushes a copy of
+ * the builder, because the original may still receive lines.  False: no memory. */
 static bool add_logs(struct log_reader *self, const struct origin *origin,
                      struct direction direction, struct log log) {
     struct builder copy;
@@ -337,6 +347,7 @@ static const char **stems_of(struct log_reader *self) {
 
     const char **found = stems + inputs;
     size_t count = 0;
+
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.at[i];
         if (why_no_log(input) == NULL && input->stem == NULL)
@@ -372,6 +383,7 @@ const struct facts *log_reader_facts(struct log_reader *self) {
 
         const char **sources = sources_of(self, input);
         good = sources != NULL;
+
         for (size_t a = 0; good && a < input->origins.count; a++) {
             const struct log log = { .path = input->path, .stem = stems[i], .source = sources[a] };
             good = add_logs(self, &input->origins.at[a], input->direction, log);

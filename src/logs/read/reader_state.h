@@ -48,7 +48,7 @@ struct log_input {
     const char *tail_file; /* the file in tail's last header */
     struct direction direction;
     LIST(char) partial;         /* an unfinished line */
-    bool overlong;              /* … which was truncated */
+    bool partial_is_cut;        /* … which was truncated */
     struct split_line split[2]; /* of stdout and of stderr */
     int64_t first_us;           /* of its first line with a stamp */
     uint64_t line_no, lines, unstamped, damaged;

@@ -17,6 +17,13 @@
 
 enum { RULES_MAX = 1000, TIMEOUTS_MAX = 1000 };
 
+/* The election timeout of a system whose rules do not state one: a range that is meant to hold
+ * any. */
+#define TIMEOUT_LEAST_US US_PER_S
+
+/* The upper end of the timeout that is assumed if the rules state none. */
+#define TIMEOUT_MOST_US (30 * US_PER_S)
+
 static const char *const meaning_words[] = {
 #define X(symbol, word, folds, says) word,
     MEANINGS(X)
@@ -30,7 +37,7 @@ static bool parse_duration(struct slice text, int64_t *out_us) {
            *out_us <= STATEMENT_DURATION_MAX_US;
 }
 
-/* "1.5s", "T", "0.9T", "T-2s" */
+/* Parses one end of a delay: "1.5s", "T", "0.9T", "T-2s".  T is the system's election timeout. */
 static bool parse_end(struct slice text, struct delay_end *out) {
     const char *t = memchr(text.data, 'T', text.length), *end = text.data + text.length;
     *out = (struct delay_end){ 0 };
@@ -77,6 +84,7 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
 
 /* ---- settings -------------------------------------------------------------------------------- */
 
+/* Reads a line `= SETTING VALUE` into the system. */
 static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
@@ -123,7 +131,7 @@ static bool read_setting(struct reader *words, struct log_system *out) {
 
 /* ---- rules ----------------------------------------------------------------------------------- */
 
-/* ">ask" */
+/* Reads the name of a message that is sent or received, such as ">ask". */
 static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
     const char *word = words->text + words->at;
     size_t length = 1;
@@ -140,6 +148,7 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
     return reader_any(words, &word) > 0;
 }
 
+/* Sets the error of `words`, with the column of `at` in the line.  Returns false. */
 static bool fail_at(struct reader *words, struct slice line, const char *at, const char *message) {
     words->failed = true;
     words->error.column = 1;
@@ -149,6 +158,7 @@ static bool fail_at(struct reader *words, struct slice line, const char *at, con
     return false;
 }
 
+/* Reads a line `MEANING... [DELAY] ["WORDS"]  PATTERN`.  False: `words` holds the error. */
 static bool read_rule(struct reader *words, struct slice line, struct log_rule *rule,
                       struct pattern *pattern) {
     /* The meanings end at two blanks or a tab outside quotes. */
@@ -196,6 +206,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
 
     rule->pattern = text.data;
 
+    /* Some meanings need certain fields. */
     const unsigned fields = pattern->fields;
     const unsigned longs = PATTERN_HAS(LONG) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S);
     const unsigned names =
@@ -213,7 +224,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
-/* On ERR_USAGE, `words` holds the message. */
+/* Reads one line of a file of rules.  On ERR_USAGE, `words` holds the message. */
 static enum err read_line(struct rule_file *self, struct slice line, int number,
                           struct reader *words) {
     static const char title[] = "# logs:";
@@ -252,8 +263,8 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
 
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name,
-                                   .timeout_least_us = US_PER_S,
-                                   .timeout_most_us = 30 * US_PER_S,
+                                   .timeout_least_us = TIMEOUT_LEAST_US,
+                                   .timeout_most_us = TIMEOUT_MOST_US,
                                    .silence = { .given = true, .most.permille = 2000 },
                                    .term = "term" };
 

@@ -9,12 +9,13 @@
 
 /* ---- the parts of a path --------------------------------------------------------------------- */
 
+/* The file name, without its folders. */
 static const char *base_of(const char *path) {
     const char *slash = strrchr(path, '/');
     return slash != NULL && slash[1] != '\0' ? slash + 1 : path;
 }
 
-/* Includes the final slash. */
+/* The folders of a path, with the final slash and without a leading "./". */
 static struct slice folder_of(const char *path) {
     const char *base = base_of(path);
     while (text_starts(path, "./") && path < base)
@@ -36,6 +37,7 @@ static struct slice last_of(struct slice text, char separator) {
     return before != NULL ? slice_between(before + 1, text.data + text.length) : text;
 }
 
+/* Does a date begin here, as 20240305 or 2024-03? */
 static bool is_date(const char *at) {
     return at[0] == '2' && at[1] == '0' &&
            (skip_digits(at) - at >= 8 ||
@@ -75,6 +77,7 @@ static struct slice name_of(const char *path) {
     return slice_between(base, at);
 }
 
+/* The stem of a path on its own: the address or the first word of its file name. */
 static struct slice plain_stem(const char *path) {
     const struct slice address = address_in(base_of(path));
     return address.length > 0 ? address : first_of(name_of(path), '.');
@@ -113,29 +116,30 @@ static bool of_a_series(struct slice a, struct slice b) {
  * redis/A.log sentinel/A.log redis/B.log. */
 static bool named_by_folder(const char *const *paths, size_t count, const struct slice *stems) {
     enum { COMPARED_MAX = 64 };
-    bool twice = false, numbers = true, folders = false, names_count = false, folders_count = false;
-    for (size_t i = 0; i < count; i++) {
-        numbers &= skip_digits(stems[i].data) == stems[i].data + stems[i].length;
+    bool name_twice = false, all_numbers = true, several_folders = false, names_in_series = false,
+         folders_in_series = false;
 
+    for (size_t i = 0; i < count; i++) {
+        all_numbers &= skip_digits(stems[i].data) == stems[i].data + stems[i].length;
         for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
             const struct slice a = folder_of(paths[i]), b = folder_of(paths[j]);
-            names_count |= of_a_series(stems[i], stems[j]);
+            names_in_series |= of_a_series(stems[i], stems[j]);
             if (slice_equal(a, b))
                 continue;
 
-            folders = true;
-            twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
-            folders_count |= of_a_series(last_of(a, '/'), last_of(b, '/'));
+            several_folders = true;
+            name_twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
+            folders_in_series |= of_a_series(last_of(a, '/'), last_of(b, '/'));
         }
     }
 
     bool one_name = true;
     for (size_t i = 1; i < count; i++)
         one_name &= slice_equal(name_of(paths[i]), name_of(paths[0]));
-    if (folders && (numbers || (one_name && folders_count)))
+    if (several_folders && (all_numbers || (one_name && folders_in_series)))
         return true;
 
-    return twice && (folders_count || !names_count);
+    return name_twice && (folders_in_series || !names_in_series);
 }
 
 /* Removes the leading components that all texts share. */
@@ -156,10 +160,10 @@ static void strip_common_start(struct slice *texts, size_t count, char separator
 }
 
 void stems_find(const char *const *paths, size_t count, struct slice *out) {
-    bool one = true;
+    bool all_equal = true;
     for (size_t i = 0; i < count; i++) {
         out[i] = plain_stem(paths[i]);
-        one &= slice_equal(out[i], out[0]);
+        all_equal &= slice_equal(out[i], out[0]);
     }
 
     if (named_by_folder(paths, count, out)) {
@@ -182,7 +186,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
             else
                 out[i] = plain_stem(paths[i]);
         }
-    } else if (one && count > 1) {
+    } else if (all_equal && count > 1) {
         /* etcd.a.log and etcd.b.log are a and b, but etcd.log and etcd.a.log belong together. */
         for (size_t i = 0; i < count; i++)
             out[i] = name_of(paths[i]);
@@ -190,11 +194,11 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
         strip_common_start(out, count, '.');
         for (size_t i = 0; i < count; i++) {
             out[i] = first_of(out[i], '.');
-            one &= slice_equal(out[i], out[0]);
+            all_equal &= slice_equal(out[i], out[0]);
         }
 
         for (size_t i = 0; i < count; i++) {
-            if (one || out[i].length == 0)
+            if (all_equal || out[i].length == 0)
                 out[i] = plain_stem(paths[i]);
         }
     }

@@ -15,7 +15,8 @@ struct pool {
 /* A NUL-terminated copy, valid until pool_free().  NULL: no memory. */
 char *pool_copy(struct pool *self, struct slice text);
 
-/* The same, but interned: equal texts give the same pointer. */
+/* An interned copy: equal texts give the same pointer.  NULL: no memory. */
 const char *pool_name(struct pool *self, struct slice text);
 
+/* Frees all its strings, and leaves it empty. */
 void pool_free(struct pool *self);

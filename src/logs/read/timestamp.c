@@ -23,6 +23,7 @@ static bool take(const char **at, char c) {
     return true;
 }
 
+/* Exactly so many digits, whose value is from `least` to `most`. */
 static bool take_number(const char **at, int digits, int least, int most, int *out) {
     int value = 0;
     for (int i = 0; i < digits; i++) {
@@ -65,6 +66,8 @@ static int take_name(const char **at, const char *names) {
 
 /* ---- times of day and zones ------------------------------------------------------------------ */
 
+/* "07:08:09", "07:08:09.250".  Like all read functions here it returns the end of what it has read,
+ * or NULL. */
 static const char *read_clock(const char *at, struct stamp *out) {
     int hour, minute, second;
     if (!take_number(&at, 2, 0, 23, &hour) || !take(&at, ':') ||
@@ -81,13 +84,14 @@ static const char *read_clock(const char *at, struct stamp *out) {
     int digits = 0;
     for (at++; digits < 6 && is_digit(*at); at++, digits++)
         part = part * 10 + (*at - '0');
+
     static const int32_t grains[] = { 1000000, 100000, 10000, 1000, 100, 10, 1 };
     out->grain_us = grains[digits];
     out->day_us += (int64_t)part * out->grain_us;
     return skip_digits(at);
 }
 
-/* "+01:00", "-0700", "+03" */
+/* A zone as a number: "+01:00", "-0700", "+03". */
 static const char *read_offset(const char *at, struct stamp *out) {
     const int sign = *at++ == '-' ? -1 : 1;
     int hours, minutes = 0;
@@ -105,7 +109,8 @@ static const char *read_offset(const char *at, struct stamp *out) {
     return at;
 }
 
-/* Ambiguous names (CST, IST, BST) are skipped without setting a zone. */
+/* A zone as a name: "UTC", "CEST".  Ambiguous names (CST, IST, BST) are skipped without setting a
+ * zone. */
 static const char *read_zone_name(const char *at, struct stamp *out) {
     enum { SEVERAL = 99 };
     static const struct {
@@ -284,11 +289,23 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     return after;
 }
 
-#define QUARTER_US (900 * US_PER_S) /* zones differ by quarters of an hour */
+/* Time zones differ by multiples of this. */
+#define QUARTER_US (900 * US_PER_S)
 
+/* A date without a year is in the year that brings it within this of a known time. */
 #define HALF_YEAR_US (183 * US_PER_DAY)
+
+/* No time zone is further from UTC. */
 #define ZONE_MAX_US (14 * HOUR_US)
-#define NEIGHBOURS_US (5 * US_PER_S) /* lines this close are taken to be simultaneous */
+
+/* To find a zone, adjacent lines that are this close are taken to be simultaneous. */
+#define NEIGHBOURS_US (5 * US_PER_S)
+
+/* A line's date may be this much after the time when its file was last written. */
+#define AFTER_FILE_US (2 * US_PER_DAY)
+
+/* After a longer pause, the year is guessed from the file again, not from the previous line. */
+#define SAME_YEAR_US (14 * US_PER_DAY)
 
 /* ---- dates ----------------------------------------------------------------------------------- */
 
@@ -300,6 +317,7 @@ static int year_of(int64_t time_us) {
     return calendar_date(time_us).year;
 }
 
+/* To the nearest multiple of `unit`. */
 static int64_t rounded(int64_t value, int64_t unit) {
     return (value + (value < 0 ? -unit : unit) / 2) / unit * unit;
 }
@@ -314,11 +332,13 @@ int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
 
 /* ---- the wall time of one stamp, counted as UTC ---------------------------------------------- */
 
+/* The time that a stamp shows, in this year and as if it were UTC. */
 static int64_t wall_in(const struct stamp *stamp, int year) {
     return midnight_us(year, stamp->month, stamp->day) + stamp->day_us;
 }
 
-/* Takes a missing year or date from a nearby time. */
+/* The time that a stamp shows, as if it were UTC.  A missing year or date is taken from a nearby
+ * time. */
 static int64_t wall_near(const struct stamp *stamp, int64_t near_us) {
     if (stamp->year != 0)
         return wall_in(stamp, stamp->year);
@@ -332,6 +352,8 @@ static int64_t wall_near(const struct stamp *stamp, int64_t near_us) {
     return wall_in(stamp, wall_us > near_us ? year - 1 : year + 1);
 }
 
+/* Shifts the time of the previous line, and adds the shift to what the caller must apply to all
+ * earlier lines. */
 static void move(struct date_state *self, int64_t by_us, int64_t *moved_us) {
     self->last_us += by_us;
     *moved_us += by_us;
@@ -339,18 +361,19 @@ static void move(struct date_state *self, int64_t by_us, int64_t *moved_us) {
 
 /* Guesses the year or date: near the previous line, else as late as the file's age allows. */
 static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, int64_t *moved_us) {
-    const int64_t latest_us = self->written_us + (stamp->month != 0 ? 2 * US_PER_DAY : ZONE_MAX_US);
+    const int64_t latest_us = self->written_us + (stamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
     if (stamp->month == 0)
         return wall_near(stamp, self->begun ? self->last_us : latest_us - US_PER_DAY / 2);
 
     int64_t wall_us = wall_near(stamp, self->begun ? self->last_us : latest_us);
     if (self->dated)
         return wall_us;
-    if (!self->begun || llabs(wall_us - self->last_us) > 14 * US_PER_DAY) {
+    if (!self->begun || llabs(wall_us - self->last_us) > SAME_YEAR_US) {
         const int year = year_of(latest_us);
         wall_us = wall_in(stamp, wall_in(stamp, year) > latest_us ? year - 1 : year);
     }
 
+    /* A 29 February shows that the log is from a leap year. */
     if (stamp->month != 2 || stamp->day != 29)
         return wall_us;
 
@@ -367,6 +390,7 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
 
 /* ---- the stamps of a line -------------------------------------------------------------------- */
 
+/* One stamp with its year and date filled in. */
 struct moment {
     int64_t wall_us;
     int32_t grain_us;
@@ -374,6 +398,7 @@ struct moment {
     int32_t zone_s;
 };
 
+/* In UTC, if it has a zone. */
 static int64_t time_of(struct moment moment) {
     return moment.wall_us - moment.zone_s * US_PER_S;
 }
@@ -384,10 +409,14 @@ static void infer_zone(struct moment *to, struct moment from) {
     to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_US) / US_PER_S);
 }
 
-/* The inner stamp is closer to the event, but the outer one may be more precise. */
+/* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
+ * is closer to the event, but the outer one may be more precise. */
 static struct moment joined(struct moment outer, struct moment inner) {
     if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2)
         return outer;
+
+    /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
+     * different ones. */
     if (outer.zoned && !inner.zoned)
         infer_zone(&inner, outer);
     else if (inner.zoned && !outer.zoned)
@@ -396,13 +425,16 @@ static struct moment joined(struct moment outer, struct moment inner) {
         inner.wall_us += rounded(outer.wall_us - inner.wall_us, QUARTER_US);
 
     const int64_t later_us = time_of(outer) - time_of(inner);
+
+    /* The outer stamp gives the fraction of the second that the inner one lacks. */
     const bool refines = inner.grain_us == US_PER_S && later_us >= 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
 
 /* ---- lines with and without a zone in one log ------------------------------------------------ */
 
-/* Stamps without a zone share that of the others, unless adjacent lines show a different offset. */
+/* In a log where only some stamps have a zone, learns that of the others from two stamps of about
+ * the same moment: local_us without a zone, utc_us with one. */
 static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t utc_us) {
     const int64_t zone_us = rounded(local_us - utc_us, QUARTER_US);
     if (self->knows_local || llabs(zone_us) > ZONE_MAX_US ||
@@ -415,6 +447,8 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
 bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;
+
+    /* In a log with dates, a time of day alone is part of a message. */
     if (count == 1 && stamps->month == 0 && self->has_days)
         return false;
 
@@ -427,6 +461,8 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
 
     const int64_t near_us =
         anchor->year != 0 ? wall_in(anchor, anchor->year) : wall_guessed(self, anchor, moved_us);
+
+    /* The first stamp with a year corrects what was guessed for earlier lines. */
     if (anchor->year != 0) {
         if (self->begun && !self->has_days)
             move(self, rounded(near_us - self->last_us, US_PER_DAY), moved_us);
@@ -435,6 +471,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
         self->dated = true;
     }
 
+    /* Combine the stamps, from the outside in. */
     struct moment moment = { 0 }, outermost = { 0 };
     for (int i = 0; i < count; i++) {
         const struct stamp *stamp = &stamps[i];
@@ -445,6 +482,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
         moment = i == 0 ? one : joined(moment, one);
     }
 
+    /* Convert to UTC as far as the zone is known. */
     if (!moment.zoned) {
         if (self->last_zoned)
             learn_local_zone(self, moment.wall_us, self->last_us);

@@ -25,7 +25,8 @@ struct stamp {
 /* Parses the stamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
 const char *timestamp_read(const char *at, struct stamp *out);
 
-/* The same for an epoch time in s, ms, µs or ns, from 2001 on: "1709622489.25", "1.7096e+09". */
+/* Parses the epoch time that starts exactly at `at`, and returns its end or NULL.  It is in s, ms,
+ * µs or ns, from 2001 on: "1709622489.25", "1.7096e+09". */
 const char *timestamp_read_epoch(const char *at, struct stamp *out);
 
 /* What earlier lines have shown about year, date and zone.  Starts zeroed, except `written_us`. */

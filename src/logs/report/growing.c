@@ -50,6 +50,7 @@ struct growing {
 
 /* ---- the clock ------------------------------------------------------------------------------- */
 
+/* The present, on the clock of the logs. */
 static int64_t now_us(const struct growing *self) {
     return clock_now_us() + self->ahead_us;
 }
@@ -69,6 +70,7 @@ static uint8_t find_member(const struct analysis *analysis, const char *name) {
     return NODE_NONE;
 }
 
+/* Adds a member of this name to what is shown, unless there is one or no space is left. */
 static void add_member(struct analysis *analysis, const char *name, bool has_log) {
     if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE)
         return;
@@ -105,7 +107,8 @@ static void wait_for_election(struct growing *self, const struct facts *facts) {
     }
 }
 
-/* A source without lines is a member too, unless it may be one that only the others mention. */
+/* Shows a file or command that has no lines yet as a member too, unless it may be one that only the
+ * others mention. */
 static void add_silent(struct growing *self, const struct facts *facts,
                        const struct log_source *sources, int count) {
     int unlogged = 0;
@@ -128,7 +131,7 @@ static void add_silent(struct growing *self, const struct facts *facts,
     }
 }
 
-/* A member's log ends when the last of its sources does. */
+/* Notes when each member's log has ended: when the last of its files and commands did. */
 static void find_ends(struct growing *self, const struct log_source *sources, int count) {
     bool any = false;
     for (int i = 0; i < count; i++)
@@ -206,7 +209,8 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
 
 /* ---- its events ------------------------------------------------------------------------------ */
 
-/* When a log stops because its command ended, that says nothing about the member. */
+/* When a log stops because its command ended, that says nothing about the member.  So an event that
+ * calls it dead or frozen is changed to say that nothing is known. */
 static void soften_ending(struct growing *self, struct event *event) {
     if (event->kind != EVENT_LOG || event->node >= self->shown.members)
         return;

@@ -13,6 +13,7 @@
 #include "logs/report/outage_text.h"
 #include "trace/logged.h"
 
+/* In UTC, to the millisecond: 2024-03-05T07:08:09.250Z. */
 static void put_time(struct writer *out, const char *key, int64_t t_us) {
     struct text text = text_local(40);
     calendar_add_date(&text, t_us, true);
@@ -32,11 +33,13 @@ static void put_span(struct writer *out, const char *key, struct span span, int6
     put_time(out, latest.data, span.to_us + US_PER_MS - 1);
 }
 
+/* The middle of a span; but a stamp with milliseconds is given as it was written. */
 static int64_t best_guess_us(struct span span) {
     return span.to_us - span.from_us <= US_PER_MS ? span.from_us : span_middle(span);
 }
 
-/* Where their ranges overlap, the guesses are still in order. */
+/* The beginning and the end of a period.  Where their ranges overlap, the guesses are still in
+ * order. */
 static void put_from_until(struct writer *out, struct span from, struct span until) {
     const int64_t from_us = best_guess_us(from) < until.to_us ? best_guess_us(from) : until.to_us;
     put_span(out, "from", from, from_us);
@@ -59,6 +62,7 @@ static void put_length(struct writer *out, struct duration_range length) {
     writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
 }
 
+/* The log line that is the evidence for something, unless `entry` is NULL. */
 static void put_line(struct writer *out, const char *key, const struct entry *entry) {
     if (entry == NULL)
         return;
@@ -128,7 +132,7 @@ static void put_two_leaders(struct writer *out, const struct analysis *analysis)
     writer_end(out);
 }
 
-/* A clock of which nothing is known gets no number. */
+/* How far each member's clock is ahead.  A clock of which nothing is known gets no number. */
 static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks", '[');
     for (const struct member *member = analysis->member;

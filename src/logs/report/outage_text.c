@@ -22,7 +22,33 @@
 #include "logs/read/rules.h"
 #include "trace/logged.h"
 
-enum { TENTH_US = 100000, MINUTE_US = 60000000, LINE_BYTES = 480 };
+enum { LINE_BYTES = 480 };
+
+enum {
+    /* A time that is known to within this is printed with tenths of a second. */
+    TENTHS_WITHIN_US = 200000,
+    /* A time that is less certain than this gets "about". */
+    ABOUT_FROM_US = 1000000,
+    /* A time that is less certain than this is printed as a range. */
+    RANGE_FROM_US = 20000000,
+    /* A wait for the first write, or a gap that may have had no length, is told from this length
+     * on. */
+    WORTH_TELLING_US = 1000000,
+    /* A member has just come back if that is at most this long ago. */
+    JUST_RETURNED_US = 30000000,
+    /* A warning up to this long before an incident may be its cause. */
+    WARNING_BEFORE_US = 60000000,
+    /* In choosing what to tell, the upper bound of a gap counts up to this length. */
+    GAP_WEIGHT_MAX_US = 60000000,
+    /* A jump of a clock is told from this size on. */
+    JUMP_TOLD_US = 100000,
+    /* The offset of a clock is told from this size on. */
+    OFFSET_TOLD_US = 50000,
+    /* No two time zones are closer than this. */
+    ZONES_APART_US = 900000000,
+    /* An offset that is within this of a multiple of half an hour looks like another zone. */
+    ZONE_WITHIN_US = 60000000,
+};
 
 struct report {
     const struct analysis *analysis;
@@ -35,6 +61,7 @@ struct report {
 
 /* ---- names, times and durations -------------------------------------------------------------- */
 
+/* Hands the current line to the sink, and begins the next. */
 static void end_line(struct report *self) {
     self->to->put(self->to, self->line.data);
     self->line = text_in(self->line.data, self->line.bytes);
@@ -52,11 +79,13 @@ static void describe_names(struct report *self, struct node_set set) {
     }
 }
 
+/* The time in the zone in which the logs are written. */
 static int64_t local_us(const struct analysis *analysis, int64_t t_us) {
     return t_us + (analysis->zoned ? analysis->zone_s * US_PER_S : 0);
 }
 
-/* Each of the next four prints `prefix` first. */
+/* Prints `prefix` and a time with so many decimals.  The date comes first if it is not that of the
+ * last time printed. */
 static void describe_instant(struct report *self, const char *prefix, int64_t utc_us, int digits) {
     const int64_t t_us = local_us(self->analysis, utc_us);
     const int64_t last_us = local_us(self->analysis, self->last_us);
@@ -71,21 +100,22 @@ static void describe_instant(struct report *self, const char *prefix, int64_t ut
     self->last_us = utc_us;
 }
 
-/* With no more digits than are known: "22:03:11.4", "22:03:11", "about 22:03:11", or a range. */
+/* Prints `prefix` and a time with no more digits than are known: "22:03:11.4", "22:03:11",
+ * "about 22:03:11", or a range. */
 static void describe_time(struct report *self, const char *prefix, struct span at) {
     const int64_t width_us = at.to_us - at.from_us;
     SAY(self, "%s", prefix);
-    if (width_us > 20 * US_PER_S) {
+    if (width_us > RANGE_FROM_US) {
         describe_instant(self, "some time between ", at.from_us, 0);
         describe_instant(self, " and ", at.to_us, 0);
     } else {
-        describe_instant(self, width_us > US_PER_S ? "about " : "",
+        describe_instant(self, width_us > ABOUT_FROM_US ? "about " : "",
                          width_us <= US_PER_MS ? at.from_us : span_middle(at),
-                         width_us <= 2 * TENTH_US);
+                         width_us <= TENTHS_WITHIN_US);
     }
 }
 
-/* A "*" marks a length that assumes that clocks agree. */
+/* Prints `prefix` and a range of durations.  A "*" marks one that assumes that clocks agree. */
 static void describe_length(struct report *self, const char *prefix, struct duration_range length) {
     SAY(self, "%s", prefix);
     duration_range_describe(length, &self->line);
@@ -93,6 +123,7 @@ static void describe_length(struct report *self, const char *prefix, struct dura
         SAY(self, "*");
 }
 
+/* Prints `prefix` and an exact duration. */
 static void describe_duration(struct report *self, const char *prefix, int64_t us) {
     describe_length(self, prefix, (struct duration_range){ us, us, false });
 }
@@ -105,25 +136,28 @@ static bool has_just_returned(const struct analysis *analysis, uint8_t member,
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *absence = &analysis->absences.at[i];
         const int64_t apart_us = time_min(absence->until_us, TIME_NEVER / 2) - line->at.to_us;
-        if (absence->member == member && llabs(apart_us) < MINUTE_US / 2)
+        if (absence->member == member && llabs(apart_us) < JUST_RETURNED_US)
             return true;
     }
 
-    for (const struct entry *e = entries_from(analysis, line->at.to_us - MINUTE_US / 2); e < line;
-         e++) {
-        if (entry_means(e, MEANS(START)) ? e->member == member
-                                         : entry_means(e, MEANS(SAME)) && e->who == member)
+    for (const struct entry *entry = entries_from(analysis, line->at.to_us - JUST_RETURNED_US);
+         entry < line; entry++) {
+        if (entry_means(entry, MEANS(START))
+                ? entry->member == member
+                : entry_means(entry, MEANS(SAME)) && entry->who == member)
             return true;
     }
 
     return false;
 }
 
+/* Did the leader itself log that it stepped down for want of contact? */
 static bool logged_down(const struct tenure *tenure) {
     return tenure->ending == ENDING_CUT_OFF && tenure->quit != NULL &&
            entry_means(tenure->quit, MEANS(DOWN));
 }
 
+/* Prints why a tenure ended, as the words after "it": "gave way to B", "probably died". */
 static void describe_ending(struct report *self, const struct tenure *tenure) {
     const struct log_system *system = self->analysis->system;
     const enum ending ending = tenure->ending;
@@ -159,7 +193,8 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
         describe_duration(self, " for ", reason->fact->long_us);
 }
 
-/* The gap that begins when the tenure ends, or a one-sided gap `during` it; or NULL. */
+/* The period without a leader that begins when the tenure ends; or with `during`, the one in which
+ * it led on while the others could not reach it.  NULL: there is none. */
 static const struct gap *gap_of(const struct analysis *analysis, const struct tenure *tenure,
                                 bool during) {
     size_t i = list_count_before(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap),
@@ -187,20 +222,22 @@ static void describe_gap(struct report *self, const char *prefix, const struct g
         SAY(self, ", until the logs end");
 }
 
+/* Prints who led from when to when, how that ended, and how long there was no leader then. */
 static void describe_tenure(struct report *self, const struct tenure *tenure) {
     SAY(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
         tenure->resumed ? "led on" : "led");
+
+    /* Of a leader whose election is not logged, a beginning is told only if it says something. */
     const bool start_unknown =
         tenure->led_before && (tenure->began->at.to_us >= tenure->until.from_us ||
                                tenure->from.from_us <= self->analysis->logs.from_us);
-
     if (tenure->ending == ENDING_NONE || !start_unknown) {
         if (tenure->led_before)
             describe_time(self, " from before ", tenure->began->at);
         else
             describe_time(self, " from ", tenure->from);
 
-        if (tenure->ready.from_us - tenure->from.to_us >= US_PER_S) {
+        if (tenure->ready.from_us - tenure->from.to_us >= WORTH_TELLING_US) {
             describe_time(self, " (writes from ", tenure->ready);
             SAY(self, ")");
         }
@@ -218,17 +255,19 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
     }
 
     const struct gap *gap = gap_of(self->analysis, tenure, false);
-    if (gap != NULL &&
-        (gap->length.least_us > 0 || gap->length.most_us > US_PER_S || gap->after == NULL)) {
+    const struct gap *one_sided = gap_of(self->analysis, tenure, true);
+    if (gap != NULL && (gap->length.least_us > 0 || gap->length.most_us > WORTH_TELLING_US ||
+                        gap->after == NULL)) {
         describe_gap(self, "; then ", gap);
-    } else if ((gap = gap_of(self->analysis, tenure, true)) != NULL) {
-        describe_time(self, "; probably cut off since ", gap->from);
-        describe_gap(self, ", when ", gap);
+    } else if (one_sided != NULL) {
+        describe_time(self, "; probably cut off since ", one_sided->from);
+        describe_gap(self, ", when ", one_sided);
     }
 }
 
-/* The first and the last tenure matter most, then those followed by the longest gaps.  -1: it only
- * resumes beside another leader, which the line on overlaps covers. */
+/* How important it is to tell a tenure.  The first and the last matter most, then those followed by
+ * the longest gaps.  -1: it only resumes beside another leader, which the line on overlaps
+ * covers. */
 static int64_t weight_of(const struct analysis *analysis, size_t index) {
     const struct tenure *tenure = &analysis->tenures.at[index];
     for (size_t back = 1; tenure->resumed && back <= index && back <= NODES_MAX; back++) {
@@ -244,7 +283,8 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
         return TIME_NEVER - 1;
 
     const struct gap *gap = gap_of(analysis, tenure, false);
-    return gap != NULL ? gap->length.least_us + time_min(gap->length.most_us, MINUTE_US) : 0;
+    return gap != NULL ? gap->length.least_us + time_min(gap->length.most_us, GAP_WEIGHT_MAX_US)
+                       : 0;
 }
 
 /* The most important tenures in at most so many lines.  The last line is left open. */
@@ -281,6 +321,8 @@ static void describe_main_tenures(struct report *self, size_t lines) {
         SAY(self, "%zu more led in between (--all lists them)", total - count);
 }
 
+/* One line for each tenure if `all`, else at most so many `lines`; then the total time without a
+ * leader. */
 static void report_tenures(struct report *self, bool all, size_t lines) {
     const struct analysis *analysis = self->analysis;
     for (size_t i = 0; all && i < analysis->tenures.count; i++) {
@@ -307,6 +349,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
 
 /* ---- the other lines of the story ------------------------------------------------------------ */
 
+/* The first line: the system, whose logs these are, their date and zone. */
 static void report_heading(struct report *self) {
     const struct analysis *analysis = self->analysis;
     const char *title = analysis->system->title;
@@ -330,27 +373,27 @@ static void report_heading(struct report *self) {
 /* A possible cause: a warning shortly before the incident, or another member's recent failure. */
 static void describe_precursor(struct report *self, uint8_t leader, int64_t incident_us) {
     const struct analysis *analysis = self->analysis;
-    const struct entry *e = entries_from(analysis, incident_us - MINUTE_US);
-    for (; e < entries_end(analysis) && e->at.from_us <= incident_us; e++) {
-        const char *words = e->fact->rule->words;
-        if (!entry_means(e, MEANS(TROUBLE)))
+    const struct entry *entry = entries_from(analysis, incident_us - WARNING_BEFORE_US);
+    for (; entry < entries_end(analysis) && entry->at.from_us <= incident_us; entry++) {
+        const char *words = entry->fact->rule->words;
+        if (!entry_means(entry, MEANS(TROUBLE)))
             continue;
 
-        SAY(self, "%s warned of %s", name_of(self, e->member),
+        SAY(self, "%s warned of %s", name_of(self, entry->member),
             words[0] != '\0' ? words : "trouble");
-        describe_time(self, " at ", e->at);
+        describe_time(self, " at ", entry->at);
         SAY(self, "; ");
         return;
     }
 
     for (size_t i = 0; i < analysis->absences.count; i++) {
-        const struct absence *a = &analysis->absences.at[i];
-        if (a->member == leader || span_middle(a->from) > incident_us ||
-            a->until_us < incident_us - MINUTE_US / 2)
+        const struct absence *absence = &analysis->absences.at[i];
+        if (absence->member == leader || span_middle(absence->from) > incident_us ||
+            absence->until_us < incident_us - JUST_RETURNED_US)
             continue;
 
-        SAY(self, "%s %s", name_of(self, a->member), ending_table[a->kind].words);
-        describe_time(self, " at ", a->from);
+        SAY(self, "%s %s", name_of(self, absence->member), ending_table[absence->kind].words);
+        describe_time(self, " at ", absence->from);
         SAY(self, "; ");
         return;
     }
@@ -360,35 +403,35 @@ static void describe_precursor(struct report *self, uint8_t leader, int64_t inci
 static void report_incident(struct report *self) {
     const struct analysis *analysis = self->analysis;
     const int64_t incident_us = analysis_incident_us(analysis);
-    const struct tenure *t = analysis->tenures.at, *end = t + analysis->tenures.count;
-    while (t < end && span_middle(t->isolated) != incident_us &&
-           span_middle(t->until) != incident_us)
-        t++;
-    if (t == end)
+    const struct tenure *tenure = analysis->tenures.at, *end = tenure + analysis->tenures.count;
+    while (tenure < end && span_middle(tenure->isolated) != incident_us &&
+           span_middle(tenure->until) != incident_us)
+        tenure++;
+    if (tenure == end)
         return;
 
-    const bool isolated = span_middle(t->isolated) == incident_us;
-    if (!isolated && t->ending == ENDING_UNKNOWN)
+    const bool isolated = span_middle(tenure->isolated) == incident_us;
+    if (!isolated && tenure->ending == ENDING_UNKNOWN)
         return;
 
-    const struct entry *line = t->reason != NULL ? t->reason : t->ended;
-    if (logged_down(t))
-        line = t->quit;
+    const struct entry *line = tenure->reason != NULL ? tenure->reason : tenure->ended;
+    if (logged_down(tenure))
+        line = tenure->quit;
 
     for (size_t i = analysis->absences.count; isolated && i-- > 0;) {
-        const struct absence *a = &analysis->absences.at[i];
-        if (a->member == t->member && span_middle(a->from) == incident_us)
-            line = a->evidence;
+        const struct absence *absence = &analysis->absences.at[i];
+        if (absence->member == tenure->member && span_middle(absence->from) == incident_us)
+            line = absence->evidence;
     }
 
     SAY(self, "First: ");
-    describe_precursor(self, t->member, incident_us);
-    describe_time(self, "at ", isolated ? t->isolated : t->until);
-    SAY(self, " the leader, %s, ", name_of(self, t->member));
+    describe_precursor(self, tenure->member, incident_us);
+    describe_time(self, "at ", isolated ? tenure->isolated : tenure->until);
+    SAY(self, " the leader, %s, ", name_of(self, tenure->member));
     if (isolated)
         SAY(self, "%s", ending_table[ENDING_CUT_OFF].words);
     else
-        describe_ending(self, t);
+        describe_ending(self, tenure);
 
     if (line != NULL) {
         const char *slash = strrchr(line->log->path, '/');
@@ -408,21 +451,23 @@ static const struct entry *last_attempt(const struct analysis *analysis) {
     if (gap == NULL || gap->after != NULL)
         return NULL;
 
-    for (const struct entry *e = entries_from(analysis, gap->from.from_us);
-         e < entries_end(analysis); e++) {
+    for (const struct entry *entry = entries_from(analysis, gap->from.from_us);
+         entry < entries_end(analysis); entry++) {
         const bool elected = found != NULL && entry_means(found, MEANS(ELECTED));
-        if (entry_means(e, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN)))
-            found = e;
+        if (entry_means(entry, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN)))
+            found = entry;
     }
 
     return found;
 }
 
+/* The line about an election whose outcome the logs do not show. */
 static void report_attempt(struct report *self, const struct entry *attempt) {
     uint32_t term = attempt->term;
-    for (const struct entry *e = attempt; term == FACT_NO_TERM && e > self->analysis->entries.at;) {
-        if ((--e)->member == attempt->member)
-            term = e->term;
+    for (const struct entry *entry = attempt;
+         term == FACT_NO_TERM && entry > self->analysis->entries.at;) {
+        if ((--entry)->member == attempt->member)
+            term = entry->term;
     }
 
     SAY(self, "Last: %s %s", name_of(self, attempt->member),
@@ -436,28 +481,30 @@ static void report_attempt(struct report *self, const struct entry *attempt) {
     end_line(self);
 }
 
-/* Requires at least one overlap. */
+/* Prints the worst time in which two members claimed to lead, and how many were like it.  There
+ * must be one. */
 static void describe_worst_overlap(struct report *self) {
     const struct overlap *first = self->analysis->overlaps.at, *worst = first;
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
 
-    for (const struct overlap *o = first; o < end; o++) {
-        int order = compare(o->can_have_acted, worst->can_have_acted);
+    for (const struct overlap *overlap = first; overlap < end; overlap++) {
+        int order = compare(overlap->can_have_acted, worst->can_have_acted);
         if (order == 0)
-            order = compare(o->length.least_us, worst->length.least_us);
+            order = compare(overlap->length.least_us, worst->length.least_us);
         if (order == 0)
-            order = compare(o->length.most_us, worst->length.most_us);
+            order = compare(overlap->length.most_us, worst->length.most_us);
         if (order > 0)
-            worst = o;
+            worst = overlap;
     }
 
-    for (const struct overlap *o = first; o < end; o++) {
-        /* a leader that resumes may have led all along: that is the same overlap */
-        const bool same = o > first && o->newer->resumed && o->older == o[-1].newer &&
-                          o->newer->member == o[-1].older->member &&
-                          o->can_have_acted == o[-1].can_have_acted;
-        similar += o->can_have_acted == worst->can_have_acted && !same;
+    for (const struct overlap *overlap = first; overlap < end; overlap++) {
+        /* A leader that resumes may have led all along: that is the same overlap. */
+        const bool same = overlap > first && overlap->newer->resumed &&
+                          overlap->older == overlap[-1].newer &&
+                          overlap->newer->member == overlap[-1].older->member &&
+                          overlap->can_have_acted == overlap[-1].can_have_acted;
+        similar += overlap->can_have_acted == worst->can_have_acted && !same;
     }
 
     const char *older = name_of(self, worst->older->member),
@@ -478,6 +525,7 @@ static void describe_worst_overlap(struct report *self) {
         SAY(self, "; the longest of %zu such times", similar);
 }
 
+/* The line about the members whose clocks have `jumped`, or are `off`. */
 static void report_clocks(struct report *self, struct node_set jumped, struct node_set off) {
     const char *separator = ": ";
     SAY(self, "Times are by %s's clock", name_of(self, self->analysis->reference));
@@ -499,7 +547,8 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
         separator = "; ";
         describe_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
         SAY(self, member->ahead_us > 0 ? " fast" : " slow");
-        if (off_us > HOUR_US / 4 && (off_us + MINUTE_US) % (HOUR_US / 2) < 2 * MINUTE_US)
+        if (off_us > ZONES_APART_US &&
+            (off_us + ZONE_WITHIN_US) % (HOUR_US / 2) < 2 * ZONE_WITHIN_US)
             SAY(self, ", as in another zone");
         if (within_us == TIME_NEVER)
             continue;
@@ -518,9 +567,9 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     struct node_set jumped = SET_EMPTY, off = SET_EMPTY;
 
     for (uint8_t i = 0; i < analysis->members; i++) {
-        if (llabs(analysis->member[i].jump_us) >= TENTH_US)
+        if (llabs(analysis->member[i].jump_us) >= JUMP_TOLD_US)
             jumped = set_with(jumped, i);
-        if (llabs(analysis->member[i].ahead_us) >= TENTH_US / 2)
+        if (llabs(analysis->member[i].ahead_us) >= OFFSET_TOLD_US)
             off = set_with(off, i);
     }
 
@@ -567,6 +616,7 @@ static void report_limit(struct report *self, const char *before, struct node_se
     end_line(self);
 }
 
+/* The items about what happened that only other logs could answer. */
 static void report_open_questions(struct report *self) {
     const struct analysis *analysis = self->analysis;
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
@@ -596,13 +646,16 @@ static void report_open_questions(struct report *self) {
             : " died, froze or lost the network: see the machine's journal");
     report_limit(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
                  " stopped running: see the machine's journal or kernel log");
+
+    /* A leader that checks its lock only at an interval takes writes until the next check. */
     if (analysis->system->heartbeat_us > 0)
         report_limit(self, "whether the last writes of ", ended[ENDING_CUT_OFF],
                      ", which was cut off, are lost: see the clients' logs");
+
+    /* What such a leader has set up outlives its process. */
     if (analysis->system->leading == LEADS_UNATTENDED)
         report_limit(self, "whether what ", set_or(ended[ENDING_DIED], ended[ENDING_PAUSED]),
                      " had set up kept working alongside the next leader: see the clients' logs");
-
     SAY(self, "- %s",
         acted    ? "whether clients used both leaders, and what is lost: see the clients' logs"
         : unsure ? "who led where they show no leader: get more of each member's log"
@@ -612,17 +665,16 @@ static void report_open_questions(struct report *self) {
 
 /* Members with an unknown clock whose log lies far from those of several others that agree. */
 static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
-    const int64_t zone_us = HOUR_US / 4; /* no two zones are closer */
     struct node_set apart = SET_EMPTY;
     bool some_agree = false;
-
     for (uint8_t i = 0; i < analysis->members && analysis->member[i].has_log; i++) {
         const struct span own = analysis->member[i].logs;
         int near = 0;
 
         for (uint8_t k = 0; k < analysis->members && analysis->member[k].has_log; k++) {
             const struct span other = analysis->member[k].logs;
-            near += other.from_us - own.to_us < zone_us && own.from_us - other.to_us < zone_us;
+            near += other.from_us - own.to_us < ZONES_APART_US &&
+                    own.from_us - other.to_us < ZONES_APART_US;
         }
 
         if (near > 1)

@@ -28,6 +28,12 @@
 #include "trace/logged.h"
 #include "trace/term.h"
 
+/* Logs that end within this time of each other were cut together. */
+enum { TOGETHER_US = 2000000 };
+
+/* The events begin at most this long before the first line. */
+#define BEFORE_LOGS_US HOUR_US
+
 /* Items of the same moment come in this order. */
 enum item_kind {
     ITEM_FIRST,    /* the logs begin */
@@ -47,6 +53,7 @@ enum item_kind {
     ITEM_LAST,    /* the logs end */
 };
 
+/* Something that becomes one event: a log line, or a conclusion of the analysis. */
 struct item {
     enum item_kind kind;
     enum logged_kind what;
@@ -105,12 +112,14 @@ static int64_t clamp_us(int64_t t_us, int64_t least_us, int64_t most_us) {
     return t_us < least_us ? least_us : time_min(t_us, most_us);
 }
 
+/* The span, cut to the time that the events cover. */
 static struct span in_logs(const struct log_player *self, struct span span) {
     const int64_t end_us = self->analysis->logs.to_us;
     return (struct span){ clamp_us(span.from_us, self->began_us, end_us),
                           clamp_us(span.to_us, self->began_us, end_us) };
 }
 
+/* Where an entry, a log line that matches a rule, has been placed in time. */
 static struct placed_line *line_of(const struct log_player *self, const struct entry *entry) {
     return &self->lines[entry - self->analysis->entries.at];
 }
@@ -122,7 +131,8 @@ static int64_t moment_in(const struct log_player *self, struct span span,
     return t_us >= span.from_us && t_us <= span.to_us ? t_us : span_middle(in_logs(self, span));
 }
 
-/* True: the entry had to move. */
+/* Moves a line behind an `earlier` one (or NULL), as far as its stamp allows.  True: it had to
+ * move. */
 static bool place_after(struct log_player *self, const struct entry *entry,
                         const struct entry *earlier) {
     if (earlier == NULL)
@@ -133,8 +143,8 @@ static bool place_after(struct log_player *self, const struct entry *entry,
     return line->t_us != was_us;
 }
 
-/* A line goes in the middle of its span.  But with coarse stamps it stays after the line above it,
- * after its cause, and after the win of the leader that it follows. */
+/* Chooses a moment for each log line: the middle of its span, unless that would put it out of
+ * order. */
 static void place_lines(struct log_player *self) {
     enum { ROUNDS = 8 };
     const struct analysis *analysis = self->analysis;
@@ -148,23 +158,30 @@ static void place_lines(struct log_player *self) {
         moved = false;
 
         for (size_t i = 0, next = 0; i < analysis->entries.count; i++) {
-            const struct entry *e = &analysis->entries.at[i], *last = above[e->member];
+            const struct entry *entry = &analysis->entries.at[i], *last = above[entry->member];
             while (next < analysis->tenures.count &&
-                   analysis->tenures.at[next].from.from_us <= e->at.to_us)
+                   analysis->tenures.at[next].from.from_us <= entry->at.to_us)
                 tenure = &analysis->tenures.at[next++];
-            if (last != NULL && last->log == e->log && last->fact < e->fact)
-                moved |= place_after(self, e, last);
-            if (tenure != NULL && !tenure->hearsay && entry_means(e, MEANS(FOLLOWS)) &&
-                e->who == tenure->member && e->term == tenure->term)
-                moved |= place_after(self, e, tenure->began);
 
-            moved |= place_after(self, e, e->cause);
-            above[e->member] = e;
+            /* With coarse stamps a line stays after the one above it. */
+            if (last != NULL && last->log == entry->log && last->fact < entry->fact)
+                moved |= place_after(self, entry, last);
+
+            /* It stays after the win of the leader that it follows. */
+            if (tenure != NULL && !tenure->hearsay && entry_means(entry, MEANS(FOLLOWS)) &&
+                entry->who == tenure->member && entry->term == tenure->term)
+                moved |= place_after(self, entry, tenure->began);
+
+            /* It stays after the line that sent its message. */
+            moved |= place_after(self, entry, entry->cause);
+            above[entry->member] = entry;
         }
     }
 }
 
-/* A tenure ends before a later one begins, unless they overlap or their spans do not allow it. */
+/* Chooses when a tenure ends, and when its leader stops claiming to lead.  It ends before a later
+ * one begins, unless they overlap or their spans do not allow it; the later one may move for
+ * that. */
 static void place_end(struct log_player *self, size_t index) {
     const struct analysis *analysis = self->analysis;
     const struct tenure *tenure = &analysis->tenures.at[index];
@@ -182,10 +199,13 @@ static void place_end(struct log_player *self, size_t index) {
         if (next->from_us >= own->claimed_us)
             break;
 
-        const struct overlap *o = analysis->overlaps.at, *end = o + analysis->overlaps.count;
-        while (o < end && (o->older != tenure || o->newer != later))
-            o++;
-        if (o == end || !o->can_have_acted) {
+        const struct overlap *overlap = analysis->overlaps.at,
+                             *end = overlap + analysis->overlaps.count;
+        while (overlap < end && (overlap->older != tenure || overlap->newer != later))
+            overlap++;
+
+        /* Unless both can have acted, the later one acts only when this one no longer does. */
+        if (overlap == end || !overlap->can_have_acted) {
             if (next->ready_us < least_us && next->ready_us == next->from_us)
                 next->ready_us = next->from_us =
                     clamp_us(later->from.to_us, next->from_us, least_us);
@@ -196,7 +216,7 @@ static void place_end(struct log_player *self, size_t index) {
 
         if (later->member == tenure->member)
             own->claimed_us = next->from_us;
-        else if (o == end)
+        else if (overlap == end)
             own->claimed_us = clamp_us(tenure->claimed.from_us, next->from_us, own->claimed_us);
     }
 
@@ -206,6 +226,7 @@ static void place_end(struct log_player *self, size_t index) {
     own->ready_us = clamp_us(own->ready_us, own->from_us, own->until_us);
 }
 
+/* Chooses the moments of all tenures: first when each begins and can act, then when it ends. */
 static void place_tenures(struct log_player *self) {
     for (size_t i = 0; i < self->analysis->tenures.count; i++) {
         const struct tenure *tenure = &self->analysis->tenures.at[i];
@@ -223,6 +244,7 @@ static void place_tenures(struct log_player *self) {
 
 /* ---- making the items ------------------------------------------------------------------------ */
 
+/* Appends an item in the middle of its span.  There is always space for it. */
 static struct item *add(struct log_player *self, enum item_kind kind, enum logged_kind what,
                         uint8_t member, struct span at) {
     struct item *item = &self->items[self->count];
@@ -238,7 +260,8 @@ static struct item *add(struct log_player *self, enum item_kind kind, enum logge
     return item;
 }
 
-/* LOGGED_COUNT: the line makes no event. */
+/* The event for a log line, by the most telling of its meanings.  LOGGED_COUNT: the line makes no
+ * event. */
 static enum logged_kind event_kind_of(const struct entry *entry) {
     static const struct {
         uint32_t means;
@@ -280,6 +303,7 @@ static enum logged_kind event_kind_of(const struct entry *entry) {
     return entry_means(entry, MEANS(HEARS)) ? LOGGED_HEARS : LOGGED_COUNT;
 }
 
+/* Adds an item for each log line that no item of a tenure stands for. */
 static void add_lines(struct log_player *self) {
     int64_t tenure_us = TIME_PAST; /* when the last one began */
     for (size_t i = 0; i < self->analysis->entries.count; i++) {
@@ -333,6 +357,7 @@ static struct item *add_of_tenure(struct log_player *self, enum item_kind kind,
     return item;
 }
 
+/* Adds the items of a tenure: it begins, can act, can no longer act, no longer claims to lead. */
 static void add_tenure(struct log_player *self, const struct tenure *tenure,
                        const struct moments *own) {
     const bool ready_later = own->ready_us > own->from_us;
@@ -384,6 +409,7 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
         item->entry = tenure->ended;
 }
 
+/* Adds that a member fails, and that it is back if the logs show that. */
 static void add_absence(struct log_player *self, const struct absence *absence) {
     const struct ending_row *kind = &ending_table[absence->kind];
     struct item *item = add(self, ITEM_ABSENT, kind->event, absence->member, absence->from);
@@ -396,6 +422,8 @@ static void add_absence(struct log_player *self, const struct absence *absence) 
     add(self, ITEM_BACK, LOGGED_BACK, absence->member, back)->inferred = true;
 }
 
+/* Adds the beginning and the end of a period without a leader, at the moments of the tenures around
+ * it. */
 static void add_gap(struct log_player *self, const struct gap *gap) {
     const struct tenure *tenures = self->analysis->tenures.at;
     struct item *item =
@@ -422,6 +450,7 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
     add(self, ITEM_GAP_END, LOGGED_OUTAGE_OVER, NODE_NONE, span_at(ready_us));
 }
 
+/* Adds that two members claim to lead at once. */
 static void add_overlap(struct log_player *self, const struct overlap *overlap) {
     const struct moments *newer = &self->moments[overlap->newer - self->analysis->tenures.at];
     const enum logged_kind unproven = overlap->can_have_acted ? LOGGED_TWO_MAY : LOGGED_TWO_SAY;
@@ -435,11 +464,12 @@ static void add_overlap(struct log_player *self, const struct overlap *overlap) 
     item->entry = overlap->newer->began;
 }
 
+/* Adds when a member wrote lines, and unless the logs are `live`, from when nothing is known of
+ * it. */
 static void add_member(struct log_player *self, uint8_t node, bool live) {
-    enum { TOGETHER_US = 2000000 }; /* logs that end within this time were cut together */
+
     const struct analysis *analysis = self->analysis;
     const struct member *member = &analysis->member[node];
-
     for (size_t i = 0; i < member->activity.count; i++) {
         struct item *item = add(self, ITEM_ACTIVITY, LOGGED_WRITES, node, member->activity.at[i]);
         item->t_us = item->at.from_us;
@@ -455,10 +485,10 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
     int64_t last_us = member->logs.to_us;
 
     for (size_t i = 0; i < analysis->entries.count; i++) {
-        const struct entry *e = &analysis->entries.at[i];
-        const bool heard = entry_means(e, alive) || e->fact->rule->receives[0] != '\0';
-        if (e->who == node && heard)
-            last_us = time_max(last_us, e->last_us);
+        const struct entry *entry = &analysis->entries.at[i];
+        const bool heard = entry_means(entry, alive) || entry->fact->rule->receives[0] != '\0';
+        if (entry->who == node && heard)
+            last_us = time_max(last_us, entry->last_us);
     }
 
     if (last_us < analysis->logs.to_us - TOGETHER_US)
@@ -502,17 +532,18 @@ static void find_evidence(struct log_player *self) {
     }
 }
 
+/* Turns the whole analysis into items, sorted by time. */
 static void make_items(struct log_player *self, bool live) {
     const struct analysis *analysis = self->analysis;
 
-    /* what the first lines are about may have begun before them, by up to an hour */
+    /* What the first lines are about may have begun before them. */
     int64_t began_us = analysis->logs.from_us;
     if (analysis->tenures.count > 0)
         began_us = time_min(began_us, analysis->tenures.at->from.from_us);
     if (analysis->absences.count > 0)
         began_us = time_min(began_us, analysis->absences.at->from.from_us);
 
-    self->began_us = time_max(began_us, analysis->logs.from_us - HOUR_US);
+    self->began_us = time_max(began_us, analysis->logs.from_us - BEFORE_LOGS_US);
     place_lines(self);
     place_tenures(self);
 
@@ -543,6 +574,8 @@ static void make_items(struct log_player *self, bool live) {
 
 /* ---- the state of a member ------------------------------------------------------------------- */
 
+/* How a member is shown.  Leading counts most, then being stopped, then a failure, then its own
+ * last word. */
 static enum member_status status_of(const struct member_state *state) {
     if (state->tenure == MEMBER_LEADER || state->tenure == MEMBER_HEARSAY)
         return state->tenure;
@@ -556,44 +589,48 @@ static enum member_status status_of(const struct member_state *state) {
     return state->tenure != MEMBER_UNKNOWN ? state->tenure : state->role;
 }
 
+/* The term as an event holds it; TERM_NONE if there is none or it is too large. */
 static uint32_t term_of(uint32_t term) {
     return term < TERM_NAMED ? term : TERM_NONE;
 }
 
-/* A member's own line.  Whether it leads is left to the tenures. */
-static void apply_line(struct member_state *state, const struct entry *e) {
+/* Updates a member's state by one of its own lines.  Whether it leads is left to the tenures. */
+static void apply_line(struct member_state *state, const struct entry *entry) {
     const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
-    if (state->role == MEMBER_WATCHER || e->watcher)
+    if (state->role == MEMBER_WATCHER || entry->watcher)
         return;
 
     state->absent = MEMBER_UNKNOWN;
-    if (entry_means(e, MEANS_CAMPAIGN | MEANS(LOST) | MEANS(START) | MEANS(STOP)))
+    if (entry_means(entry, MEANS_CAMPAIGN | MEANS(LOST) | MEANS(START) | MEANS(STOP)))
         state->follows = NODE_NONE;
-    if (entry_means(e, MEANS(START) | MEANS(STOP))) {
-        state->role = entry_means(e, MEANS(START)) ? MEMBER_STARTED : MEMBER_STOPPED;
+
+    if (entry_means(entry, MEANS(START) | MEANS(STOP))) {
+        state->role = entry_means(entry, MEANS(START)) ? MEMBER_STARTED : MEMBER_STOPPED;
         state->cut_off = false;
     }
 
-    if (!entry_means(e, MEANS_CAMPAIGN | yields))
+    if (!entry_means(entry, MEANS_CAMPAIGN | yields))
         return;
-    if (state->role == MEMBER_STOPPED && !entry_means(e, MEANS(FOLLOWS)))
-        return; /* shutting down */
-    state->role = entry_means(e, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
 
-    if (e->term != FACT_NO_TERM && !entry_means(e, MEANS(PROBES))) {
-        if (term_of(e->term) != state->term)
+    /* A member that is shutting down may still log changes of its role. */
+    if (state->role == MEMBER_STOPPED && !entry_means(entry, MEANS(FOLLOWS)))
+        return;
+
+    state->role = entry_means(entry, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
+    if (entry->term != FACT_NO_TERM && !entry_means(entry, MEANS(PROBES))) {
+        if (term_of(entry->term) != state->term)
             state->follows = NODE_NONE;
-        state->term = term_of(e->term);
+        state->term = term_of(entry->term);
     }
 
-    if (!entry_means(e, MEANS(FOLLOWS)) || e->who == NODE_NONE)
+    if (!entry_means(entry, MEANS(FOLLOWS)) || entry->who == NODE_NONE)
         return;
 
-    state->follows = e->who;
+    state->follows = entry->who;
     state->cut_off = false;
 }
 
-/* False: it was known already. */
+/* Updates a member's state by a failure.  False: that was known already. */
 static bool apply_absence(struct member_state *state, enum logged_kind what) {
     static const enum member_status statuses[LOGGED_COUNT] = { [LOGGED_DIES] = MEMBER_DEAD,
                                                                [LOGGED_FREEZES] = MEMBER_FROZEN,
@@ -612,7 +649,8 @@ static bool apply_absence(struct member_state *state, enum logged_kind what) {
     return is_new && state->role != MEMBER_STOPPED;
 }
 
-/* False: the item changes nothing and makes no event. */
+/* Updates a member's state by an item about it.  False: the item changes nothing and makes no
+ * event. */
 static bool apply_item(struct member_state *state, const struct item *item) {
     const struct member_state before = *state;
 
@@ -661,9 +699,10 @@ static bool apply_item(struct member_state *state, const struct item *item) {
 /* One log under two names: another member has the same line with the same stamp. */
 static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
     enum { NEAR = 1000 }; /* entries */
-    for (const struct entry *e = entry; e > analysis->entries.at && entry - e < NEAR;) {
-        if ((--e)->member != entry->member && e->fact->at.from_us == entry->fact->at.from_us &&
-            text_equal(e->fact->text, entry->fact->text))
+    for (const struct entry *line = entry; line > analysis->entries.at && entry - line < NEAR;) {
+        if ((--line)->member != entry->member &&
+            line->fact->at.from_us == entry->fact->at.from_us &&
+            text_equal(line->fact->text, entry->fact->text))
             return true;
     }
 
@@ -720,6 +759,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         text_copy(out->topic, sizeof out->topic, word);
 }
 
+/* The event for an item, with the state of its member after it. */
 static void make_event(const struct log_player *self, const struct item *item, struct event *out) {
     memset(out, 0, sizeof *out);
     out->kind = EVENT_LOG;
@@ -749,6 +789,7 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->term_after = state->term;
 }
 
+/* Takes the events that the monitor passes on, and the violations that it adds. */
 static void queue_event(struct event_sink *sink, const struct event *event) {
     struct log_player *self = (struct log_player *)sink;
     self->ready[self->ready_count++] = *event;
