@@ -23,12 +23,12 @@ struct launcher {
     bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
     bool (*gives_up)(void);    /* true: stop waiting for answers; may be NULL */
     void (*_Atomic slow_init)(
-        void);                /* called once, if `init` has no answer after 2 s; may be NULL */
-    atomic_bool timed_out;    /* an answer in virtual time did not come */
-    atomic_bool unrepeatable; /* a program and its twin answered differently */
-    atomic_uint started;      /* counts the programs' folders */
-    pthread_mutex_t lock;     /* of the pools */
-    struct pool *pools;       /* owned: processes to reuse, by command */
+        void);                  /* called once, if `init` has no answer after 2 s; may be NULL */
+    atomic_bool timed_out;      /* an answer in virtual time did not come */
+    atomic_bool unrepeatable;   /* a program and its twin answered differently */
+    atomic_uint started;        /* counts the programs' folders */
+    pthread_mutex_t lock;       /* of the pools */
+    struct process_pool *pools; /* owned: processes to reuse, by command */
 };
 
 /* *self is zeroed.  place: the absolute path in which to make the folder.

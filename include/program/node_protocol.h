@@ -80,7 +80,7 @@ static inline bool program_is_for_maelstrom(const struct trace_header *header) {
     return header->programs.leader_sends[0] != '\0';
 }
 /* What programs call a node, or with NODE_NONE ringleader. */
-struct short_text peer_name(const struct trace_header *header, uint8_t node);
+struct short_text program_peer_name(const struct trace_header *header, uint8_t node);
 /* A line to a program is this, a body, and `}`. */
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out);

@@ -65,7 +65,7 @@ void process_log(const struct process *self, struct text *path); /* the file wit
 void process_trim_log(struct process *self); /* call it now and then: stderr may fill the disk */
 /* The last line that is not empty, of its stderr or of any text. */
 void process_last_stderr(const struct process *self, struct text *out);
-void stderr_last_line(const char *log, size_t length, struct text *out);
+void process_log_last_line(const char *log, size_t length, struct text *out);
 /* "status 1; its last words: KeyError: 'term' (raft.py, line 12)", "signal 9 (Killed)". */
 void process_describe_exit(const struct process *self, struct text *out);
 
@@ -80,10 +80,9 @@ struct process_seen {
 /* proc: from opendir("/proc").  False: there are no more. */
 bool process_next(DIR *proc, struct process_seen *out);
 
-bool buffer_add_line(struct buffer *self, const char *line, size_t length); /* and a newline */
 bool process_flush(struct process *self);           /* true: all its input is written */
 bool process_has_files(const struct process *self); /* in its $NODE_DIR */
 /* Does its group run now, or wait for a CPU?  *used_ns: its CPU time.  False without /proc. */
 bool process_is_busy(const struct process *self, int64_t *used_ns);
 /* The line of stderr that says why a program ended, and for Python where. */
-void stderr_exit_reason(const char *log, size_t length, struct text *out);
+void process_log_exit_reason(const char *log, size_t length, struct text *out);

@@ -26,4 +26,4 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
 
 enum { DISK_FAILS = -1 };
 /* The environment variables that pass the shell command of each job. */
-extern const char *const job_variables[JOB_COUNT];
+extern const char *const member_job_variables[JOB_COUNT];

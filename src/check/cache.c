@@ -117,8 +117,8 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
     const bool string = type == JSON_STRING;
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
-        if (json_string_is(value, peer_name(self->header, node).data))
-            text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).data);
+        if (json_string_is(value, program_peer_name(self->header, node).data))
+            text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
 
     if (out->length == start) { /* a number may be the whole text, and end with its NUL */
@@ -372,14 +372,14 @@ static void replace_process(struct cache *self, struct process *process) {
 static void ask(struct cache *self, struct step *step, bool with_memory) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
-    const bool init = step->input >= INPUT_INIT, gone = process->pid == 0;
-    if (gone || (init && self->used[local->node]))
+    const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
+    if (exited || (init && self->used[local->node]))
         replace_process(self, process);
     if (self->err != ERR_NONE)
         return;
 
     self->used[local->node] = true;
-    if (gone && !init) { /* the new process must learn its name first */
+    if (exited && !init) { /* the new process must learn its name first */
         write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, false);
         (void)answer_read(&step->answer, process, ANSWER_INIT_NS);
     }
@@ -512,7 +512,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
             if (json_string_is(member.name, "type"))
                 json_quote(member.value, &out);
         }
-        text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).data);
+        text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
     }
 }
 

@@ -39,7 +39,7 @@ struct local {
     uint16_t memory, stored; /* JSON values; 0: none */
     struct reported reported;
     uint16_t killed; /* the local state after a crash; 0: not computed yet */
-    bool on_way;     /* to a violation that was found with message sets */
+    bool on_path;    /* to a violation that was found with message sets */
 };
 
 /* A node's answer to one input in one local state. */

@@ -79,12 +79,12 @@ static enum err search_election(struct check *self, struct err_info *info) {
 static enum err search_programs(struct check *self, struct err_info *info) {
     struct program_check *check = &self->program;
     struct settings settings = self->request.settings;
-    struct diagnostics complaints;
+    struct diagnostics diagnostics;
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
-    if (!setup_header(&settings, NULL, NULL, &check->header, &complaints))
-        return err_describe(info, ERR_USAGE, "%s", complaints.first.text);
+    if (!setup_header(&settings, NULL, NULL, &check->header, &diagnostics))
+        return err_describe(info, ERR_USAGE, "%s", diagnostics.first.text);
 
     check->header.engine = ENGINE_CHECK;
     check->config = self->config;

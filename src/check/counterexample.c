@@ -166,7 +166,7 @@ static void take_step(void *context, const struct explore_step *step) {
 }
 
 /* "shortened from 50 steps to 12: 2 nodes instead of 5" */
-static void print_shortened(const struct check *check, FILE *out) {
+static void print_shrinking(const struct check *check, FILE *out) {
     const struct explore_path *path = &check->election.path;
     const struct explore_config *was = &check->config, *is = &path->config;
     struct text changes = text_local(LINE_BYTES);
@@ -218,7 +218,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     if (out != NULL) {
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
               path->config.tick_us / US_PER_MS);
-        print_shortened(self->check, out);
+        print_shrinking(self->check, out);
         print_walked(self->check, out);
     }
 

@@ -238,7 +238,7 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     if (action->broken != PROPERTY_COUNT)
         sort = VIOLATION;
 
-    const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.chance, 1 << 16));
+    const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
     if (rank > self->rank)
         self->rank = rank;
     return rank == self->rank;
@@ -272,7 +272,7 @@ static void end_move(struct expander *self, const struct action *action) {
     }
 
     const struct local *local = &explorer->cache.local[self->next[action->node]];
-    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_way)
+    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_path)
         return;
 
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
@@ -289,12 +289,12 @@ static void end_move(struct expander *self, const struct action *action) {
     bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
     if (self->fingerprint != 0)
         matches &= self->fingerprint == search_fingerprint(chosen, bytes);
-    if (self->scope.chance != NULL ? !is_drawn(self, action) : !matches)
+    if (self->scope.rng != NULL ? !is_drawn(self, action) : !matches)
         return;
 
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
-    if (self->scope.chance == NULL)
+    if (self->scope.rng == NULL)
         self->found = NULL;
 }
 
@@ -567,7 +567,7 @@ bool model_find(const struct scope *scope, struct transition *at, uint8_t broken
     self.broken = broken;
     self.fingerprint = fingerprint;
     expand_all(&self);
-    ENSURE(self.found == NULL || scope->chance != NULL || scope->explorer->cache.err != ERR_NONE);
+    ENSURE(self.found == NULL || scope->rng != NULL || scope->explorer->cache.err != ERR_NONE);
     return self.rank > 0;
 }
 

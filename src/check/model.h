@@ -76,13 +76,13 @@ struct explorer {
 struct scope {
     struct explorer *explorer;
     const uint16_t *start;
-    bool symmetric;     /* uses explorer->symmetry */
-    bool calm;          /* no faults and no judges; a move after which a node leads "violates" L1 */
-    bool sets;          /* links are message sets; never if calm */
-    bool guided;        /* only to local states that are `on_way` */
-    uint32_t terms;     /* higher ones are not followed */
-    struct rng *chance; /* for a random walk; else NULL */
-    uint32_t wanted;    /* in its next step: 0 a fault, 1 a wake or revival, else a message */
+    bool symmetric;  /* uses explorer->symmetry */
+    bool calm;       /* no faults and no judges; a move after which a node leads "violates" L1 */
+    bool sets;       /* links are message sets; never if calm */
+    bool guided;     /* only to local states that are `on_path` */
+    uint32_t terms;  /* higher ones are not followed */
+    struct rng *rng; /* for a random walk; else NULL */
+    uint32_t wanted; /* in its next step: 0 a fault, 1 a wake or revival, else a message */
 };
 
 /* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have

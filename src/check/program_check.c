@@ -136,8 +136,8 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
     }
 
     pthread_mutex_lock(&self->lock);
-    const bool room = buffer_reserve(&self->quiet, quiet_bytes(self));
-    if (room) {
+    const bool reserved = buffer_reserve(&self->quiet, quiet_bytes(self));
+    if (reserved) {
         struct quiet_state *quiet = (struct quiet_state *)(self->quiet.data + self->quiet.end);
         *quiet = (struct quiet_state){ search_fingerprint(state, size), depth, number };
         memset(quiet->state, 0, size);
@@ -146,7 +146,7 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
     }
 
     pthread_mutex_unlock(&self->lock);
-    return room;
+    return reserved;
 }
 
 static int compare_quiet(const void *a, const void *b) {
@@ -200,10 +200,10 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
  * might have made one. */
 static bool leads_soon(struct explorer *self, const uint16_t *state) {
     struct walk walk = { .explorer = self };
-    for (int way = 0; way < 2 * self->nodes && !walk.led; way++) {
+    for (int attempt = 0; attempt < 2 * self->nodes && !walk.led; attempt++) {
         walk_begin(&walk, state);
         for (int i = 0; i < 2 * self->nodes; i++)
-            walk_wake(&walk, (way < self->nodes ? way : way + i) % self->nodes);
+            walk_wake(&walk, (attempt < self->nodes ? attempt : attempt + i) % self->nodes);
     }
 
     return walk.led || walk.lost;
@@ -307,18 +307,18 @@ static void show_stuck(struct explorer *self) {
 
 /* ---- the whole check ---- */
 
-enum search_way { PLAIN, SYMMETRIC, GUIDED };
+enum search_mode { PLAIN, SYMMETRIC, GUIDED };
 
 /* One search.  If it stops at `states`, before the limit that was asked for, it does not judge L1.
  * False: it relied on symmetry, and the nodes turned out not to be interchangeable. */
 static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
-                          enum search_way way) {
+                          enum search_mode mode) {
     struct program_check *check = self->check;
-    const bool symmetric = way == SYMMETRIC;
+    const bool symmetric = mode == SYMMETRIC;
     struct scope scope = { self, self->path->state, symmetric,
                            .terms = check->config.highest_term };
     scope.sets = check->sets;
-    scope.guided = way == GUIDED;
+    scope.guided = mode == GUIDED;
 
     struct model model = model_for_search(&scope);
     model.visit = visit;
@@ -365,12 +365,12 @@ static void search_ring(struct explorer *self, struct search_limits limits, uint
         (void)search_states(self, limits, states, PLAIN);
 }
 
-static void mark_way(struct explorer *self, const struct transition *way, uint32_t steps) {
+static void mark_path(struct explorer *self, const struct transition *path, uint32_t steps) {
     for (uint32_t i = 1; i <= self->cache.locals; i++)
-        self->cache.local[i].on_way = false;
+        self->cache.local[i].on_path = false;
     for (uint32_t i = 0; i <= steps; i++) {
         for (int node = 0; node < self->nodes; node++)
-            self->cache.local[way[i].state[node]].on_way = true;
+            self->cache.local[path[i].state[node]].on_path = true;
     }
 }
 
@@ -380,29 +380,29 @@ static void mark_way(struct explorer *self, const struct transition *way, uint32
 static bool search_at_random(struct explorer *self, struct search_limits limits, uint64_t steps,
                              struct search_stats seen) {
     struct program_check *check = self->check;
-    struct transition way[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
-    struct rng chance;
-    struct scope scope = { .explorer = self, .chance = &chance };
-    rng_init(&chance, steps);
+    struct transition path[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
+    struct rng rng;
+    struct scope scope = { .explorer = self, .rng = &rng };
+    rng_init(&rng, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
 
     for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
         if (limits.interrupted != NULL && limits.interrupted())
             break;
 
-        const uint32_t pace = 3 + rng_below(&chance, 2u << rng_below(&chance, 4));
+        const uint32_t pace = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
         if (!scope.guided)
             scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
 
         for (uint32_t i = 1; i < length; i++, done++) {
-            scope.wanted = rng_below(&chance, pace);
-            if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0))
+            scope.wanted = rng_below(&rng, pace);
+            if (!model_find(&scope, &path[i - 1], PROPERTY_COUNT, 0))
                 break;
-            if (way[i].action.broken == PROPERTY_COUNT)
+            if (path[i].action.broken == PROPERTY_COUNT)
                 continue;
 
-            memcpy(best, way, sizeof best);
-            mark_way(self, best, length = i);
+            memcpy(best, path, sizeof best);
+            mark_path(self, best, length = i);
             steps = done + SHRINK;
             scope.guided = true;
         }
@@ -444,7 +444,7 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     if (found.broken == PROPERTY_COUNT)
         return decided || found.stats.limit == LIMIT_INTERRUPT;
 
-    mark_way(self, self->path, found.steps);
+    mark_path(self, self->path, found.steps);
     check->sets = false;
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;

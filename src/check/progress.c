@@ -21,7 +21,7 @@ static struct progress {
     bool terminal; /* else there is a line now and then, for a log */
     bool told;     /* what a walk has found */
     int64_t began_us, shown_us;
-    struct sample {
+    struct progress_sample {
         struct search_stats stats;
         int64_t us;
     } older, newer; /* two moments of this search, for its recent pace */
@@ -72,7 +72,7 @@ void progress_show(const struct search_stats *stats) {
               property_info[broken].title);
         progress.told = true;
     }
-    const struct sample now = { *stats, now_us };
+    const struct progress_sample now = { *stats, now_us };
     if (stats->expanded < progress.newer.stats.expanded)
         progress.newer = progress.older = now;
     if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {

@@ -19,11 +19,6 @@
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
-bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
-    return buffer_reserve(self, length + 1) && buffer_add(self, line, length) &&
-           buffer_add(self, "\n", 1);
-}
-
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
     if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
         return ANSWER_TOO_LONG;

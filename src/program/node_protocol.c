@@ -25,7 +25,7 @@ static const char *our_name(const struct trace_header *header) {
     return as_client ? "c0" : "ringleader";
 }
 
-struct short_text peer_name(const struct trace_header *header, uint8_t node) {
+struct short_text program_peer_name(const struct trace_header *header, uint8_t node) {
     return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
 }
 
@@ -35,8 +35,8 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
     text_add_char(out, '{');
     if (maelstrom)
         text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
-    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", peer_name(header, head->from).data,
-              peer_name(header, head->to).data);
+    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", program_peer_name(header, head->from).data,
+              program_peer_name(header, head->to).data);
     if (!maelstrom)
         text_addf(out, ",\"now_ms\":%lld,\"seed\":%u", (long long)head->now_ms, head->seed);
 
@@ -51,9 +51,10 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
-              peer_name(header, node).data);
+              program_peer_name(header, node).data);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
-        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', peer_name(header, header->ring[i]).data);
+        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',',
+                  program_peer_name(header, header->ring[i]).data);
     if (program_is_for_maelstrom(header)) {
         text_add(out, "]}");
         return;
@@ -72,7 +73,7 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
         return NODE_NONE;
 
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (json_string_is(value, peer_name(header, node).data))
+        if (json_string_is(value, program_peer_name(header, node).data))
             return node;
     }
 
@@ -133,7 +134,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
 
 static void add_all_names(const struct trace_header *header, struct text *out) {
     for (uint8_t node = 0; node < header->elect.nodes; node++)
-        text_addf(out, "%s%s", node > 0 ? ", " : "", peer_name(header, node).data);
+        text_addf(out, "%s%s", node > 0 ? ", " : "", program_peer_name(header, node).data);
 }
 
 /* ---- lines to ringleader ------------------------------------------------------------ */
@@ -299,8 +300,8 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
         text_add(wrong, "did you mean `ringleader`? ");
 
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (strcasecmp(name, peer_name(header, node).data) == 0)
-            text_addf(wrong, "did you mean `%s`? ", peer_name(header, node).data);
+        if (strcasecmp(name, program_peer_name(header, node).data) == 0)
+            text_addf(wrong, "did you mean `%s`? ", program_peer_name(header, node).data);
     }
 
     text_add(wrong, "there are ");

@@ -30,8 +30,8 @@ struct probe {
 };
 
 /* Under the launcher's lock; but `lines` belong to the first run until `recorded` is set. */
-struct pool {
-    struct pool *next;
+struct process_pool {
+    struct process_pool *next;
     char command[PROGRAM_COMMAND_BYTES];
     bool recorded, failed;
     struct probe probe[NODES_MAX];
@@ -39,10 +39,10 @@ struct pool {
     size_t idle_count;
 };
 
-struct pool *pool_open(const struct host *host, bool *records) {
+struct process_pool *pool_open(const struct host *host, bool *records) {
     struct launcher *launcher = host->launcher;
     pthread_mutex_lock(&launcher->lock);
-    struct pool *self = launcher->pools;
+    struct process_pool *self = launcher->pools;
     while (self != NULL && !text_equal(self->command, host->command))
         self = self->next;
 
@@ -57,7 +57,7 @@ struct pool *pool_open(const struct host *host, bool *records) {
     return self;
 }
 
-void pool_record(struct pool *self, struct host *host, uint8_t node) {
+void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
     struct probe *probe = &self->probe[node];
     const char *type = host->node[node].asked, *line = host->line;
     size_t length = host->line_bytes;
@@ -96,7 +96,7 @@ static bool run_probe(const struct probe *probe, struct process *process, struct
     return whole && buffer_bytes(&process->output) == 0;
 }
 
-static bool is_like_new(struct pool *self, struct process *process, uint8_t node) {
+static bool is_like_new(struct process_pool *self, struct process *process, uint8_t node) {
     struct launcher *launcher = process->launcher;
     struct probe *probe = NULL;
     pthread_mutex_lock(&launcher->lock);
@@ -129,7 +129,7 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
     return same;
 }
 
-void pool_take(struct pool *self, struct host *host, uint8_t node) {
+void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
     struct process *process = &host->node[node].process, idle = { .pid = 0 };
     if (process->pid != 0) { /* from its last life */
         if (!is_like_new(self, process, node))
@@ -153,7 +153,7 @@ void pool_take(struct pool *self, struct host *host, uint8_t node) {
         process_close(process);
 }
 
-void pool_return(struct pool *self, struct host *host, bool records) {
+void pool_return(struct process_pool *self, struct host *host, bool records) {
     pthread_mutex_lock(&host->launcher->lock);
     self->recorded |= records;
     for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
@@ -176,7 +176,7 @@ void pool_return(struct pool *self, struct host *host, bool records) {
 
 void pool_free_all(struct launcher *launcher) {
     while (launcher->pools != NULL) {
-        struct pool *self = launcher->pools;
+        struct process_pool *self = launcher->pools;
         launcher->pools = self->next;
         for (size_t i = 0; i < self->idle_count; i++)
             process_close(&self->idle[i]);

@@ -9,10 +9,10 @@
 
 /* Processes of one command that wait for their next life (pool.c).  NULL: no memory.
  *   records  the caller is the first, and is to call pool_record() for each line of a first life */
-struct pool *pool_open(const struct host *host, bool *records);
-void pool_record(struct pool *self, struct host *host, uint8_t node);
+struct process_pool *pool_open(const struct host *host, bool *records);
+void pool_record(struct process_pool *self, struct host *host, uint8_t node);
 /* Before a life begins: leaves the node with a process that is as good as new, or with none. */
-void pool_take(struct pool *self, struct host *host, uint8_t node);
+void pool_take(struct process_pool *self, struct host *host, uint8_t node);
 /* At the end of a run: keeps those of its processes that may be reused. */
-void pool_return(struct pool *self, struct host *host, bool records);
+void pool_return(struct process_pool *self, struct host *host, bool records);
 void pool_free_all(struct launcher *launcher);

@@ -246,8 +246,8 @@ void launcher_close(struct launcher *self) {
     }
 }
 
-static void notify_guard(const struct process *self, char sign) {
-    const struct short_text line = short_format("%c %ld\n", sign, (long)self->pid);
+static void notify_guard(const struct process *self, char change) {
+    const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
     (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
 }
 
@@ -540,7 +540,7 @@ static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES])
     return end > 0;
 }
 
-void stderr_last_line(const char *log, size_t length, struct text *out) {
+void process_log_last_line(const char *log, size_t length, struct text *out) {
     char line[TAIL_BYTES];
     if (previous_line(log, &length, line))
         text_add(out, line);
@@ -548,7 +548,7 @@ void stderr_last_line(const char *log, size_t length, struct text *out) {
 
 /* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note, Go all its
  * goroutines. */
-void stderr_exit_reason(const char *log, size_t length, struct text *out) {
+void process_log_exit_reason(const char *log, size_t length, struct text *out) {
     enum { REASON_BYTES = 120 }; /* leaves room for the place */
     char line[TAIL_BYTES];
     size_t end = 0; /* of the line with the reason */
@@ -602,7 +602,7 @@ static size_t read_tail(const struct process *self, int64_t from_byte, char tail
 
 void process_last_stderr(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
-    stderr_last_line(tail, read_tail(self, 0, tail), out);
+    process_log_last_line(tail, read_tail(self, 0, tail), out);
 }
 
 void process_describe_exit(const struct process *self, struct text *out) {
@@ -612,7 +612,7 @@ void process_describe_exit(const struct process *self, struct text *out) {
     const bool by_shell =
         WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
     const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
-    stderr_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
+    process_log_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
 
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));

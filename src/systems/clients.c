@@ -59,15 +59,15 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     struct client *it = &self->client[client];
     if (it->number != 0 || self->now_us < it->write_us)
         return 0;
-    if (self->count == self->room) {
-        const size_t room = 2 * self->room + 1024;
-        struct written *written = realloc(self->written, room * sizeof *written);
+    if (self->count == self->capacity) {
+        const size_t capacity = 2 * self->capacity + 1024;
+        struct written *written = realloc(self->written, capacity * sizeof *written);
         self->no_memory |= written == NULL;
         if (written == NULL)
             return 0;
 
         self->written = written;
-        self->room = room;
+        self->capacity = capacity;
     }
 
     self->written[self->count] =

@@ -45,7 +45,7 @@ struct clients {
     struct event_sink *sink; /* borrowed; gets CONFIRM, LOST and READ */
     int64_t now_us;          /* set by the owner */
     struct written *written; /* owned; number n is [n - 1] */
-    size_t count, room;
+    size_t count, capacity;
     bool no_memory;
     int64_t newest_us; /* when the newest confirmed write was asked for; 0: none was */
     struct client client[NODES_MAX];

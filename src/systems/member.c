@@ -17,6 +17,9 @@
 #include "threads/buffer.h"
 #include "threads/sys.h"
 
+const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
+                                                      "RINGLEADER_WRITE", "RINGLEADER_READ" };
+
 #ifdef __linux__
 #include <errno.h>
 #include <fcntl.h>
@@ -60,7 +63,7 @@ struct disk {
     } call[DISK_CALLS_MAX];
 };
 
-struct member {
+struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
     struct job job[JOB_COUNT];
     struct disk disk;
@@ -88,7 +91,7 @@ static void put_line(int fd, const char *word, const char *rest) {
     (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
 }
 
-static void say(const char *word, const char *rest) {
+static void report(const char *word, const char *rest) {
     put_line(STDOUT_FILENO, word, rest);
 }
 
@@ -182,12 +185,12 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
 }
 
 /* Returns when the next waiting call is due, or TIME_NEVER. */
-static int64_t serve_disk(struct member *self) {
+static int64_t serve_disk(struct member_process *self) {
     struct disk *disk = &self->disk;
     int waiting = 0;
     if (disk->delay_us == TIME_NEVER && disk->count > 0 && !self->noted_wait) {
         self->noted_wait = true;
-        say("note ", MEMBER_WAITS);
+        report("note ", MEMBER_WAITS);
     }
 
     for (int i = 0; i < disk->count; i++) {
@@ -204,7 +207,7 @@ static int64_t serve_disk(struct member *self) {
 
 /* ---- jobs ------------------------------------------------------------------------------- */
 
-static void start_job(struct member *self, enum member_job which) {
+static void start_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     int in[2], out[2];
     const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
@@ -243,19 +246,19 @@ static void start_job(struct member *self, enum member_job which) {
     job->io.in = -1;
 }
 
-static void answer_write(struct member *self, const char *answer) {
+static void answer_write(struct member_process *self, const char *answer) {
     if (self->writes)
-        say("wrote ", answer);
+        report("wrote ", answer);
     self->writes = false;
 }
 
-static void set_state(struct member *self, const char *state) {
+static void set_state(struct member_process *self, const char *state) {
     if (state[0] != '\0')
         text_copy(self->state, sizeof self->state, state);
     self->unknown_us = self->now_us + UNKNOWN_US;
 }
 
-static void end_job(struct member *self, enum member_job which) {
+static void end_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     if (job->pid == 0)
         return;
@@ -266,7 +269,7 @@ static void end_job(struct member *self, enum member_job which) {
     if (which == JOB_WRITE)
         answer_write(self, "unknown");
     if (which == JOB_READ)
-        say("read ", job->exited && job->status == 0 ? "whole" : "failed");
+        report("read ", job->exited && job->status == 0 ? "whole" : "failed");
 
     sys_close(&job->io.in);
     sys_close(&job->io.out);
@@ -274,7 +277,7 @@ static void end_job(struct member *self, enum member_job which) {
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
-static void on_output(struct member *self, enum member_job which, const char *line) {
+static void on_output(struct member_process *self, enum member_job which, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
     const bool answers =
@@ -291,11 +294,11 @@ static void on_output(struct member *self, enum member_job which, const char *li
     if (which == JOB_WRITE)
         answer_write(self, line);
     if (which == JOB_READ)
-        say("found ", line);
+        report("found ", line);
 }
 
 /* True: it has more output. */
-static bool serve_job(struct member *self, enum member_job which) {
+static bool serve_job(struct member_process *self, enum member_job which) {
     enum { LINES_AT_ONCE = 256 };
     struct job *job = &self->job[which];
     struct text line = text_local(200), rest = text_local(200);
@@ -333,20 +336,20 @@ static _Noreturn void power_off(int status) {
 
 /* ---- requests from ringleader------------------------------------------------------------ */
 
-static void set_disk(struct member *self, const char *delay_us) {
+static void set_disk(struct member_process *self, const char *delay_us) {
     self->disk.delay_us = strtoll(delay_us, NULL, 10);
     self->noted_wait = false;
     char pid[2];
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
-        say("warning ", "has no /proc of its own: only fsync hangs, writes go on");
+        report("warning ", "has no /proc of its own: only fsync hangs, writes go on");
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)
         return;
 
-    say("error ",
-        "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
+    report("error ",
+           "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
 
-static void on_request(struct member *self, const char *line) {
+static void on_request(struct member_process *self, const char *line) {
     struct job *client = &self->job[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
@@ -361,7 +364,7 @@ static void on_request(struct member *self, const char *line) {
     } else if (text_starts(line, "disk ")) {
         set_disk(self, argument);
     } else if (text_starts(line, "write ") && client->pid == 0) {
-        say("wrote ", "no");
+        report("wrote ", "no");
     } else if (text_starts(line, "write ")) {
         self->writes = true;
         client->since_us = self->now_us;
@@ -373,7 +376,7 @@ static void on_request(struct member *self, const char *line) {
 }
 
 /* Every write of the service passes through here, so this loop does nothing else until it must. */
-static void wait_until(struct member *self, struct pollfd *fds, int64_t until_us) {
+static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
     bool news = false;
@@ -397,7 +400,7 @@ static void wait_until(struct member *self, struct pollfd *fds, int64_t until_us
     } while (!news && disk->count == waiting && self->now_us < until_us);
 }
 
-static _Noreturn void serve(struct member *self) {
+static _Noreturn void serve(struct member_process *self) {
     struct pollfd fds[JOB_COUNT + 1] = { [JOB_COUNT] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
     start_job(self, JOB_START);
@@ -425,8 +428,8 @@ static _Noreturn void serve(struct member *self) {
         if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
             power_off(service->status);
         int64_t wait_us = serve_disk(self) - self->now_us;
-        const bool room = self->disk.count < DISK_CALLS_MAX;
-        fds[JOB_START] = (struct pollfd){ room ? self->disk.listener : -1, POLLIN, 0 };
+        const bool has_space = self->disk.count < DISK_CALLS_MAX;
+        fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener : -1, POLLIN, 0 };
 
         for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
             if (!self->frozen && serve_job(self, i))
@@ -438,7 +441,7 @@ static _Noreturn void serve(struct member *self) {
         if (!self->frozen && self->now_us > self->unknown_us)
             set_state(self, "unknown");
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
-            say("state ", self->state);
+            report("state ", self->state);
             self->state[0] = '\0';
             self->state_us = self->now_us + TICK_US;
         }
@@ -448,13 +451,13 @@ static _Noreturn void serve(struct member *self) {
 }
 
 void member_main(void) {
-    static struct member self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
+    static struct member_process self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
     const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
     struct err_info info;
 
     for (int i = 0; i < JOB_COUNT; i++) {
-        self.job[i].command = getenv(job_variables[i]);
-        (void)unsetenv(job_variables[i]);
+        self.job[i].command = getenv(member_job_variables[i]);
+        (void)unsetenv(member_job_variables[i]);
     }
 
     const char *own = getenv("NODE_DIR");
@@ -490,11 +493,11 @@ void member_main(void) {
 /* A variable of the initial environment; empty if it lacks the variable, or is another user's. */
 static void read_variable(pid_t pid, const char *name, struct text *out) {
     char path[64], *entry = NULL;
-    size_t room = 0;
+    size_t capacity = 0;
     snprintf(path, sizeof path, "/proc/%ld/environ", (long)pid);
     FILE *file = fopen(path, "re");
 
-    while (file != NULL && getdelim(&entry, &room, '\0', file) > 0) {
+    while (file != NULL && getdelim(&entry, &capacity, '\0', file) > 0) {
         if (text_starts(entry, name) && entry[strlen(name)] == '=')
             text_add(out, entry + strlen(name) + 1);
     }

@@ -32,7 +32,7 @@
 #include <linux/sockios.h>
 #include <linux/veth.h>
 
-static const char card[] = "eth0", cable[] = "cable"; /* the two ends of a veth pair */
+static const char interface[] = "eth0", veth_peer[] = "cable"; /* the two ends of a veth pair */
 
 static bool write_file(const char *path, const char *text) {
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
@@ -159,7 +159,7 @@ static struct sockaddr address(const char *numbers, int plus) {
     return out;
 }
 
-static bool make_cards(uint8_t node) {
+static bool make_interfaces(uint8_t node) {
     struct link_request request = {
         .head = { .nlmsg_len = NLMSG_LENGTH(sizeof request.link),
                   .nlmsg_type = RTM_NEWLINK,
@@ -172,7 +172,7 @@ static bool make_cards(uint8_t node) {
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
     struct rtattr *nested[3];
-    add_attribute(&request, IFLA_IFNAME, card, sizeof card);
+    add_attribute(&request, IFLA_IFNAME, interface, sizeof interface);
     add_attribute(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
     add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
     nested[0] = add_attribute(&request, IFLA_LINKINFO, "", 0);
@@ -180,7 +180,7 @@ static bool make_cards(uint8_t node) {
     nested[1] = add_attribute(&request, IFLA_INFO_DATA, "", 0);
     nested[2] =
         add_attribute(&request, VETH_INFO_PEER, &(struct ifinfomsg){ 0 }, sizeof request.link);
-    add_attribute(&request, IFLA_IFNAME, cable, sizeof cable);
+    add_attribute(&request, IFLA_IFNAME, veth_peer, sizeof veth_peer);
     add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
     for (int i = 0; i < 3; i++)
         nested[i]->rta_len =
@@ -204,7 +204,7 @@ static bool configure(int fd, const char *name, unsigned what, struct ifreq valu
     return ioctl(fd, what, &value) == 0;
 }
 
-static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
+static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     /* The kernel would leave checksums and segmentation to the card. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     const struct ifreq own = { .ifr_addr = address(SANDBOX_NETWORK "1", node) },
@@ -212,13 +212,14 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
                        quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
     bool good = configure(fd, "lo", SIOCSIFFLAGS, up) &&
-                configure(fd, cable, SIOCSIFFLAGS, quiet) &&
-                configure(fd, card, SIOCSIFADDR, own) &&
-                configure(fd, card, SIOCSIFNETMASK, mask) && configure(fd, card, SIOCSIFFLAGS, up);
+                configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
+                configure(fd, interface, SIOCSIFADDR, own) &&
+                configure(fd, interface, SIOCSIFNETMASK, mask) &&
+                configure(fd, interface, SIOCSIFFLAGS, up);
 
     for (size_t i = 0; good && i < COUNT_OF(offloads); i++) {
         struct ethtool_value off = { .cmd = offloads[i] };
-        good = configure(fd, card, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
+        good = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
     /* ARP needs both directions: it would turn a one-way cut into a whole one. */
@@ -226,7 +227,7 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
         struct arpreq entry = { .arp_pa = address(SANDBOX_NETWORK "1", other),
                                 .arp_ha = hardware_address(other),
                                 .arp_flags = ATF_COM | ATF_PERM };
-        memcpy(entry.arp_dev, card, sizeof card);
+        memcpy(entry.arp_dev, interface, sizeof interface);
         good = other == node || ioctl(fd, SIOCSARP, &entry) == 0;
     }
 
@@ -235,14 +236,14 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
 
 static int open_network(uint8_t node, uint8_t nodes) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
-    const int fd = make_cards(node) ? socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0) : -1;
-    if (fd < 0 || !configure_cards(fd, node, nodes))
+    const int fd = make_interfaces(node) ? socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0) : -1;
+    if (fd < 0 || !configure_interfaces(fd, node, nodes))
         return -1;
 
     close(fd);
     const struct sockaddr_ll at = { .sll_family = AF_PACKET,
                                     .sll_protocol = htons(ETH_P_ALL),
-                                    .sll_ifindex = (int)if_nametoindex(cable) };
+                                    .sll_ifindex = (int)if_nametoindex(veth_peer) };
     const int packets = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (packets < 0 || bind(packets, (const struct sockaddr *)&at, sizeof at) != 0)
         return -1;

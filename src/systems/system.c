@@ -53,9 +53,6 @@ enum {
 };
 static const char starting[] = "starting", unknown[] = "unknown"; /* roles */
 
-const char *const job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
-                                               "RINGLEADER_WRITE", "RINGLEADER_READ" };
-
 struct system_node {
     int packets; /* its socket; -1: none */
     bool frozen, stopping;
@@ -88,7 +85,7 @@ static struct system *system_of(struct ring *ring) {
 }
 
 /* Is there room in this step for the events of one more frame, line or tick? */
-static bool has_room(const struct system *self) {
+static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
@@ -118,7 +115,7 @@ static struct clients *clients_of(struct system *self) {
 /* True: there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
     uint8_t frame[ETHERNET_BYTES + SANDBOX_MTU_BYTES];
-    for (int i = 0; i < FRAMES_AT_ONCE && has_room(self); i++) {
+    for (int i = 0; i < FRAMES_AT_ONCE && has_event_space(self); i++) {
         const ssize_t length = read(self->node[from].packets, frame, sizeof frame);
         if (length < ETHERNET_BYTES)
             return false;
@@ -255,7 +252,7 @@ static bool receive(struct system *self, uint8_t id) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        if (i == LINES_AT_ONCE || !has_room(self))
+        if (i == LINES_AT_ONCE || !has_event_space(self))
             return true;
 
         const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
@@ -420,7 +417,7 @@ static int64_t work(struct system *self) {
     self->paused_ns = 0;
     if (sim->ring.now_us >= self->tick_us)
         tick(self);
-    while (sim_next_us(sim) <= sim->ring.now_us && has_room(self))
+    while (sim_next_us(sim) <= sim->ring.now_us && has_event_space(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
@@ -487,7 +484,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     for (size_t i = 0; i < COUNT_OF(pairs); i++)
         add_variable(&variables, pairs[i][0], pairs[i][1]);
     for (int i = 0; i < JOB_COUNT; i++)
-        add_variable(&variables, job_variables[i], self->config.command[i]);
+        add_variable(&variables, member_job_variables[i], self->config.command[i]);
 
     process->variables = variables.data;
     process->in_is_socket = true;

@@ -47,14 +47,14 @@ uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     if (offset + bytes > self.length)
         return 0;
     for (size_t i = 0; i < bytes; i++)
-        number = number << 8 | self.at[offset + i];
+        number = number << 8 | self.data[offset + i];
     return number;
 }
 
 struct payload payload_from(struct payload self, size_t offset) {
     if (offset > self.length)
         offset = self.length;
-    self.at += offset;
+    self.data += offset;
     self.length -= offset;
     return self;
 }
@@ -68,21 +68,21 @@ static uint64_t little_endian(struct payload p, size_t offset, size_t bytes) {
 
 static uint64_t decimal(struct payload p) {
     uint64_t number = 0;
-    for (size_t i = 0; i < p.length && p.at[i] >= '0' && p.at[i] <= '9'; i++) {
-        number = number * 10 + (uint64_t)(p.at[i] - '0');
+    for (size_t i = 0; i < p.length && p.data[i] >= '0' && p.data[i] <= '9'; i++) {
+        number = number * 10 + (uint64_t)(p.data[i] - '0');
     }
     return number;
 }
 
 static bool starts(struct payload p, const char *text, size_t length) {
-    return p.length >= length && memcmp(p.at, text, length) == 0;
+    return p.length >= length && memcmp(p.data, text, length) == 0;
 }
 
 /* Moves past the first occurrence of the text, if there is one. */
 static bool skip_past(struct payload *p, const char *text, size_t length) {
-    const uint8_t *found = memmem(p->at, p->length, text, length);
+    const uint8_t *found = memmem(p->data, p->length, text, length);
     if (found != NULL)
-        *p = payload_from(*p, (size_t)(found - p->at) + length);
+        *p = payload_from(*p, (size_t)(found - p->data) + length);
     return found != NULL;
 }
 
@@ -110,16 +110,16 @@ static struct packet_name vote_answer(bool pre_vote, bool granted) {
 }
 
 /* A text that identifies a message.  Lists have the most interesting first, and end with "". */
-struct mark {
+struct pattern {
     const char *text;
     size_t length;
     struct packet_name name;
 };
 
-static struct packet_name by_marks(struct payload p, const struct mark *mark) {
-    while (mark->length > 0 && !skip_past(&p, mark->text, mark->length))
-        mark++;
-    return mark->name;
+static struct packet_name by_patterns(struct payload p, const struct pattern *pattern) {
+    while (pattern->length > 0 && !skip_past(&p, pattern->text, pattern->length))
+        pattern++;
+    return pattern->name;
 }
 
 #define BY_TYPE(names, type) ((type) < COUNT_OF(names) ? (names)[type] : unnamed)
@@ -127,7 +127,7 @@ static struct packet_name by_marks(struct payload p, const struct mark *mark) {
 /* ---- the protocols ---- */
 
 static struct packet_name read_http(struct payload p) {
-    static const struct mark marks[] = {
+    static const struct pattern patterns[] = {
         { BYTES("HTTP/1.1 "), BACKGROUND("HTTP response") },
         { BYTES("HTTP/1.0 "), BACKGROUND("HTTP response") },
         { BYTES("GET /patroni "), ELECTION("GET /patroni") }, /* who is best placed to lead? */
@@ -135,7 +135,7 @@ static struct packet_name read_http(struct payload p) {
         { BYTES(" HTTP/1."), DATA("HTTP request") },
         { BYTES(""), BACKGROUND("data") },
     };
-    return by_marks(p, marks);
+    return by_patterns(p, patterns);
 }
 
 static struct packet_name read_tls(struct payload p) {
@@ -144,7 +144,7 @@ static struct packet_name read_tls(struct payload p) {
 
 /* Sentinel has one command for a question and a vote request: `*` stands for no candidate. */
 static struct packet_name read_redis(struct payload p) {
-    static const struct mark marks[] = {
+    static const struct pattern patterns[] = {
         { BYTES("OF\r\n$2\r\nNO\r\n"), ELECTION("REPLICAOF NO ONE") },
         { BYTES("\nSLAVEOF\r"), ELECTION("REPLICAOF") },
         { BYTES("\nREPLICAOF\r"), ELECTION("REPLICAOF") },
@@ -179,7 +179,7 @@ static struct packet_name read_redis(struct payload p) {
         }
     }
 
-    return by_marks(p, marks);
+    return by_patterns(p, patterns);
 }
 
 static struct packet_name read_redis_bus(struct payload p) {
@@ -268,7 +268,7 @@ static struct packet_name read_etcd(struct payload p) {
 }
 
 static struct packet_name read_postgres(struct payload p) {
-    static const struct mark marks[] = {
+    static const struct pattern patterns[] = {
         { BYTES("START_REPLICATION "), ELECTION("START_REPLICATION") },
         { BYTES("TIMELINE_HISTORY "), ELECTION("TIMELINE_HISTORY") },
         { BYTES("BASE_BACKUP "), DATA("BASE_BACKUP") },
@@ -281,12 +281,12 @@ static struct packet_name read_postgres(struct payload p) {
     if (copied == 'r')
         return NAME(DATA("WAL ack"));
 
-    return copied == 'k' ? NAME(BACKGROUND("keepalive")) : by_marks(p, marks);
+    return copied == 'k' ? NAME(BACKGROUND("keepalive")) : by_patterns(p, patterns);
 }
 
 /* BSON: a type, a name, a NUL, the value. */
 static struct packet_name read_mongodb(struct payload p) {
-    static const struct mark marks[] = {
+    static const struct pattern patterns[] = {
         { BYTES("replSetStepUp"), ELECTION("replSetStepUp") },
         { BYTES("replSetHeartbeat"), HEARTBEAT },
         { BYTES("replSetUpdatePosition"), DATA("oplog ack") },
@@ -294,7 +294,7 @@ static struct packet_name read_mongodb(struct payload p) {
         { BYTES("NotWritablePrimary"), DATA("write refused") },
         { BYTES(""), BACKGROUND("data") },
     };
-    struct packet_name name = by_marks(p, marks);
+    struct packet_name name = by_patterns(p, patterns);
     struct payload rest = p;
 
     if (skip_past(&rest, BYTES("replSetRequestVotes"))) {
@@ -389,7 +389,7 @@ static struct packet_name read_nats(struct payload p) {
 
 /* RabbitMQ's Raft (ra) and its failure detector (aten). */
 enum { ATOM_TRUE, ATOM_PRE_VOTE_RESULT, ATOM_VOTE_RESULT, ATOM_PRE_VOTE };
-static const struct mark atoms[] = {
+static const struct pattern atoms[] = {
     [ATOM_TRUE] = { BYTES("true"), BACKGROUND("data") },
     [ATOM_PRE_VOTE_RESULT] = { BYTES("pre_vote_result"), ELECTION("pre-vote refused") },
     [ATOM_VOTE_RESULT] = { BYTES("request_vote_result"), ELECTION("vote refused") },
@@ -415,7 +415,7 @@ static struct packet_name read_erlang_message(struct payload header) {
 
     for (size_t i = 0; i < count && p.length > 0; i++) {
         const uint64_t flags = payload_number(header, 1 + i / 2, 1) >> (i % 2 * 4);
-        const uint16_t place = (uint16_t)(((flags & 7) << 8 | p.at[0]) + 1);
+        const uint16_t place = (uint16_t)(((flags & 7) << 8 | p.data[0]) + 1);
         const bool spelled = (flags & 8) != 0;
         const size_t length = spelled ? payload_number(p, 1, 1) : 0;
         p = payload_from(p, spelled ? 2 : 1);
@@ -652,7 +652,7 @@ static bool read_frame(const struct traffic *self, struct traffic_link *link, in
         break;
     case VRRP:
         out->transport = "vrrp";
-        if (inner.at[2] == 0)
+        if (inner.data[2] == 0)
             set_name(out, PACKET_ELECTION, "advert, priority 0");
         else
             set_name(out, PACKET_HEARTBEAT, "advert");
@@ -669,7 +669,7 @@ static bool read_frame(const struct traffic *self, struct traffic_link *link, in
 
 /* ---- choosing ---- */
 
-static bool take_token(int64_t *full_us, int64_t now_us, struct rate rate) {
+static bool rate_allows(int64_t *full_us, int64_t now_us, struct rate rate) {
     if (*full_us - now_us > (rate.burst - 1) * rate.every_ms * US_PER_MS)
         return false;
     *full_us = time_max(*full_us, now_us) + rate.every_ms * US_PER_MS;
@@ -711,7 +711,7 @@ static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t n
     *routine = false;
     if (kind == PACKET_ELECTION) { /* keepalived sends each ARP five times */
         return ago_us > COPY_MS * US_PER_MS &&
-               take_token(&link->election_us, now_us, election_rate);
+               rate_allows(&link->election_us, now_us, election_rate);
     }
 
     if (kind == PACKET_HEARTBEAT)
@@ -720,15 +720,15 @@ static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t n
         kind = PACKET_HEARTBEAT;
     }
 
-    if (ago_us > LATELY_S * US_PER_S && take_token(&link->news_us, now_us, news_rate))
+    if (ago_us > LATELY_S * US_PER_S && rate_allows(&link->news_us, now_us, news_rate))
         return true;
 
     *routine = true;
     if (kind == PACKET_HEARTBEAT)
-        return take_token(&link->heartbeat_us, now_us, heartbeat_rate);
+        return rate_allows(&link->heartbeat_us, now_us, heartbeat_rate);
 
     const bool waits_for_better = kind != PACKET_DATA && now_us < link->data_us + US_PER_S;
-    return !waits_for_better && take_token(&link->data_us, now_us, data_rate);
+    return !waits_for_better && rate_allows(&link->data_us, now_us, data_rate);
 }
 
 bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t to,
@@ -736,7 +736,7 @@ bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t 
     REQUIRE(from < NODES_MAX && to < NODES_MAX);
 
     struct traffic_link *link = &self->links[from][to];
-    const struct payload whole = { .at = frame,
+    const struct payload whole = { .data = frame,
                                    .length = length,
                                    .memory = &link->memory,
                                    .back = &self->links[to][from].memory };

@@ -19,7 +19,7 @@ struct link_memory {
 };
 
 struct payload {
-    const uint8_t *at;
+    const uint8_t *data;
     size_t length;
     bool to_server;
     struct link_memory *memory;

@@ -49,3 +49,8 @@ bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out)
     self->begin += sizeof *out;
     return true;
 }
+
+bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
+    return buffer_reserve(self, length + 1) && buffer_add(self, line, length) &&
+           buffer_add(self, "\n", 1);
+}

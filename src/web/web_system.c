@@ -140,13 +140,13 @@ void programs_from_trace(const char *command) {}
 void programs_instead(const char *command) {}
 
 /* A new process is just as cheap, so there is no pool. */
-struct pool *pool_open(const struct host *host, bool *records) {
+struct process_pool *pool_open(const struct host *host, bool *records) {
     return NULL;
 }
 
-void pool_record(struct pool *self, struct host *host, uint8_t node) {}
-void pool_take(struct pool *self, struct host *host, uint8_t node) {}
-void pool_return(struct pool *self, struct host *host, bool records) {}
+void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
+void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
+void pool_return(struct process_pool *self, struct host *host, bool records) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {

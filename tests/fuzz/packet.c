@@ -27,7 +27,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                   "5432=postgres 8008=http 27017=mongodb 3888=zookeeper-vote 2888=zookeeper-quorum "
                   "6222=nats 25672=erlang 6443=tls 7000=the-longest-word-of-all");
     REQUIRE(ready);
-    struct payload rest = { .at = data, .length = size };
+    struct payload rest = { .data = data, .length = size };
     for (int64_t now_us = 0; rest.length > 2; now_us += US_PER_S) {
         size_t length = payload_number(rest, 0, 2);
         if (length == 0 || length > rest.length - 2)
@@ -36,7 +36,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         struct packet_summary told;
         if (frame == NULL)
             break;
-        memcpy(frame, rest.at + 2, length);
+        memcpy(frame, rest.data + 2, length);
         const uint8_t from = frame[0] & 1;
         if (traffic_packet(&traffic, now_us, from, !from, frame, length, &told)) {
             ENSURE(is_plain(told.name) && is_plain(told.detail));

@@ -224,9 +224,9 @@ TEST(a_leader_renews_its_lease_only_by_naming_it) {
 /* last: its last line, if that is not the reason. */
 static void stderr_says(const char *log, const char *reason, const char *last) {
     struct text found = text_local(300), end = text_local(300);
-    stderr_exit_reason(log, strlen(log), &found);
+    process_log_exit_reason(log, strlen(log), &found);
     EXPECT_TEXT(found.data, reason);
-    stderr_last_line(log, strlen(log), &end);
+    process_log_last_line(log, strlen(log), &end);
     EXPECT_TEXT(end.data, last != NULL ? last : reason);
 }
 

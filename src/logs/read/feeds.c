@@ -332,7 +332,7 @@ void feeds_describe_end(const struct feed *self, struct text *out) {
     };
     struct text words = text_local(FEED_TAIL_BYTES + 1);
     const bool failed = self->process.status != 0;
-    stderr_last_line(self->tail, self->tail_bytes, &words);
+    process_log_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);
 
     size_t i = 0;
