@@ -8,8 +8,8 @@
 #include "base/error.h"
 #include "io/output.h"
 #include "run/log_folder.h"
-#include "run/recording_source.h"
 #include "run/sweep.h"
+#include "run/trace_source_options.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 #include "tui/tui_options.h"
@@ -98,7 +98,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self);
 /* From --logs and --force. */
 struct log_folder options_log_folder(const struct options *self);
 /* From the operands, --follow, --rules, --system, --group and --timeout. */
-struct recording_source options_recording_source(const struct options *self);
+struct trace_source_options options_recording_source(const struct options *self);
 /* From --jobs, --keep-going, --quiet, --out and --force. */
 struct sweep_options options_sweep(const struct options *self);
 /* From the operands and options of `tui`, `replay` or `snapshot`. */

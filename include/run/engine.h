@@ -7,8 +7,8 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "ring/ring.h"
-#include "run/recording_source.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
 #include "threads/cluster.h"
@@ -29,7 +29,7 @@ struct engine {
     /* The source of events: exactly one is set, and owned. */
     struct sim *sim;
     struct cluster *cluster;
-    struct trace_source *recording;
+    struct trace_source *trace_source;
     struct follow *follow;
 
     struct ring *ring;      /* of sim or cluster */
@@ -52,7 +52,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
 /* Opens a trace or logs, and sets *header.  Errors as trace_source_take(), in self->info.
  * engine_close() is due in any case. */
-enum err engine_open_trace_source(struct engine *self, const struct recording_source *source,
+enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
                                   struct trace_header *header);
 void engine_close(struct engine *self);
 

@@ -30,17 +30,17 @@ struct fault_search {
         FAULT_SEARCH_SHRINKING,
         FAULT_SEARCH_FOUND,
         FAULT_SEARCH_FAILED
-    } stage;                     /* see session.info */
-    uint64_t tried, drawn;       /* all ways; the random ones */
-    uint64_t work, drawn_work;   /* for those; the unit is an event of the built-in election */
-    int depth, covered;          /* steps of the ways being tried; up to so many, all ways hold */
-    bool gaps;                   /* some way was not played to its end */
-    struct fault_plan way, best; /* best: the shortest found */
-    int64_t broken_us;           /* when that breaks a property, … */
-    bool silent;                 /* … by time alone */
-    int edit, in_vain;           /* of shortening: the last change; how many failed in a row */
-    struct session session;      /* on which ways are played */
-    struct sim sim;              /* its ring and its judges at the moment */
+    } stage;                      /* see session.info */
+    uint64_t tried, drawn;        /* all ways; the random ones */
+    uint64_t work, drawn_work;    /* for those; the unit is an event of the built-in election */
+    int depth, covered;           /* steps of the ways being tried; up to so many, all ways hold */
+    bool gaps;                    /* some way was not played to its end */
+    struct fault_plan plan, best; /* best: the shortest found */
+    int64_t broken_us;            /* when that breaks a property, … */
+    bool silent;                  /* … by time alone */
+    int edit, in_vain;            /* of shortening: the last change; how many failed in a row */
+    struct session session;       /* on which ways are played */
+    struct sim sim;               /* its ring and its judges at the moment */
     struct monitor monitor;
     struct fault step[FAULT_SEARCH_STEPS_MAX]; /* to choose from; a NOTE waits for at_us */
     int step_count, chosen[FAULT_SEARCH_DEPTH_MAX];

@@ -7,7 +7,7 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 #include "trace/event.h"
 #include "trace/header.h"
 
@@ -15,7 +15,7 @@ struct follow;
 
 /* Starts to follow the source's paths, and sets *header.  Unless *out is NULL, follow_close() is
  * due even after an error.  Errors as logs_load() and feeds_open(). */
-enum err follow_open(struct follow **out, const struct recording_source *source,
+enum err follow_open(struct follow **out, const struct trace_source_options *source,
                      struct trace_header *header, struct err_info *info);
 /* Ends the commands that were started, and frees it. */
 void follow_close(struct follow *self);

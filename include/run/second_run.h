@@ -32,7 +32,7 @@ struct second_run {
     struct settings over; /* what differs from the first */
     struct trace_header header, first;
     bool left;      /* draw it on the left: it is the one without a quorum */
-    bool caught_up; /* as of the last second_follow() */
+    bool caught_up; /* as of the last second_run_follow() */
     struct session session;
     struct history history;
     struct moment moment, of_first;
@@ -45,28 +45,28 @@ struct second_run {
 };
 
 /* The argument of --beside: settings, `built-in` and maybe settings, or a command. */
-bool second_parse(struct settings *over, const char *words, struct statement_error *error);
+bool second_run_parse(struct settings *over, const char *words, struct statement_error *error);
 /* Its header, without starting anything.  May add `built-in` to *over. */
-bool second_header(const struct trace_header *first, struct settings *over,
-                   struct trace_header *out, struct err_info *why);
+bool second_run_header(const struct trace_header *first, struct settings *over,
+                       struct trace_header *out, struct err_info *why);
 /* NULL: *why says why not. */
-struct second_run *second_open(const struct trace_header *first, const struct settings *over,
-                               struct err_info *why);
-void second_close(struct second_run *self); /* NULL is allowed */
+struct second_run *second_run_open(const struct trace_header *first, const struct settings *over,
+                                   struct err_info *why);
+void second_run_close(struct second_run *self); /* NULL is allowed */
 /* Works for some milliseconds towards to_us, up to which `first` is complete.  Another history (a
  * branch) makes it start over.  False: it cannot go on. */
-bool second_follow(struct second_run *self, const struct history *first, int64_t to_us,
-                   struct err_info *why);
+bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
+                       struct err_info *why);
 
 /* Its own time at this time of the first run. */
-static inline int64_t second_time_us(const struct second_run *self, int64_t now_us) {
+static inline int64_t second_run_time_us(const struct second_run *self, int64_t now_us) {
     return time_max(now_us - self->behind_us, 0);
 }
 /* Its view then, or the newest; valid until the next call. */
-const struct view *second_view(struct second_run *self, int64_t now_us);
+const struct view *second_run_view(struct second_run *self, int64_t now_us);
 /* What tells this run, or else the first, from the other: "quorum none", "raft". */
-void second_label(const struct second_run *self, bool second, struct text *out);
+void second_run_label(const struct second_run *self, bool second, struct text *out);
 /* The partners for a command given at now_us, when the runs are in these states. */
-struct partners second_partners(const struct second_run *self, const struct state *first,
-                                const struct state *second, int64_t now_us);
+struct partners second_run_partners(const struct second_run *self, const struct state *first,
+                                    const struct state *second, int64_t now_us);
 void partners_apply(const struct partners *self, struct command *command);

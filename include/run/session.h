@@ -12,8 +12,8 @@
 #include "judge/violations.h"
 #include "run/engine.h"
 #include "run/history.h"
-#include "run/recording_source.h"
 #include "run/trace_file.h"
+#include "run/trace_source_options.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
@@ -24,9 +24,9 @@
 enum { SESSION_EXPECTS_MAX = 16 };
 
 struct session_options {
-    const struct trace_header *header;        /* copied; not for a recording */
-    const struct recording_source *recording; /* NULL: a new run */
-    const struct scenario *scenario;          /* borrowed; NULL: none */
+    const struct trace_header *header;               /* copied; not for a recording */
+    const struct trace_source_options *trace_source; /* NULL: a new run */
+    const struct scenario *scenario;                 /* borrowed; NULL: none */
     enum engine_clock clock;
     bool interactive; /* the caller reads along and ends the run; else it ends by itself */
     int64_t for_us;   /* run at least this long */

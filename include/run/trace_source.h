@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "io/lines.h"
 #include "logs/report/to_events.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -37,12 +37,12 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
 /* Opens the source's first trace, or reads all its logs.  Errors as trace_source_open(), and
  * ERR_USAGE.
  */
-enum err trace_source_take(struct trace_source *self, const struct recording_source *source,
+enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
                            struct err_info *info);
 /* Reads the source's logs as far as self->analysis.  ERR_USAGE if it is a trace.  After an error
  * nothing stays open. */
-enum err trace_source_take_logs(struct trace_source *self, const struct recording_source *source,
-                                struct err_info *info);
+enum err trace_source_take_logs(struct trace_source *self,
+                                const struct trace_source_options *source, struct err_info *info);
 /* After trace_source_take_logs(): makes the header, and the events for trace_source_next().
  * ERR_NO_MEMORY. */
 enum err trace_source_make_events(struct trace_source *self);

@@ -6,18 +6,19 @@
 
 #include "base/reader.h"
 
-enum { CANDIDATES_MAX = 32 };
+enum { COMPLETION_WORDS_MAX = 32 };
 
-struct candidates {
+struct completion_words {
     size_t start; /* offset of the word to replace; it ends at the cursor */
     int count;
-    const char *word[CANDIDATES_MAX];   /* static storage */
-    char hint[STATEMENT_MESSAGE_BYTES]; /* what is expected there; may be "" */
+    const char *word[COMPLETION_WORDS_MAX]; /* static storage */
+    char hint[STATEMENT_MESSAGE_BYTES];     /* what is expected there; may be "" */
 };
 
 /* Adds the word if it begins with text[start..cursor). */
-void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor);
+void completion_offer(struct completion_words *self, const char *word, const char *text,
+                      size_t cursor);
 enum syntax { SYNTAX_STATEMENT, SYNTAX_CONDITION, SYNTAX_SETTINGS };
 /* Looks at the text before the cursor only. */
-void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
-                     struct candidates *out);
+void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
+                     struct completion_words *out);

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/command.h"
+#include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
 
@@ -96,3 +97,24 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
 /* When the answer may change without an event; TIME_NEVER: never. */
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us);
+
+bool condition_read(struct reader *in, bool within, struct condition *out);
+
+/* Why these nodes cannot be asked for it, or NULL. */
+const char *condition_unsuitable(const struct condition *self, const struct trace_header *run);
+/* Do the clients of a real system have to read back before it can be judged? */
+bool condition_needs_read(const struct condition *self, const struct state *state);
+
+/* Call after each event: an outage may have ended. */
+void condition_event(struct condition_watch *self, const struct state *state);
+/* Begins to watch another condition. */
+void condition_next(struct condition_watch *self);
+/* If these words depend on a leader and there is one, pins them to it from now on. */
+void condition_pin(struct condition_watch *self, const struct unresolved *words,
+                   const struct state *state, int64_t now_us);
+/* Can it no longer come true? */
+bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
+                       const struct state *state, int64_t now_us);
+/* Adds " (A leads in term 3; B is stalled)", or if it was met any caveat that applies. */
+void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
+                       const struct state *state, int64_t now_us, struct text *out);

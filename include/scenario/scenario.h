@@ -83,3 +83,8 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from);
 char scenario_line_end(const char *word);
 /* Adds the line that begins at `at`, with `\;` unescaped; returns the start of the next. */
 const char *scenario_next_line(const char *at, char end, struct text *out);
+
+/* How many `choice` lines there are in a row from lines[from] on. */
+int scenario_choices(const struct scenario_line *lines, int count, int from);
+/* The next `expect` of a riddle's condition, which ends its solution; -1: none. */
+int scenario_solution(const struct scenario_line *lines, int count, int riddle);

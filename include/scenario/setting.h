@@ -137,3 +137,5 @@ void settings_print(const struct settings *self, struct text *out);
 void settings_print_options(const struct settings *self, struct text *out);
 /* What ends such a command line, after all operands: " -- ./raft", or nothing. */
 void settings_print_program(const struct settings *self, struct text *out);
+
+bool settings_read(struct settings *self, struct reader *in, uint32_t line);

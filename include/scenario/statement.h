@@ -74,3 +74,12 @@ enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
  * leader and there is none, or it names no link. */
 int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]);
+
+#define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"
+
+/* Fills in *error and returns false. */
+bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Does the next word begin a statement for the reader? */
+bool statement_needs_no_time(const struct reader *in);

@@ -13,10 +13,10 @@
 #include "logs/read/reader.h"
 #include "logs/report/explain.h"
 #include "logs/report/outage_json.h"
-#include "run/recording_source.h"
 #include "run/setup.h"
 #include "run/trace_file.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 
@@ -64,7 +64,7 @@ static int outage_main(const struct options *options) {
         return setup_refuse(
             "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
 
-    const struct recording_source source = options_recording_source(options);
+    const struct trace_source_options source = options_recording_source(options);
     enum err err = trace_source_take_logs(&recording, &source, &info);
     if (err == ERR_NONE && trace != NULL)
         err = write_trace(&recording, options, &info);

@@ -20,9 +20,9 @@
 #include "judge/violations.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
-#include "run/recording_source.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -211,7 +211,7 @@ static int verify_main(const struct options *options) {
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
     enum err err = refuse_trace_with_logs(options, &info);
-    const struct recording_source source = options_recording_source(options);
+    const struct trace_source_options source = options_recording_source(options);
     if (err == ERR_NONE)
         err = trace_source_take(&self.recording, &source, &info);
 

@@ -44,8 +44,8 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     for (int i = 0, count = option_row_words(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
-        struct candidates found = { .count = 0 };
-        candidates_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
+        struct completion_words found = { .count = 0 };
+        completion_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
                         &found);
         snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
         for (int i = 0; i < found.count; i++)

@@ -10,9 +10,9 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "run/log_folder.h"
-#include "run/recording_source.h"
 #include "run/sweep.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "trace/header.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
@@ -118,8 +118,8 @@ struct log_folder options_log_folder(const struct options *self) {
     };
 }
 
-struct recording_source options_recording_source(const struct options *self) {
-    return (struct recording_source){
+struct trace_source_options options_recording_source(const struct options *self) {
+    return (struct trace_source_options){
         .paths = self->operands,
         .path_count = self->operand_count,
         .follow = options_has(self, "follow"),

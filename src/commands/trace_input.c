@@ -6,15 +6,15 @@
 #include "base/error.h"
 #include "commands/options.h"
 #include "run/history.h"
-#include "run/recording_source.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 
 struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
-    const struct recording_source source = options_recording_source(options);
+    const struct trace_source_options source = options_recording_source(options);
     self.err = trace_source_take(&self.recording, &source, &self.info);
     return &self;
 }

@@ -15,9 +15,9 @@
 #include "program/lockstep.h"
 #include "run/follow.h"
 #include "run/programs.h"
-#include "run/recording_source.h"
 #include "run/systems.h"
 #include "run/trace_source.h"
+#include "run/trace_source_options.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
 #include "threads/cluster.h"
@@ -204,21 +204,21 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     return err;
 }
 
-enum err engine_open_trace_source(struct engine *self, const struct recording_source *source,
+enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
                                   struct trace_header *header) {
     *self = (struct engine){ 0 };
     if (!IN_BROWSER && source->follow)
         return follow_open(&self->follow, source, header, &self->info);
 
-    self->recording = calloc(1, sizeof *self->recording);
-    if (self->recording == NULL)
+    self->trace_source = calloc(1, sizeof *self->trace_source);
+    if (self->trace_source == NULL)
         return ERR_NO_MEMORY;
 
-    const enum err err = trace_source_take(self->recording, source, &self->info);
+    const enum err err = trace_source_take(self->trace_source, source, &self->info);
     if (err != ERR_NONE)
         return err;
 
-    *header = self->recording->header;
+    *header = self->trace_source->header;
     programs_from_trace(header->programs.command);
     return ERR_NONE;
 }
@@ -228,14 +228,14 @@ void engine_close(struct engine *self) {
         cluster_close(self->cluster);
     if (self->sim != NULL && self->ring->kind->close != NULL)
         self->ring->kind->close(self->ring);
-    if (self->recording != NULL)
-        trace_source_close(self->recording);
+    if (self->trace_source != NULL)
+        trace_source_close(self->trace_source);
     if (!IN_BROWSER && self->follow != NULL)
         follow_close(self->follow);
 
     free(self->sim);
     free(self->queue.data);
-    free(self->recording);
+    free(self->trace_source);
     *self = (struct engine){ .stopped = true };
 }
 
@@ -275,11 +275,11 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
     if (self->stopped)
         return ENGINE_END;
 
-    self->recording->no_wait = !wait;
-    const struct lines *file = &self->recording->lines;
+    self->trace_source->no_wait = !wait;
+    const struct lines *file = &self->trace_source->lines;
     if (file->file_bytes > 0)
         self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
-    return trace_source_next(self->recording, out, &self->err, &self->info);
+    return trace_source_next(self->trace_source, out, &self->err, &self->info);
 }
 
 int64_t engine_now_us(const struct engine *self) {
@@ -288,7 +288,7 @@ int64_t engine_now_us(const struct engine *self) {
     if (has_cluster(self))
         return cluster_now_us(self->cluster);
     return !IN_BROWSER && self->follow != NULL ? follow_now_us(self->follow)
-                                               : self->recording->t_us;
+                                               : self->trace_source->t_us;
 }
 
 void engine_submit(struct engine *self, const struct command *commands, int count) {

@@ -26,7 +26,7 @@
 #include "trace/subject.h"
 
 enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 800000 };
-enum { WAY_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
+enum { PLAN_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
 
 /* Faults at the leader come first: programs get no further than that. */
 static void list_steps(struct fault_search *self, const struct state *state) {
@@ -101,7 +101,7 @@ static bool run_to(struct fault_search *self, int64_t until_us) {
     const uint64_t weight =
         subject_info[monitor->state.subject].runs_command ? PROGRAM_EVENT_WORK : 1;
     while (monitor->verdict.violations == 0 && sim->ring.err == ERR_NONE &&
-           (monitor->seq - self->monitor.seq) * weight < WAY_WORK_MAX) {
+           (monitor->seq - self->monitor.seq) * weight < PLAN_WORK_MAX) {
         const uint64_t seq = monitor->seq;
         if (!sim_step(sim, until_us, &monitor->sink))
             return true;
@@ -114,20 +114,20 @@ static bool run_to(struct fault_search *self, int64_t until_us) {
 /* Plays self->way, and leaves in it the commands that had an effect.  If `strict`, the first step
  * without one ends the way.  Returns the index of that step, or of the last. */
 static int play(struct fault_search *self, bool strict) {
-    struct fault_plan *way = &self->way;
+    struct fault_plan *plan = &self->plan;
     struct monitor *monitor = &self->session.monitor;
-    const int count = way->count;
-    const int64_t end_us = self->t_us + way->end_us + FAULTS_MAX;
+    const int count = plan->count;
+    const int64_t end_us = self->t_us + plan->end_us + FAULTS_MAX;
     if (!rewind_ring(self))
         self->stage = FAULT_SEARCH_FAILED;
     if (self->stage == FAULT_SEARCH_FAILED)
         return 0;
 
     struct sim *sim = self->session.engine.sim;
-    way->count = 0;
+    plan->count = 0;
     for (int i = 0; i < count; i++) {
-        struct fault fault = way->fault[i];
-        if (!run_to(self, self->t_us + fault.at_us + way->count + 1))
+        struct fault fault = plan->fault[i];
+        if (!run_to(self, self->t_us + fault.at_us + plan->count + 1))
             break;
 
         const uint8_t leader = state_leader(&monitor->state, sim->ring.now_us);
@@ -140,7 +140,7 @@ static int play(struct fault_search *self, bool strict) {
         if (waits || idle)
             continue;
 
-        way->fault[way->count++] = (struct fault){ fault.at_us, .command = fault.command };
+        plan->fault[plan->count++] = (struct fault){ fault.at_us, .command = fault.command };
         sim_command(sim, &fault.command, &monitor->sink);
     }
 
@@ -157,10 +157,10 @@ static int play(struct fault_search *self, bool strict) {
         self->session.info = sim->ring.info;
         self->stage = FAULT_SEARCH_FAILED;
     } else if (monitor->verdict.violations > 0) {
-        self->best = *way;
+        self->best = *plan;
         self->broken_us = sim->ring.now_us;
         self->silent = whole;
-        self->stage = way->count > 0 ? FAULT_SEARCH_SHRINKING : FAULT_SEARCH_FOUND;
+        self->stage = plan->count > 0 ? FAULT_SEARCH_SHRINKING : FAULT_SEARCH_FOUND;
         self->in_vain = 0;
     }
 
@@ -168,14 +168,14 @@ static int play(struct fault_search *self, bool strict) {
 }
 
 static void try_in_order(struct fault_search *self, const struct timers *timers) {
-    struct fault_plan *way = &self->way;
+    struct fault_plan *plan = &self->plan;
     int64_t at_us = 0;
-    for (way->count = 0; way->count < self->depth; way->count++) {
-        way->fault[way->count] = self->step[self->chosen[way->count]];
-        way->fault[way->count].at_us = at_us += way->fault[way->count].at_us;
+    for (plan->count = 0; plan->count < self->depth; plan->count++) {
+        plan->fault[plan->count] = self->step[self->chosen[plan->count]];
+        plan->fault[plan->count].at_us = at_us += plan->fault[plan->count].at_us;
     }
 
-    way->end_us = at_us + timers_recovery_us(timers);
+    plan->end_us = at_us + timers_recovery_us(timers);
     int at = play(self, true); /* all ways that begin like this up to `at` are done */
     while (at >= 0 && ++self->chosen[at] == self->step_count)
         self->chosen[at--] = 0;
@@ -196,8 +196,8 @@ static void try_at_random(struct fault_search *self, const struct trace_header *
         .faults_us = timers_recovery_us(&elect->timers) << seed % 4,
         .programs = subject_info[header->subject].runs_command ? &header->programs : NULL,
     };
-    plan_draw(&self->way, &options, seed);
-    self->way.end_us = self->way.calm_us + elect->timers.lease_us;
+    plan_draw(&self->plan, &options, seed);
+    self->plan.end_us = self->plan.calm_us + elect->timers.lease_us;
     (void)play(self, false);
     self->drawn_work += self->work - before;
 }
@@ -206,18 +206,18 @@ static void try_at_random(struct fault_search *self, const struct trace_header *
  * waits, too, keeps the ring, and returns after each attempt. */
 static void try_shorter(struct fault_search *self, uint8_t nodes) {
     enum { DROP_WITH_WAIT, DROP, NO_WAIT, HALF_WAIT, SPARE_NODE };
-    struct fault_plan *way = &self->way;
-    *way = self->best;
-    const int edits = way->count * (SPARE_NODE + nodes), edit = ++self->edit % edits / way->count;
-    const int at = way->count - 1 - self->edit % way->count;
-    const int64_t wait_us = way->fault[at].at_us - (at > 0 ? way->fault[at - 1].at_us : 0);
+    struct fault_plan *plan = &self->plan;
+    *plan = self->best;
+    const int edits = plan->count * (SPARE_NODE + nodes), edit = ++self->edit % edits / plan->count;
+    const int at = plan->count - 1 - self->edit % plan->count;
+    const int64_t wait_us = plan->fault[at].at_us - (at > 0 ? plan->fault[at - 1].at_us : 0);
     int64_t saved_us = edit == DROP_WITH_WAIT || edit == NO_WAIT ? wait_us : 0;
     if (edit == HALF_WAIT)
         saved_us = wait_us / US_PER_MS / 2 * US_PER_MS;
-    for (int i = at; i < way->count; i++)
-        way->fault[i].at_us -= saved_us;
+    for (int i = at; i < plan->count; i++)
+        plan->fault[i].at_us -= saved_us;
 
-    struct command *command = &way->fault[at].command;
+    struct command *command = &plan->fault[at].command;
     const uint8_t node = (uint8_t)(edit - SPARE_NODE);
     const bool spares =
         edit >= SPARE_NODE && set_has(command->who, node) && set_count(command->who) > 1;
@@ -227,7 +227,7 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
         command->kind = COMMAND_NOTE;
     if (++self->in_vain >= edits)
         self->stage = FAULT_SEARCH_FOUND;
-    if (saved_us > 0 || (edit == DROP && way->count > 1) || spares)
+    if (saved_us > 0 || (edit == DROP && plan->count > 1) || spares)
         (void)play(self, false);
 }
 

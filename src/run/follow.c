@@ -10,7 +10,7 @@
 #include "logs/read/reader.h"
 #include "logs/report/growing.h"
 #include "run/programs.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 #include "threads/sys.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -97,7 +97,7 @@ void follow_close(struct follow *self) {
     free(self);
 }
 
-enum err follow_open(struct follow **out, const struct recording_source *source,
+enum err follow_open(struct follow **out, const struct trace_source_options *source,
                      struct trace_header *header, struct err_info *info) {
     static const struct feed_shell shell = { &programs_launcher, programs_open, programs_on_path };
     struct follow *self = calloc(1, sizeof *self);

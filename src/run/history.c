@@ -22,7 +22,7 @@ struct contents {
     struct event event[HISTORY_BLOCK];
 };
 
-struct block {
+struct history_block {
     int64_t from_us; /* of its first event */
     unsigned kinds;  /* that it has: a set of enum history_find */
     void *packed;    /* its contents; owned */
@@ -30,11 +30,11 @@ struct block {
 };
 
 struct history_store {
-    struct state state;   /* after all events */
-    struct view newest;   /* likewise */
-    struct block filling; /* the newest block, which is not packed but in `open` */
+    struct state state;           /* after all events */
+    struct view newest;           /* likewise */
+    struct history_block filling; /* the newest block, which is not packed but in `open` */
     struct contents open;
-    struct buffer full; /* of struct block, from that of `first` on */
+    struct buffer full; /* of struct history_block, from that of `first` on */
     struct cached {
         size_t end; /* the number of the event after this block; 0: none */
         struct contents contents;
@@ -67,15 +67,16 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
 }
 
 /* The block that has this event, or will have it. */
-static const struct block *block_of(const struct history *self, size_t number) {
+static const struct history_block *block_of(const struct history *self, size_t number) {
     const struct buffer *full = &self->store->full;
-    const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK * sizeof(struct block);
+    const size_t at =
+        full->begin + (number - self->first) / HISTORY_BLOCK * sizeof(struct history_block);
     return at < full->end ? (const void *)(full->data + at) : &self->store->filling;
 }
 
 /* False: no block is full. */
 static bool forget_oldest(struct history *self) {
-    const struct block *oldest = block_of(self, self->first);
+    const struct history_block *oldest = block_of(self, self->first);
     if (oldest == &self->store->filling)
         return false;
 
@@ -89,7 +90,7 @@ static bool forget_oldest(struct history *self) {
 /* False: no memory. */
 static bool pack_block(struct history *self) {
     struct history_store *store = self->store;
-    struct block block = store->filling;
+    struct history_block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
     void *room = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
     if (room == NULL)
@@ -121,7 +122,7 @@ static void take_snapshot(const struct history *self) {
 
 static const struct contents *contents_of(const struct history *self, size_t number) {
     struct history_store *store = self->store;
-    const struct block *block = block_of(self, number);
+    const struct history_block *block = block_of(self, number);
     if (block == &store->filling)
         return &store->open;
 
@@ -202,7 +203,7 @@ void history_add(struct history *self, const struct event *event) {
 
     while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK < self->count)
         (void)forget_oldest(self);
-    store->filling = (struct block){ 0 };
+    store->filling = (struct history_block){ 0 };
 }
 
 const struct event *history_get(const struct history *self, size_t number, struct event *out) {

@@ -11,7 +11,7 @@
 #include "logs/read/files.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 
 /* Can the path be read only once?  What does not exist gets its error as a file. */
 static bool is_pipe(const char *path) {
@@ -22,8 +22,8 @@ static bool is_pipe(const char *path) {
 }
 
 /* Reads the rest of an open pipe, path number `at` from 0, as a log.  Closes it. */
-static enum err read_pipe(struct log_reader *reader, const struct recording_source *source, int at,
-                          struct lines *pipe, struct err_info *info) {
+static enum err read_pipe(struct log_reader *reader, const struct trace_source_options *source,
+                          int at, struct lines *pipe, struct err_info *info) {
     const char *path = source->paths[at];
     if (source->could_follow && text_equal(path, "-") && pipe->file_bytes == 0 &&
         isatty(STDERR_FILENO))
@@ -37,7 +37,7 @@ static enum err read_pipe(struct log_reader *reader, const struct recording_sour
     return err;
 }
 
-enum err log_operands_read(struct log_reader **reader, const struct recording_source *source,
+enum err log_operands_read(struct log_reader **reader, const struct trace_source_options *source,
                            bool empty_is_trace, struct lines *pipe, const char **trace,
                            struct err_info *info) {
     const bool may_be_trace = empty_is_trace && source->path_count == 1;

@@ -5,13 +5,13 @@
 
 #include "base/error.h"
 #include "io/lines.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 
 /* Reads all paths into a new *reader, which the caller closes in any case.  Errors as logs_load().
  *   empty_is_trace  a single pipe that brings nothing is taken for a trace
  *   pipe            zeroed.  If the first path is a pipe with a trace, it is left open here with
  *                   all of it unread, and *trace is its name.  A later one is ERR_USAGE.
  *   trace           NULL at first */
-enum err log_operands_read(struct log_reader **reader, const struct recording_source *source,
+enum err log_operands_read(struct log_reader **reader, const struct trace_source_options *source,
                            bool empty_is_trace, struct lines *pipe, const char **trace,
                            struct err_info *info);

@@ -55,7 +55,7 @@ static bool means_settings(const char *words) {
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
 
-bool second_parse(struct settings *over, const char *words, struct statement_error *error) {
+bool second_run_parse(struct settings *over, const char *words, struct statement_error *error) {
     const char *rest = words + strspn(words, " ");
     const bool built_in = text_starts(rest, BUILT_IN) && strcspn(rest, " ,") == strlen(BUILT_IN);
     if (built_in) {
@@ -87,8 +87,8 @@ static uint32_t not_inherited(const struct trace_header *first, const struct set
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
 
-bool second_header(const struct trace_header *first, struct settings *over,
-                   struct trace_header *out, struct err_info *why) {
+bool second_run_header(const struct trace_header *first, struct settings *over,
+                       struct trace_header *out, struct err_info *why) {
     const struct elect_config *elect = &first->elect;
 
     /* `quorum none` next to a program can only mean the built-in election. */
@@ -141,7 +141,7 @@ bool second_header(const struct trace_header *first, struct settings *over,
     return false;
 }
 
-void second_label(const struct second_run *self, bool second, struct text *out) {
+void second_run_label(const struct second_run *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
     all.break_none = all.broken.bits == 0; /* "break none" */
@@ -183,8 +183,8 @@ static bool restart(struct second_run *self, struct err_info *why) {
     return err == ERR_NONE;
 }
 
-struct second_run *second_open(const struct trace_header *first, const struct settings *over,
-                               struct err_info *why) {
+struct second_run *second_run_open(const struct trace_header *first, const struct settings *over,
+                                   struct err_info *why) {
     struct second_run *self = calloc(1, sizeof *self);
     err_info_describe(why, "out of memory");
     if (self == NULL)
@@ -192,8 +192,8 @@ struct second_run *second_open(const struct trace_header *first, const struct se
 
     self->first = *first;
     self->over = *over;
-    if (!second_header(first, &self->over, &self->header, why) || !restart(self, why)) {
-        second_close(self);
+    if (!second_run_header(first, &self->over, &self->header, why) || !restart(self, why)) {
+        second_run_close(self);
         return NULL;
     }
 
@@ -201,7 +201,7 @@ struct second_run *second_open(const struct trace_header *first, const struct se
     return self;
 }
 
-void second_close(struct second_run *self) {
+void second_run_close(struct second_run *self) {
     if (self == NULL)
         return;
     (void)session_close(&self->session);
@@ -236,10 +236,10 @@ static void pair(const struct second_run *self, const struct state *second, uint
 }
 
 /* Nodes of the same name where possible, then leader with leader. */
-struct partners second_partners(const struct second_run *self, const struct state *first,
-                                const struct state *second, int64_t now_us) {
+struct partners second_run_partners(const struct second_run *self, const struct state *first,
+                                    const struct state *second, int64_t now_us) {
     struct partners partners = self->partners;
-    const int64_t its_us = second_time_us(self, now_us);
+    const int64_t its_us = second_run_time_us(self, now_us);
     const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
     for (uint8_t i = 0; i < second->elect.nodes; i++)
         pair(self, second, i, i, &partners);
@@ -276,7 +276,7 @@ static void repeat(struct second_run *self, const struct history *first, struct 
     struct command *command = &event->command;
     if (event->t_us != self->paired_us) {
         const struct state *then = history_view(first, &self->of_first, self->followed)->state;
-        self->partners = second_partners(self, then, &self->session.monitor.state, event->t_us);
+        self->partners = second_run_partners(self, then, &self->session.monitor.state, event->t_us);
         self->paired_us = event->t_us;
     }
 
@@ -334,8 +334,8 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
-bool second_follow(struct second_run *self, const struct history *first, int64_t to_us,
-                   struct err_info *why) {
+bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
+                       struct err_info *why) {
     if (self->run != 0 && self->run != first->run && !restart(self, why))
         return false;
 
@@ -349,8 +349,8 @@ bool second_follow(struct second_run *self, const struct history *first, int64_t
     return self->session.err == ERR_NONE;
 }
 
-const struct view *second_view(struct second_run *self, int64_t now_us) {
-    const int64_t its_us = second_time_us(self, now_us);
+const struct view *second_run_view(struct second_run *self, int64_t now_us) {
+    const int64_t its_us = second_run_time_us(self, now_us);
     if (its_us >= self->session.now_us)
         return history_newest(&self->history);
     return history_view(&self->history, &self->moment, history_until(&self->history, its_us));

@@ -250,10 +250,10 @@ enum err session_open(struct session *self, const struct session_options *option
     self->replaced_us = self->until_us = self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
     self->interactive = options->interactive;
-    self->recorded = options->recording != NULL;
+    self->recorded = options->trace_source != NULL;
 
     if (self->recorded) {
-        self->err = engine_open_trace_source(&self->engine, options->recording, &self->header);
+        self->err = engine_open_trace_source(&self->engine, options->trace_source, &self->header);
     } else {
         self->header = *options->header;
         self->err = engine_open(&self->engine, &self->header, options->clock);

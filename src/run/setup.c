@@ -114,7 +114,7 @@ static void check_gallery(const struct scenario *scenario, struct diagnostics *w
                         scenario->program_column, SCENARIO_ONLY_GALLERY);
     if (line == 0)
         return;
-    if (!second_parse(&second, scenario->beside, &error))
+    if (!second_run_parse(&second, scenario->beside, &error))
         diagnostics_add(wrong, EXIT_USAGE, line, column + error.column - 1, error.message);
     else if (!is_of_gallery(&second))
         diagnostics_add(wrong, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);

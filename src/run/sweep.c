@@ -318,7 +318,7 @@ struct work {
     struct err_info info;
 };
 
-struct worker {
+struct sweep_worker {
     struct event_sink sink; /* first, so that write_event() finds the rest */
     struct trace_file trace;
     pthread_t thread;
@@ -336,11 +336,11 @@ static void note_error(struct work *work, enum err err, const struct err_info *i
 }
 
 static void write_event(struct event_sink *sink, const struct event *event) {
-    trace_file_event(&((struct worker *)sink)->trace, event);
+    trace_file_event(&((struct sweep_worker *)sink)->trace, event);
 }
 
 /* Runs the plan once more, into a file. */
-static enum err write_trace(struct worker *self, const char *path, struct err_info *info) {
+static enum err write_trace(struct sweep_worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
     if (file == NULL)
@@ -356,7 +356,8 @@ static enum err write_trace(struct worker *self, const char *path, struct err_in
 }
 
 /* Of the plan in `scratch`, which the trial has just run. */
-static enum err write_scenario(const struct worker *self, const char *path, struct err_info *info) {
+static enum err write_scenario(const struct sweep_worker *self, const char *path,
+                               struct err_info *info) {
     const struct fault_plan *plan = &self->scratch;
     const struct violation *violation = &self->trial.violation;
     const struct trace_header header = plan_header(plan, "");
@@ -384,7 +385,7 @@ static enum err write_scenario(const struct worker *self, const char *path, stru
 }
 
 /* Writes the files of --out; *failure names those that exist. */
-static enum err write_failure(struct worker *self, struct sweep_failure *failure,
+static enum err write_failure(struct sweep_worker *self, struct sweep_failure *failure,
                               struct err_info *info) {
     const char *folder = self->work->options->out_folder;
     const enum property property = self->trial.violation.property;
@@ -413,7 +414,7 @@ static enum err write_failure(struct worker *self, struct sweep_failure *failure
 
 /* Shortens the plan that has just failed, and adds it to the sum even if its files cannot be
  * written. The lock must not be held. */
-static void describe_failure(struct worker *self) {
+static void describe_failure(struct sweep_worker *self) {
     struct work *work = self->work;
     const struct sweep_request *request = &work->sum->request;
     struct fault_plan *plan = &self->plan;
@@ -448,7 +449,7 @@ static void describe_failure(struct worker *self) {
     pthread_mutex_unlock(&work->lock);
 }
 
-static struct sweep_counts counts_of(const struct worker *self) {
+static struct sweep_counts counts_of(const struct sweep_worker *self) {
     const struct trial *trial = &self->trial;
     const struct monitor *monitor = &trial->monitor;
     const struct availability availability = state_availability(&monitor->state, trial->ended_us);
@@ -533,7 +534,7 @@ static void show_progress(struct work *work) {
 }
 
 static void *work_through_seeds(void *argument) {
-    struct worker *self = argument;
+    struct sweep_worker *self = argument;
     struct work *work = self->work;
     const struct sweep_totals *sum = work->sum;
     pthread_mutex_lock(&work->lock);
@@ -576,7 +577,7 @@ static void *work_through_seeds(void *argument) {
 }
 
 /* False: it cannot start, and those that have started will find no work.  The lock is held. */
-static bool start_worker(struct work *work, struct worker *worker) {
+static bool start_worker(struct work *work, struct sweep_worker *worker) {
     worker->sink.put = write_event;
     worker->work = work;
     worker->trial.interrupted = signals_interrupt;
@@ -601,7 +602,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
         .end = sweep_seed_count(&sum->request),
     };
     const int jobs = work.end < (uint64_t)options->jobs ? (int)work.end : options->jobs;
-    struct worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
+    struct sweep_worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
     int started = 0;
     text_copy(sum->version, sizeof sum->version, program_version);
     if (workers == NULL && jobs > 0)

@@ -18,7 +18,7 @@
 #include "logs/read/reader.h"
 #include "logs/report/to_events.h"
 #include "run/log_operands.h"
-#include "run/recording_source.h"
+#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "threads/sys.h"
 #include "trace/event.h"
@@ -185,8 +185,9 @@ static void close_logs(struct trace_source *self) {
 /* Sets *trace to a path that is a trace, or else reads all paths as logs and analyses them.
  *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
 static enum err find_trace_or_read_logs(struct trace_source *self,
-                                        const struct recording_source *source, bool empty_is_trace,
-                                        const char **trace, struct err_info *info) {
+                                        const struct trace_source_options *source,
+                                        bool empty_is_trace, const char **trace,
+                                        struct err_info *info) {
     REQUIRE(source->path_count > 0);
 
     memset(self, 0, sizeof *self);
@@ -222,8 +223,8 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
     return analysis_new(&self->analysis, self->reader, &source->analysis, info);
 }
 
-enum err trace_source_take_logs(struct trace_source *self, const struct recording_source *source,
-                                struct err_info *info) {
+enum err trace_source_take_logs(struct trace_source *self,
+                                const struct trace_source_options *source, struct err_info *info) {
     const char *trace;
     enum err err = find_trace_or_read_logs(self, source, false, &trace, info);
     if (err == ERR_NONE && trace != NULL)
@@ -240,8 +241,8 @@ enum err trace_source_take_logs(struct trace_source *self, const struct recordin
 /* ---- either of them ---- */
 
 /* The browser reads one trace, and no logs. */
-static enum err take_in_browser(struct trace_source *self, const struct recording_source *source,
-                                struct err_info *info) {
+static enum err take_in_browser(struct trace_source *self,
+                                const struct trace_source_options *source, struct err_info *info) {
     enum content content;
     if (!trace_or_logs_sniff(source->paths[0], &content))
         return ERR_NO_MEMORY;
@@ -250,7 +251,7 @@ static enum err take_in_browser(struct trace_source *self, const struct recordin
     return trace_source_open(self, source->paths[0], info);
 }
 
-enum err trace_source_take(struct trace_source *self, const struct recording_source *source,
+enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
                            struct err_info *info) {
     if (IN_BROWSER)
         return take_in_browser(self, source, info);

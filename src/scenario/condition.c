@@ -10,7 +10,6 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/timers.h"
-#include "scenario/language.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/header.h"
@@ -21,7 +20,7 @@
 #include "trace/writes.h"
 
 /* What follows the words of a condition. */
-enum shape {
+enum condition_shape {
     TAKES_NOTHING,
     TAKES_LEADER,   /* [WHO] [in WHO...] */
     TAKES_GROUP,    /* [in WHO...] */
@@ -34,7 +33,7 @@ enum shape {
 
 static const struct {
     const char *words;
-    enum shape shape;
+    enum condition_shape shape;
     bool expect_only;
 } rows[CONDITION_COUNT] = {
 #define X(symbol, words, shape, expect_only, syntax, help)                                         \
@@ -214,7 +213,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
 }
 
 void condition_print(const struct condition *self, struct text *out) {
-    const enum shape shape = rows[self->kind].shape;
+    const enum condition_shape shape = rows[self->kind].shape;
     text_add(out, rows[self->kind].words);
     who_print(self->who, self->words.who[WHO], out);
     if (is_given(self, AMONG)) {

@@ -11,7 +11,6 @@
 #include "election/config.h"
 #include "election/timers.h"
 #include "scenario/condition.h"
-#include "scenario/language.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
 #include "trace/command.h"

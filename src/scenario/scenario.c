@@ -9,24 +9,12 @@
 #include "base/text.h"
 #include "scenario/condition.h"
 #include "scenario/exercise.h"
-#include "scenario/language.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/subject.h"
-
-const char *const criterion_words[] = {
-#define X(symbol, word, title) word,
-    CRITERIA(X)
-#undef X
-};
-const char *const criterion_titles[] = {
-#define X(symbol, word, title) title,
-    CRITERIA(X)
-#undef X
-};
 
 struct errors {
     struct statement_error *at;
@@ -321,13 +309,6 @@ struct node_set scenario_may_end(const struct scenario *self) {
     }
 
     return set_minus(may_end, killed);
-}
-
-bool exercise_plays(const struct exercise *self, int step, int index) {
-    int owner = self->step_count;
-    while (owner > 0 && index < self->step[owner].first)
-        owner--;
-    return owner == 0 || owner == step;
 }
 
 char scenario_line_end(const char *word) {

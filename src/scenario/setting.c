@@ -12,7 +12,7 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "election/timers.h"
-#include "scenario/language.h"
+#include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/subject.h"

@@ -12,11 +12,8 @@
 #include "base/time.h"
 #include "election/config.h"
 #include "election/timers.h"
-#include "scenario/completion.h"
 #include "scenario/condition.h"
-#include "scenario/language.h"
 #include "scenario/scenario.h"
-#include "scenario/setting.h"
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/property.h"
@@ -403,52 +400,4 @@ bool statement_suits(const struct statement *self, const struct trace_header *ru
                      struct statement_error *error) {
     const char *problem = unsuitable(self, run);
     return problem == NULL || statement_fail(error, 1, "%s", problem);
-}
-
-/* ---- completion: parse up to the cursor, and offer what the reader wanted there ---- */
-
-void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor) {
-    if (self->count < CANDIDATES_MAX &&
-        strncmp(word, text + self->start, cursor - self->start) == 0)
-        self->word[self->count++] = word;
-}
-
-static size_t word_start(const char *text, size_t cursor, const char *separators) {
-    while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL)
-        cursor--;
-    return cursor;
-}
-
-void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
-                     struct candidates *out) {
-    struct reader in;
-    struct statement statement;
-    const bool settings = syntax == SYNTAX_SETTINGS;
-    const size_t from = settings ? word_start(text, cursor, ",") : 0;
-    *out = (struct candidates){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
-    if (memchr(text, '#', out->start) != NULL)
-        return;
-
-    reader_init(&in, text + from, out->start - from, nodes);
-    if (settings)
-        (void)settings_read(&(struct settings){ 0 }, &in, 1);
-    else if (syntax == SYNTAX_STATEMENT)
-        (void)statement_read(&in, &statement);
-    else if (condition_read(&in, false, &statement.condition))
-        (void)reader_end(&in);
-
-    if (reader_more(&in) || (in.failed && in.wanted_count == 0))
-        return;
-
-    for (int i = 0; i < in.wanted_count; i++) {
-        if (in.wanted[i].kind == WANT_WORD)
-            candidates_offer(out, in.wanted[i].words, text, cursor);
-        for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {
-            if (!set_has(in.named, node))
-                candidates_offer(out, node_name(node), text, cursor);
-        }
-    }
-
-    struct text hint = text_in(out->hint, sizeof out->hint);
-    reader_describe_wanted(&in, &hint);
 }

@@ -96,7 +96,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
             worlds_close(d);
         else if (!reader_text(in, rest, sizeof rest))
             return reader_fail(in);
-        else if (!second_parse(&over, rest, &error))
+        else if (!second_run_parse(&over, rest, &error))
             return reader_fail_with(in, error.message);
         else if (!worlds_choose(d, &over))
             return reader_fail_with(in, d->answer);

@@ -95,11 +95,11 @@ static int check_beside(const struct trace_header *first) {
     if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
 
-    struct second_run *trial = second_open(first, &next.second, &why);
+    struct second_run *trial = second_run_open(first, &next.second, &why);
     if (trial == NULL)
         return setup_refuse("--beside: %s", why.text);
 
-    second_close(trial);
+    second_run_close(trial);
     return EXIT_HOLDS;
 }
 
@@ -160,7 +160,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     const struct tui_options *given = next.given;
     const bool replay = given->recorded, follows = given->recording.follow;
     const struct session_options opening = { .header = &next.header,
-                                             .recording = replay ? &given->recording : NULL,
+                                             .trace_source = replay ? &given->recording : NULL,
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
@@ -265,7 +265,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
 
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
-    const struct session_options opening = { .recording = &options->recording,
+    const struct session_options opening = { .trace_source = &options->recording,
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE)

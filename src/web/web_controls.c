@@ -409,7 +409,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     write_lesson(d, json);
     write_story(&story, "", json);
     if (d->second != NULL)
-        write_story(&second_view(d->second, d->now_us)->story, "in the second world ", json);
+        write_story(&second_run_view(d->second, d->now_us)->story, "in the second world ", json);
 
     writer_end(json);
 }

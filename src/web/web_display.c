@@ -226,7 +226,8 @@ static uint32_t news_hash(const struct dashboard *d) {
     hash = mix_view(hash, d->view, d->now_us);
     if (d->second == NULL)
         return hash;
-    return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
+    return mix_view(hash, second_run_view(d->second, d->now_us),
+                    second_run_time_us(d->second, d->now_us));
 }
 
 bool display_draw(const struct cells *cells, enum theme theme) {

@@ -71,9 +71,9 @@ static void try_statement(const char *text, size_t size, uint8_t nodes) {
 }
 
 static void try_completion(const char *text, size_t size, uint8_t nodes) {
-    struct candidates candidates;
+    struct completion_words candidates;
     const size_t cursor = size / 2;
-    candidates_find(SYNTAX_STATEMENT, text, cursor, nodes, &candidates);
+    completion_find(SYNTAX_STATEMENT, text, cursor, nodes, &candidates);
     must(candidates.start <= cursor, "completion begins behind the cursor");
     for (int i = 0; i < candidates.count; i++) {
         const size_t typed = cursor - candidates.start;

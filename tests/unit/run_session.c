@@ -45,7 +45,7 @@ AFTER_EACH_TEST {
     if (engine_is_open)
         engine_close(&engine);
     if (second != NULL)
-        second_close(second);
+        second_run_close(second);
     session_close(&session);
     history_close(&first);
     engine_is_open = false;
@@ -372,11 +372,11 @@ static void follow_with(const char *settings, struct text *out) {
     struct statement_error error;
     assert_true(settings_parse(&over, settings, &error));
     if (second != NULL)
-        second_close(second);
-    second = second_open(&header, &over, &why);
+        second_run_close(second);
+    second = second_run_open(&header, &over, &why);
     bool follows = second != NULL;
     for (int64_t t_us = 0; follows && t_us <= 6 * US_PER_S;) {
-        follows = second_follow(second, &first, t_us, &why);
+        follows = second_run_follow(second, &first, t_us, &why);
         if (second->caught_up)
             t_us += 60 * US_PER_MS;
     }
@@ -414,9 +414,9 @@ TEST(a_second_world_follows_another_history_from_its_beginning) {
     record_first(FIVE FAULTS);
     STORY(follow_with, "quorum none => follows");
     record_first(FIVE); /* without the partition, so there is one leader */
-    assert_true(second_follow(second, &first, t_us, &why) && second->caught_up);
+    assert_true(second_run_follow(second, &first, t_us, &why) && second->caught_up);
     assert_int_equal(second->session.now_us, t_us);
-    assert_int_equal(set_count(state_leaders(second_view(second, t_us)->state, t_us)), 1);
+    assert_int_equal(set_count(state_leaders(second_run_view(second, t_us)->state, t_us)), 1);
 }
 
 TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {

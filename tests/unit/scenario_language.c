@@ -375,10 +375,10 @@ TEST(a_node_is_in_the_group_that_names_it_first) {
 
 /* ---- completion: _ is the cursor ---- */
 
-static struct candidates offered;
+static struct completion_words offered;
 
 static void complete(const char *line, struct text *out) {
-    candidates_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
+    completion_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
     for (int i = 0; i < offered.count; i++)
         text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
 }

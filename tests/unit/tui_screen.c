@@ -385,7 +385,7 @@ static const struct view *second(void) {
     assert_non_null(d.second);
     if (!d.playhead->past)
         assert_int_equal(d.second->session.now_us, d.now_us);
-    return second_view(d.second, d.now_us);
+    return second_run_view(d.second, d.now_us);
 }
 
 static void assert_same(void) {

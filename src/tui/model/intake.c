@@ -89,7 +89,7 @@ bool intake_second_world(struct dashboard *d) {
     struct err_info why;
     if (second == NULL)
         return true;
-    if (second_follow(second, &d->playhead->history, to_us, &why))
+    if (second_run_follow(second, &d->playhead->history, to_us, &why))
         return second->caught_up;
 
     lesson_lose_world(d);

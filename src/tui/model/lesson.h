@@ -26,7 +26,7 @@ struct lesson {
         const char *page_name;
         bool past, paused, two_worlds;
         struct settings second;
-        char label[EVENT_TEXT_BYTES]; /* second_label() */
+        char label[EVENT_TEXT_BYTES]; /* second_run_label() */
     } look;
     struct {
         int home, branches; /* the lesson's branch, and how many there were; 0: no detour */

@@ -146,9 +146,9 @@ static bool prepare(struct next_run *self) {
         struct statement_error error;
         struct trace_header header;
         struct err_info why;
-        self->two_worlds = second_parse(&self->second, scenario->beside, &error);
+        self->two_worlds = second_run_parse(&self->second, scenario->beside, &error);
         struct settings over = self->second;
-        if (wrong->exit == EXIT_HOLDS && !second_header(&self->header, &over, &header, &why))
+        if (wrong->exit == EXIT_HOLDS && !second_run_header(&self->header, &over, &header, &why))
             diagnostics_add(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
                             why.text);
     }
@@ -165,7 +165,7 @@ static bool choose_act(struct next_run *self, int act, struct statement_error *e
     self->again = self->from_library = false;
     self->two_worlds = second != NULL;
     settings_init(&self->second);
-    return second == NULL || second_parse(&self->second, second, error);
+    return second == NULL || second_run_parse(&self->second, second, error);
 }
 
 static void choose_name(struct next_run *self, const char *name) {

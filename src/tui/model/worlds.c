@@ -20,7 +20,7 @@ struct second_run *worlds_second(const struct dashboard *d) {
 }
 
 void worlds_close(struct dashboard *d) {
-    second_close(worlds_second(d));
+    second_run_close(worlds_second(d));
     d->second = hidden = NULL;
 }
 
@@ -37,7 +37,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
                              d->live ? "a second cluster cannot catch up: :restart, then W"
                                      : "a real system cannot be simulated; see ringleader compare");
 
-    struct second_run *second = second_open(&d->session->header, over, &why);
+    struct second_run *second = second_run_open(&d->session->header, over, &why);
     if (second == NULL)
         return answer_refuse(d, "no second world: %s", why.text);
 
@@ -45,7 +45,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     d->second = second;
 
     struct text label = text_local(ANSWER_BYTES);
-    second_label(second, true, &label);
+    second_run_label(second, true, &label);
     answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.data);
     return true;
 }

@@ -22,7 +22,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct statement_error error;
     if (menu->at == menu->count - 1)
         prompt_begin(d, "beside ");
-    else if (second_parse(&over, menu->row[menu->at].name, &error))
+    else if (second_run_parse(&over, menu->row[menu->at].name, &error))
         worlds_choose(d, &over);
 }
 

@@ -81,7 +81,7 @@ static bool run_beside(struct dashboard *d, const char *rest) {
         worlds_close(d);
     else if (*rest == '\0')
         menu_worlds(d);
-    else if (second_parse(&over, rest, &error))
+    else if (second_run_parse(&over, rest, &error))
         return worlds_choose(d, &over);
     else
         return refuse(d, &error);
@@ -172,13 +172,13 @@ static const struct prompt_word *find_word(const char *text) {
 
 /* Behind one of our words; `rest` is what follows it. */
 static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
-                          uint8_t nodes, struct candidates *out) {
+                          uint8_t nodes, struct completion_words *out) {
     if (own->run == run_until) {
-        candidates_find(SYNTAX_CONDITION, rest, typed, nodes, out);
+        completion_find(SYNTAX_CONDITION, rest, typed, nodes, out);
         if (out->start == 0)
-            candidates_offer(out, "off", rest, typed);
+            completion_offer(out, "off", rest, typed);
     } else if (own->run == run_beside || own->run == run_restart) {
-        candidates_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
+        completion_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
         if (out->start > 0 || typed == 0)
             return;
     } else {
@@ -187,13 +187,13 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
     }
 
     for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
-        candidates_offer(out, node_name(i), rest, typed);
+        completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
-        candidates_offer(out, own->name(i), rest, typed);
+        completion_offer(out, own->name(i), rest, typed);
 }
 
 /* What could be typed at the cursor. */
-static void find_candidates(const struct dashboard *d, struct candidates *out) {
+static void find_candidates(const struct dashboard *d, struct completion_words *out) {
     const struct line *line = &prompt.line;
     const bool logs = d->view->header.subject == SUBJECT_LOGS;
     const char *text = line->text;
@@ -215,21 +215,21 @@ static void find_candidates(const struct dashboard *d, struct candidates *out) {
     if (logs)
         out->start = begin < cursor ? begin : cursor;
     else
-        candidates_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
+        completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
         if (out->count == 0)
-            candidates_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
+            completion_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
 
     for (own = prompt_words; own->word != NULL; own++) {
         if (own->help != NULL && (!logs || own->for_logs))
-            candidates_offer(out, own->word, text, cursor);
+            completion_offer(out, own->word, text, cursor);
     }
 
     for (int i = 0; !logs && i < SETTING_COUNT; i++) {
         if (i != SETTING_NAME)
-            candidates_offer(out, setting_word((enum setting)i), text, cursor);
+            completion_offer(out, setting_word((enum setting)i), text, cursor);
     }
 }
 
@@ -241,7 +241,7 @@ static void changed(struct dashboard *d) {
 /* As far as all candidates agree. */
 static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
-    struct candidates candidates;
+    struct completion_words candidates;
     find_candidates(d, &candidates);
     if (candidates.count == 0)
         return;
@@ -445,7 +445,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
-    struct candidates candidates;
+    struct completion_words candidates;
     struct text hints = text_local(ANSWER_BYTES);
     find_candidates(d, &candidates);
     for (int i = 0; i < candidates.count; i++)

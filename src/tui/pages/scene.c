@@ -17,12 +17,12 @@
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells) {
     enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
-    const struct view *view = second ? second_view(d->second, d->now_us) : d->view;
+    const struct view *view = second ? second_run_view(d->second, d->now_us) : d->view;
     out->d = d;
     out->cells = cells;
     out->view = view;
     out->state = view->state;
-    out->now_us = second ? second_time_us(d->second, d->now_us) : d->now_us;
+    out->now_us = second ? second_run_time_us(d->second, d->now_us) : d->now_us;
     out->programs = subject_info[view->header.subject].reports_roles;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
@@ -41,7 +41,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     for (uint8_t i = 0; i < NODES_MAX; i++)
         partners.of[i] = i;
     if (second)
-        partners = second_partners(d->second, d->view->state, view->state, d->now_us);
+        partners = second_run_partners(d->second, d->view->state, view->state, d->now_us);
     for (uint8_t i = 0; i < NODES_MAX; i++)
         out->in_first[partners.of[i]] = i;
 

@@ -258,7 +258,7 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
-    second_label(d->second, second, &name);
+    second_run_label(d->second, second, &name);
     add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                 &strip);
     strip_draw(&strip, self->cells, rect);
@@ -334,8 +334,8 @@ static enum style explain(const struct dashboard *d, struct text *out) {
     beliefs_summary(view->state, d->now_us, &summary);
     if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
-        const struct state *state = second_view(d->second, d->now_us)->state;
-        beliefs_summary(state, second_time_us(d->second, d->now_us), &other);
+        const struct state *state = second_run_view(d->second, d->now_us)->state;
+        beliefs_summary(state, second_run_time_us(d->second, d->now_us), &other);
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
@@ -343,7 +343,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         if (second)
             summary = other;
 
-        second_label(d->second, second, out);
+        second_run_label(d->second, second, out);
         text_add(out, ": ");
     }
 

@@ -6,7 +6,7 @@
 #include "logs/analyse/analysis.h"
 
 /* All pointers are borrowed. */
-struct recording_source {
+struct trace_source_options {
     char *const *paths; /* files, folders or pipes; - is stdin.  With `follow` also commands. */
     int path_count;     /* at least 1 */
 

@@ -1,0 +1,20 @@
+/* Exercises: the names of the criteria of `grade`, and which lines belong to which step. */
+#include "scenario/exercise.h"
+
+const char *const criterion_words[] = {
+#define X(symbol, word, title) word,
+    CRITERIA(X)
+#undef X
+};
+const char *const criterion_titles[] = {
+#define X(symbol, word, title) title,
+    CRITERIA(X)
+#undef X
+};
+
+bool exercise_plays(const struct exercise *self, int step, int index) {
+    int owner = self->step_count;
+    while (owner > 0 && index < self->step[owner].first)
+        owner--;
+    return owner == 0 || owner == step;
+}
