@@ -16,23 +16,23 @@
       "a follower is free to vote, and E has passed since it, or a better node, stood",            \
       "send its candidacy (ELECTION) round the ring, or directly (rule 8) if a candidacy has "     \
       "failed since it last voted; node number i waits i*D longer, directly i*TH",                 \
-      "rule_1_stand")                                                                              \
+      "rule_1_pre_vote")                                                                           \
     X(PRE_VOTE, "candidacy", "a candidacy arrives",                                                \
       "its own, passed on by a quorum, at a follower free to vote: ask for votes in the next "     \
       "term; a better one, if free to vote: pass it on, let it try first (rule 1); else drop it",  \
-      "on_election")                                                                               \
+      "on_pre_vote")                                                                               \
     X(VOTE, "heartbeat of another", "a heartbeat of another arrives",                              \
       "vote for it if I did before and its term is not lower, or if I am free to vote and its "    \
       "term is higher; pass it on in any case",                                                    \
-      "on_leader")                                                                                 \
+      "on_heartbeat")                                                                              \
     X(HEARTBEAT_RETURNED, "own heartbeat", "a heartbeat comes back",                               \
       "in my term, a quorum's votes, sent less than L ago: hold the lease until L after sending; " \
       "if a voter needs a higher term, or (active) another was granted mine, ask in that at once", \
-      "on_leader_home")                                                                            \
+      "on_own_heartbeat")                                                                          \
     X(HEARTBEAT, "heartbeat", "leading or asking for votes, every H",                              \
       "vote for itself, promise that for P, send a heartbeat (LEADER) round the ring, which asks " \
       "for votes; directly (rule 8) if the last did not bring a quorum",                           \
-      "rule_5_beat")                                                                               \
+      "rule_5_heartbeat")                                                                          \
     X(STEP_DOWN, "step down", "the lease is over, or L has passed since it first asked for votes", \
       "be a follower again, free to vote for others at once; stand no sooner than the promise to " \
       "itself would have ended",                                                                   \

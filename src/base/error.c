@@ -1,11 +1,10 @@
-/* Errors, exit codes and failed assertions. */
+/* The texts and exit codes of errors. */
 #include "base/error.h"
 
 #include <stddef.h>
 #include <stdio.h>
 
 #include "base/macros.h"
-#include "base/require.h"
 
 static const struct {
     enum exit_code code;
@@ -33,15 +32,4 @@ static int severity(int code) {
 
 int exit_code_worse(int a, int b) {
     return severity(b) > severity(a) ? b : a;
-}
-
-void (*require_on_failure)(const char *text);
-
-/* Not by text_format(), which has assertions of its own. */
-void require_failed(const char *kind, const char *expr, const char *file, int line) {
-    char text[256];
-    (void)snprintf(text, sizeof text, "%s:%d: %s failed: %s", file, line, kind, expr);
-    if (require_on_failure != NULL)
-        require_on_failure(text);
-    __builtin_trap();
 }

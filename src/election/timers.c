@@ -93,7 +93,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 #define X(symbol, formula, why) { formula, why },
     static const struct { const char *formula, *why; } rows[] = { TIMER_INEQUALITIES(X) };
 #undef X
-    const struct shown {
+    const struct timer_value {
         const char *name;
         int64_t us;
     } shown[INEQUALITY_COUNT][4] = {
@@ -105,7 +105,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
     };
 
     text_addf(out, "%s does not hold:", rows[inequality].formula);
-    for (const struct shown *value = shown[inequality]; value->name != NULL; value++) {
+    for (const struct timer_value *value = shown[inequality]; value->name != NULL; value++) {
         text_addf(out, "%s %s = ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
             text_add(out, short_duration(value->us).data);
@@ -120,9 +120,9 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 }
 
 int64_t timers_recovery_us(const struct timers *self) {
-    const int64_t stand_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
+    const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
     const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
-    return self->lease_us + self->promise_us + time_max(stand_again_us, raise_term_us);
+    return self->lease_us + self->promise_us + time_max(elect_again_us, raise_term_us);
 }
 
 int64_t timers_half_connected_recovery_us(const struct timers *self) {

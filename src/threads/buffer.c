@@ -7,7 +7,7 @@
 
 /* Half is free after each move, so a byte is seldom moved. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
-    const size_t used = buffer_bytes(self), room = 2 * (used + bytes);
+    const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0)
         self->begin = self->end = 0;
     if (self->end + bytes <= self->capacity)
@@ -17,15 +17,15 @@ bool buffer_reserve(struct buffer *self, size_t bytes) {
 
     self->begin = 0;
     self->end = used;
-    if (room <= self->capacity)
+    if (space <= self->capacity)
         return true;
 
-    char *at = realloc(self->data, room);
+    char *at = realloc(self->data, space);
     if (at == NULL)
         return false;
 
     self->data = at;
-    self->capacity = room;
+    self->capacity = space;
     return true;
 }
 

@@ -12,6 +12,7 @@
 #include "explore/search_election.h"
 #include "judge/judge_safety.h"
 #include "judge/violations.h"
+#include "ring/elect_node.h"
 #include "ring/frame.h"
 #include "ring/node_clock.h"
 #include "ring/ring.h"

@@ -1,0 +1,10 @@
+/* The names and wordings of the reasons for decisions and for dropped messages. */
+#include "election/reasons.h"
+
+#define X(symbol, rule, name, words) { rule, name, words },
+const struct reason_row reason_table[WHY_COUNT] = { REASONS(X) };
+#undef X
+
+#define X(symbol, name, arrived, words) { name, arrived, words },
+const struct drop_row drop_table[DROP_COUNT] = { DROP_REASONS(X) };
+#undef X
