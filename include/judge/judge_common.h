@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "base/node.h"
+#include "trace/event.h"
 
 enum { FLYING_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold */
 
@@ -21,3 +22,17 @@ struct judge_channel {
         bool ended;       /* the slot is not freed yet */
     } flying[FLYING_MAX]; /* [0, flying_count + ended_count), sorted by id */
 };
+
+struct monitor;
+
+/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+
+/* Judges an event against the state as it was before the event. */
+void judge_common_before(struct monitor *monitor, const struct event *event);
+/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+void judge_common_time(struct monitor *monitor, int64_t now_us);
+/* Judges an event that the state already includes. */
+void judge_common_event(struct monitor *monitor, const struct event *event);
+/* Returns until when the run must go on to decide an outage that had begun by asked_us, or to read
+ * writes back; TIME_PAST if it need not go on. */
+int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us);

@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "trace/event.h"
+
 struct judge_liveness {
     bool judged;               /* policy and timers allow it */
     bool faulty;               /* the last command left a fault on some link */
@@ -19,3 +21,14 @@ struct judge_liveness {
     int64_t idle_until_us;     /* before then, neither time nor a message changes anything here */
     int64_t crash_us;          /* the last stop, or TIME_PAST */
 };
+
+struct monitor;
+
+/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+
+/* Sets up monitor->liveness from monitor->header.  Call the other two only if it is `judged`. */
+void judge_liveness_init(struct monitor *monitor);
+/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+void judge_liveness_time(struct monitor *monitor, int64_t now_us);
+/* Judges an event that the state already includes. */
+void judge_liveness_event(struct monitor *monitor, const struct event *event);

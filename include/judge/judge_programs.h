@@ -6,6 +6,7 @@
 
 #include "base/node.h"
 #include "judge/term_set.h"
+#include "judge/unjudged.h"
 #include "trace/event.h"
 
 enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
@@ -47,3 +48,18 @@ struct judge_programs {
         struct node_set overlaps;  /* S2 has been reported against these */
     } node[NODES_MAX];
 };
+
+struct monitor;
+
+/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+
+/* Sets up monitor->programs from monitor->header. */
+void judge_programs_init(struct monitor *monitor);
+/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+void judge_programs_time(struct monitor *monitor, int64_t now_us);
+/* Judges an event that the state already includes. */
+void judge_programs_event(struct monitor *monitor, const struct event *event);
+/* Returns until when the run must go on to decide what was open at asked_us, or TIME_PAST. */
+int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us);
+/* Tells which properties could not be judged in a run that ends at now_us, and why. */
+struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us);

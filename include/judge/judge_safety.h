@@ -52,3 +52,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
 static inline size_t judge_safety_bytes(uint8_t nodes) {
     return offsetof(struct judge_safety, node) + nodes * sizeof(struct judged_node);
 }
+
+/* Serves S1 (election safety) for every subject: records that `node` leads `term`.  Returns the
+ * other nodes that have led that term, or the empty set if this was already recorded. */
+struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint32_t term);

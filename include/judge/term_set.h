@@ -23,3 +23,8 @@ static inline bool term_set_has(const struct term_set *self, uint32_t term) {
     return term <= self->top && self->top - term < 64 &&
            (self->mask >> (self->top - term) & 1) != 0;
 }
+
+/* Like term_set_has(), but true also for a term that is too old to be remembered. */
+static inline bool term_set_may_have(const struct term_set *self, uint32_t term) {
+    return term_set_has(self, term) || (term < self->top && self->top - term >= 64);
+}

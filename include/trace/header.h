@@ -15,6 +15,9 @@ enum { NAME_BYTES = 64, PROGRAM_BYTES = 512, TYPES_MAX = 24, TRACE_LINE_BYTES = 
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
 
 enum engine_kind { ENGINE_THREADS, ENGINE_SIM, ENGINE_CHECK, ENGINE_COUNT };
+extern const char *const engine_names[ENGINE_COUNT];
+
+/* Returns the word that --engine and traces use: "threads", "sim" or "check". */
 const char *engine_name(enum engine_kind kind);
 
 /* Nodes that are other people's programs (assets/manual/nodes.md); otherwise all zero. */

@@ -10,11 +10,11 @@
 #include "trace/header.h"
 
 /* Each writes a line without its newline, at most TRACE_LINE_BYTES long. */
-void write_header_line(const struct trace_header *header, struct text *out);
-void write_event_line(const struct event *event, const struct trace_header *header,
-                      struct text *out);
-void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
-                        struct text *out);
+void jsonl_write_header(const struct trace_header *header, struct text *out);
+void jsonl_write_event(const struct event *event, const struct trace_header *header,
+                       struct text *out);
+void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
+                         struct text *out);
 
 struct trace_line {
     enum trace_line_kind { LINE_HEADER, LINE_EVENT, LINE_VERDICT } kind;
@@ -26,7 +26,7 @@ struct trace_line {
 /* Reads a line without its newline; `header` is that of the trace, once it is read.  Unknown fields
  * are ignored.  On ERR_TRACE, `info` names the field and what was expected, and *column is where
  * the JSON is broken, or 1. */
-enum err read_trace_line(const char *line, size_t length, const struct trace_header *header,
+enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info);
 
 /* The JSON name of field i of a kind of event, after t_us, seq and event; NULL after the last. */

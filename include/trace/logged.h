@@ -147,7 +147,7 @@ void header_of_logs(struct trace_header *self, uint8_t members);
 
 /* These take any event of such a trace; a violation has WEIGHT_MARK. */
 enum logged_weight logged_weight(const struct event *event);
-const char *logged_sign(const struct event *event);
+const char *logged_glyph(const struct event *event);
 void logged_describe(const struct trace_header *header, const struct names *names,
                      const struct event *event, bool brief, struct text *out);
 /* Its time with the digits that are known, after a space, or after ~ if it is uncertain. */
@@ -174,3 +174,8 @@ bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other
 /* Reads "22:03", "22:03:11.5" or "2026-12-23T22:03:11".  Without a date it is the first such time
  * in the logs, or else the nearest, so *out_us can be negative. */
 bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t *out_us);
+
+struct state;
+
+/* Folds an EVENT_LOG into the state.  Only state_event() calls it. */
+void logs_state_event(struct state *state, const struct event *event);

@@ -12,12 +12,12 @@
 #define WRITES_LAG_US (1500 * US_PER_MS) /* a confirmed write has its event by then */
 enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
 
-/* A node confirmed writes without a pause; or (`gone`) those it confirmed then are lost. */
+/* A node confirmed writes without a pause; or (`lost`) those it confirmed then are lost. */
 struct write_span {
     int64_t from_us, until_us;
     uint8_t node;
     bool by_leader; /* clients name it as the leader; otherwise it is just the client's node */
-    bool gone;
+    bool lost;
 };
 
 struct write_cost {
@@ -34,10 +34,10 @@ struct writes {
     int64_t last_us;    /* the last confirmation */
     int64_t checked_us; /* everything confirmed until then was read back, or TIME_PAST */
     int64_t asked_us;   /* the last `read` command, or TIME_NEVER */
-    uint64_t acknowledged, gone;
+    uint64_t acknowledged, lost;
     struct node_writes {
-        uint64_t acknowledged, gone;
-        struct write_span lost; /* from its first lost write to its last */
+        uint64_t acknowledged, lost;
+        struct write_span lost_span; /* from its first lost write to its last */
     } node[NODES_MAX];
     struct write_cost past; /* of the spans that are no longer kept */
     int span_count;
@@ -63,3 +63,10 @@ struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_
 void writes_describe(const struct writes *self, struct text *out);
 struct short_text short_count(uint64_t count); /* "6,665" */
 struct short_text short_seconds(int64_t us);   /* "16.0 s": clients measure no finer */
+
+struct event;
+
+/* Folds the next event of a trace into the writes.  Events of other kinds are ignored. */
+void writes_event(struct writes *self, const struct event *event);
+/* Describes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
+void writes_describe_event(const struct event *event, struct text *out);

@@ -102,7 +102,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
 bool story_step_is_cause(const struct story_step *step);
-const char *story_step_sign(const struct story_step *step); /* one column */
+const char *story_step_glyph(const struct story_step *step); /* one column */
 /* At most 35 columns, or if `brief` 18. */
 void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 

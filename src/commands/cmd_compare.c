@@ -147,7 +147,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     figure[ELECTIONS] = (int64_t)state->elections;
     figure[REFUSED] = (int64_t)state->refused;
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
-    figure[GONE] = (int64_t)state->writes.gone;
+    figure[GONE] = (int64_t)state->writes.lost;
 
     const bool unread = state->has_clients && !writes_read_back(&state->writes);
     if (unread && run->wrong[0] == '\0')

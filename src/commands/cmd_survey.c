@@ -149,7 +149,7 @@ static void measure(struct row *row, const struct session *session) {
     }
 
     row->acknowledged = writes->acknowledged;
-    row->gone = writes->gone;
+    row->gone = writes->lost;
     row->read_back = writes_read_back(writes);
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",

@@ -20,7 +20,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/reasons.h"
-#include "judge/judges.h"
+#include "judge/judge_writes.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
 #include "trace/cuts.h"
@@ -33,8 +33,9 @@
 
 enum { ENDED_KEPT = 256 }; /* slots are freed in bulk, once they outnumber the others by this */
 
-static void report_message(struct monitor *m, const struct event *event, const char *problem) {
-    violations_add(&m->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
+static void report_message(struct monitor *monitor, const struct event *event,
+                           const char *problem) {
+    violations_add(&monitor->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
                    node_name(event->from), node_name(event->to), problem);
 }
 
@@ -49,11 +50,11 @@ static void free_ended_slots(struct judge_channel *self) {
     self->ended_count = 0;
 }
 
-static void judge_send(struct monitor *m, const struct event *event) {
-    struct judge_channel *self = &m->channel;
+static void judge_send(struct monitor *monitor, const struct event *event) {
+    struct judge_channel *self = &monitor->channel;
     self->sent++;
     if (event->id <= self->last_id) {
-        report_message(m, event, "has an id that is not above all earlier ones");
+        report_message(monitor, event, "has an id that is not above all earlier ones");
         return;
     }
 
@@ -61,18 +62,18 @@ static void judge_send(struct monitor *m, const struct event *event) {
     if (self->flying_count + self->ended_count == FLYING_MAX)
         free_ended_slots(self);
     if (self->flying_count == FLYING_MAX) {
-        report_message(m, event, "is one more in flight than can be judged");
+        report_message(monitor, event, "is one more in flight than can be judged");
         return;
     }
 
-    const uint32_t generation = m->state.cuts.generation[event->from][event->to];
+    const uint32_t generation = monitor->state.cuts.generation[event->from][event->to];
     self->flying[self->flying_count++ + self->ended_count] =
         (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
 }
 
 /* A message was delivered, or lost on its way. */
-static void judge_arrival(struct monitor *m, const struct event *event, bool delivered) {
-    struct judge_channel *self = &m->channel;
+static void judge_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
+    struct judge_channel *self = &monitor->channel;
     const uint32_t end = self->flying_count + self->ended_count;
 
     /* Ids rise, so it is not before this slot.  Usually it is right there. */
@@ -89,7 +90,7 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
 
     struct flying *message = &self->flying[low];
     if (low == end || message->id != event->id || message->ended) {
-        report_message(m, event,
+        report_message(monitor, event,
                        delivered
                            ? "was delivered, but is not in flight: never sent, or already ended"
                            : "was dropped, but is not in flight: never sent, or already ended");
@@ -98,17 +99,18 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
 
     const uint8_t from = event->from, to = event->to;
     if (message->from != from || message->to != to) {
-        report_message(m, event, "was sent on another link");
+        report_message(monitor, event, "was sent on another link");
     } else if (delivered) {
         uint64_t *last = &self->last_delivered[from][to];
-        if (!m->state.node[to].live)
-            report_message(m, event, "was delivered to a dead node");
-        if (!cuts_reach(&m->state.cuts, from, to))
-            report_message(m, event, "was delivered across a cut");
-        else if (m->state.cuts.generation[from][to] != message->generation)
-            report_message(m, event, "was delivered although its link was cut since it was sent");
+        if (!monitor->state.node[to].live)
+            report_message(monitor, event, "was delivered to a dead node");
+        if (!cuts_reach(&monitor->state.cuts, from, to))
+            report_message(monitor, event, "was delivered across a cut");
+        else if (monitor->state.cuts.generation[from][to] != message->generation)
+            report_message(monitor, event,
+                           "was delivered although its link was cut since it was sent");
         if (!message->reordered && event->id < *last)
-            report_message(m, event, "was overtaken on its link");
+            report_message(monitor, event, "was overtaken on its link");
         else if (!message->reordered)
             *last = event->id;
     }
@@ -125,59 +127,60 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
 /* ---- O1: no outage is longer than `max-outage` ---- */
 
 /* TIME_NEVER: O1 is not judged, a leader can act, or this outage has been reported. */
-static int64_t outage_deadline_us(const struct monitor *m, const struct availability *now) {
-    const bool open = set_is_empty(now->leaders) && now->since_us != m->reported_outage_us;
-    if (!open || m->header.max_outage_us <= 0)
+static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
+    const bool open = set_is_empty(now->leaders) && now->since_us != monitor->reported_outage_us;
+    if (!open || monitor->header.max_outage_us <= 0)
         return TIME_NEVER;
-    return time_plus(now->since_us, m->header.max_outage_us);
+    return time_plus(now->since_us, monitor->header.max_outage_us);
 }
 
 /* Not inlined: every event would pay for its stack frame. */
-__attribute__((noinline)) static void judge_outage(struct monitor *m, int64_t now_us) {
-    const int64_t limit_us = m->header.max_outage_us;
-    const struct availability now = state_availability(&m->state, now_us);
+__attribute__((noinline)) static void judge_outage(struct monitor *monitor, int64_t now_us) {
+    const int64_t limit_us = monitor->header.max_outage_us;
+    const struct availability now = state_availability(&monitor->state, now_us);
     struct outage outage = now.last;
-    if (m->state.has_clients) { /* they know better than a node that says it leads */
-        outage = state_write_outage(&m->state, 0, now_us);
-        if (outage.length_us <= limit_us || outage.from_us <= m->reported_outage_us)
+    if (monitor->state.has_clients) { /* they know better than a node that says it leads */
+        outage = state_write_outage(&monitor->state, 0, now_us);
+        if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
             return;
-    } else if (now_us <= outage_deadline_us(m, &now)) {
+    } else if (now_us <= outage_deadline_us(monitor, &now)) {
         return;
     }
 
-    struct text text = violations_add(&m->found, PROPERTY_O1, "nobody could act for more than %s",
-                                      short_time(limit_us).data);
+    struct text text =
+        violations_add(&monitor->found, PROPERTY_O1, "nobody could act for more than %s",
+                       short_time(limit_us).data);
     outage_describe(&outage, &text);
-    m->reported_outage_us = outage.from_us;
+    monitor->reported_outage_us = outage.from_us;
 }
 
-int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
+int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct availability now =
-        state_availability(&m->state, time_max(asked_us, m->state.now_us));
-    const int64_t outage_us = outage_deadline_us(m, &now);
+        state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
+    const int64_t outage_us = outage_deadline_us(monitor, &now);
     const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
-    return time_max(judge_writes_open_us(&m->state), open ? outage_us : TIME_PAST);
+    return time_max(judge_writes_open_us(&monitor->state), open ? outage_us : TIME_PAST);
 }
 
 /* ---- the hooks ---- */
 
 /* m->state is still as it was before the event. */
-void judge_common_before(struct monitor *m, const struct event *event) {
+void judge_common_before(struct monitor *monitor, const struct event *event) {
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if (event->kind == EVENT_SEND)
-        judge_send(m, event);
+        judge_send(monitor, event);
     if (event->kind == EVENT_DELIVER || lost)
-        judge_arrival(m, event, !lost);
+        judge_arrival(monitor, event, !lost);
 }
 
 /* Time has reached now_us. */
-void judge_common_time(struct monitor *m, int64_t now_us) {
-    if (m->header.max_outage_us != 0 && writes_ready(&m->state.writes))
-        judge_outage(m, now_us);
+void judge_common_time(struct monitor *monitor, int64_t now_us) {
+    if (monitor->header.max_outage_us != 0 && writes_ready(&monitor->state.writes))
+        judge_outage(monitor, now_us);
 }
 
 /* m->state includes the event. */
-void judge_common_event(struct monitor *m, const struct event *event) {
+void judge_common_event(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_READ)
-        judge_writes(m);
+        judge_writes_check(monitor);
 }

@@ -27,7 +27,6 @@
 #include "election/quorum.h"
 #include "election/reasons.h"
 #include "election/timers.h"
-#include "judge/judges.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -39,13 +38,13 @@
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
-void judge_liveness_init(struct monitor *m) {
-    const struct elect_config *elect = &m->header.elect;
+void judge_liveness_init(struct monitor *monitor) {
+    const struct elect_config *elect = &monitor->header.elect;
     const struct timers *t = &elect->timers;
-    const bool judged = subject_info[m->header.subject].has_known_rules &&
-                        property_applies(PROPERTY_L1, m->header.subject, elect->policy) &&
+    const bool judged = subject_info[monitor->header.subject].has_known_rules &&
+                        property_applies(PROPERTY_L1, monitor->header.subject, elect->policy) &&
                         timers_broken(t) == INEQUALITY_COUNT;
-    m->liveness = (struct judge_liveness){
+    monitor->liveness = (struct judge_liveness){
         .judged = judged,
         .agreed = NODE_NONE,
         .steady = NODE_NONE,
@@ -137,29 +136,29 @@ static void unsettle(struct judge_liveness *self, const struct state *state) {
 }
 
 /* The leader that had to keep leading has not. */
-static void report_unsteady(struct monitor *m, uint8_t node, const char *what) {
-    const bool half = m->liveness.half_connected;
-    violations_add(&m->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s", node_name(node),
-                   what,
+static void report_unsteady(struct monitor *monitor, uint8_t node, const char *what) {
+    const bool half = monitor->liveness.half_connected;
+    violations_add(&monitor->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s",
+                   node_name(node), what,
                    half ? "nothing disturbed the ring and a quorum is connected both ways"
                         : "nothing but revivals and crashes of followers disturbed the ring");
-    m->liveness.steady = NODE_NONE;
+    monitor->liveness.steady = NODE_NONE;
 }
 
-void judge_liveness_time(struct monitor *m, int64_t now_us) {
-    struct judge_liveness *self = &m->liveness;
+void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
+    struct judge_liveness *self = &monitor->liveness;
     if (now_us > self->deadline_us) {
         const struct short_text bound = short_time(self->bound_us);
         if (self->half_connected)
-            self->steady = state_leader(&m->state, self->deadline_us);
+            self->steady = state_leader(&monitor->state, self->deadline_us);
 
         self->deadline_us = TIME_NEVER;
         if (!self->half_connected) {
-            violations_add(&m->found, PROPERTY_L1,
+            violations_add(&monitor->found, PROPERTY_L1,
                            "%s have had a quorum and no fault for %s, but do not agree on a leader",
-                           short_set(quorum_group(&m->state)).data, bound.data);
+                           short_set(quorum_group(&monitor->state)).data, bound.data);
         } else if (self->steady == NODE_NONE) {
-            violations_add(&m->found, PROPERTY_L1,
+            violations_add(&monitor->found, PROPERTY_L1,
                            "some nodes have had a quorum and no fault for %s and reach each other "
                            "both ways, but nobody leads",
                            bound.data);
@@ -167,13 +166,13 @@ void judge_liveness_time(struct monitor *m, int64_t now_us) {
     }
 
     if (now_us > self->start_deadline_us) {
-        violations_add(&m->found, PROPERTY_L2, "nobody leads %s after the common start",
+        violations_add(&monitor->found, PROPERTY_L2, "nobody leads %s after the common start",
                        short_time(self->start_deadline_us).data);
         self->start_deadline_us = TIME_NEVER;
     }
 
-    if (self->steady != NODE_NONE && now_us > m->state.node[self->steady].lease_us)
-        report_unsteady(m, self->steady, "'s lease lapsed");
+    if (self->steady != NODE_NONE && now_us > monitor->state.node[self->steady].lease_us)
+        report_unsteady(monitor, self->steady, "'s lease lapsed");
 }
 
 static void on_command(struct judge_liveness *self, const struct state *state,
@@ -213,20 +212,21 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
     begin_phase(self, state, self->agreed == node ? LEADER_CRASHED : ANY_DISTURBANCE);
 }
 
-static void on_lease(struct monitor *m, const struct event *event) {
-    struct judge_liveness *self = &m->liveness;
+static void on_lease(struct monitor *monitor, const struct event *event) {
+    struct judge_liveness *self = &monitor->liveness;
     self->start_deadline_us = TIME_NEVER;
     if (self->unsettled && self->agreed == event->node && event->t_us >= self->late_us) {
         /* A heartbeat that took no longer than one round shows that the ring works again. */
-        const struct timers *t = &m->state.elect.timers;
+        const struct timers *t = &monitor->state.elect.timers;
         const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
         self->unsettled = event->lease_until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
-        if (!self->unsettled && is_whole(&m->state))
+        if (!self->unsettled && is_whole(&monitor->state))
             self->steady = self->agreed;
     }
 
     if (self->steady != NODE_NONE && self->steady != event->node)
-        report_unsteady(m, event->node, text_temp(" leads instead of %s", node_name(self->steady)));
+        report_unsteady(monitor, event->node,
+                        text_temp(" leads instead of %s", node_name(self->steady)));
 }
 
 /* The short bound needs another node, and every node to get the resignation at once. */
@@ -243,9 +243,9 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
     begin_phase(self, state, LEADER_RESIGNED);
 }
 
-void judge_liveness_event(struct monitor *m, const struct event *event) {
-    struct judge_liveness *self = &m->liveness;
-    const struct state *state = &m->state;
+void judge_liveness_event(struct monitor *monitor, const struct event *event) {
+    struct judge_liveness *self = &monitor->liveness;
+    const struct state *state = &monitor->state;
     switch (event->kind) {
     case EVENT_COMMAND:
         on_command(self, state, &event->command);
@@ -261,13 +261,13 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
         unsettle(self, state);
         break;
     case EVENT_LEASE:
-        on_lease(m, event);
+        on_lease(monitor, event);
         break;
     case EVENT_ROLE:
         if (event->why == WHY_RESIGNED)
             on_resign(self, state, event->node);
         else if (event->node == self->steady && event->role == ROLE_FOLLOWER)
-            report_unsteady(m, event->node, " was deposed");
+            report_unsteady(monitor, event->node, " was deposed");
         break;
     case EVENT_MEMBERSHIP:
         if (state->elect.policy != QUORUM_ACTIVE)

@@ -6,7 +6,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
-#include "judge/judges.h"
+#include "judge/judge_safety.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
@@ -17,39 +17,40 @@
 #include "trace/property.h"
 #include "trace/term.h"
 
-void judge_logs_event(struct monitor *m, const struct event *event) {
+void judge_logs_event(struct monitor *monitor, const struct event *event) {
     const struct logged *logged = &event->logged;
     struct names names;
     if (event->kind != EVENT_LOG || event->node >= NODES_MAX)
         return;
 
-    m->logs.suspected |= logged->what == LOGGED_TWO_MAY;
+    monitor->logs.suspected |= logged->what == LOGGED_TWO_MAY;
     if (logged->inferred)
         return;
 
     if (logged->what == LOGGED_TWO_ACT && event->other_member < NODES_MAX) {
-        m->logs.proven = true;
-        names_fit(&names, &m->header, NAME_BYTES - 1);
-        struct text text = violations_add(&m->found, PROPERTY_S2, "%s and %s can both act for ",
-                                          names.of[event->other_member], names.of[event->node]);
+        monitor->logs.proven = true;
+        names_fit(&names, &monitor->header, NAME_BYTES - 1);
+        struct text text =
+            violations_add(&monitor->found, PROPERTY_S2, "%s and %s can both act for ",
+                           names.of[event->other_member], names.of[event->node]);
         duration_range_describe(logged_duration(event), &text);
     }
 
-    if (!logged->own_term || !m->header.logs.majority || event->term == TERM_NONE)
+    if (!logged->own_term || !monitor->header.logs.majority || event->term == TERM_NONE)
         return;
 
-    m->logs.any_won = true;
-    const struct node_set rivals = judge_safety_lead(&m->safety, event->node, event->term);
+    monitor->logs.any_won = true;
+    const struct node_set rivals = judge_safety_lead(&monitor->safety, event->node, event->term);
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (!set_has(rivals, i))
             continue;
-        names_fit(&names, &m->header, NAME_BYTES - 1);
-        violations_add(&m->found, PROPERTY_S1, "%s has won %s %u, and so had %s",
-                       names.of[event->node], m->header.logs.term, event->term, names.of[i]);
+        names_fit(&names, &monitor->header, NAME_BYTES - 1);
+        violations_add(&monitor->found, PROPERTY_S1, "%s has won %s %u, and so had %s",
+                       names.of[event->node], monitor->header.logs.term, event->term, names.of[i]);
     }
 }
 
-struct unjudged judge_logs_unjudged(const struct monitor *m) {
+struct unjudged judge_logs_unjudged(const struct monitor *monitor) {
     struct unjudged out = { { UNJUDGED_NOT } };
     for (int i = 0; i < PROPERTY_COUNT; i++) { /* what could be judged if the nodes ran here */
         const unsigned runs = property_info[i].runs;
@@ -58,9 +59,9 @@ struct unjudged judge_logs_unjudged(const struct monitor *m) {
             out.why[i] = UNJUDGED_LOGS;
     }
 
-    if (!m->logs.any_won)
-        out.why[PROPERTY_S1] = m->header.logs.majority ? UNJUDGED_WINNERS : UNJUDGED_ALONE;
-    if (m->logs.suspected && !m->logs.proven)
+    if (!monitor->logs.any_won)
+        out.why[PROPERTY_S1] = monitor->header.logs.majority ? UNJUDGED_WINNERS : UNJUDGED_ALONE;
+    if (monitor->logs.suspected && !monitor->logs.proven)
         out.why[PROPERTY_S2] = UNJUDGED_UNPROVEN;
     return out;
 }

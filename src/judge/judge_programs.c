@@ -20,7 +20,7 @@
 #include "election/elect.h"
 #include "election/quorum.h"
 #include "election/reasons.h"
-#include "judge/judges.h"
+#include "judge/judge_safety.h"
 #include "judge/monitor.h"
 #include "judge/term_set.h"
 #include "judge/unjudged.h"
@@ -45,13 +45,13 @@ enum { OVERLAP_HOPS = 3 };
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
 
-void judge_programs_init(struct monitor *m) {
-    const struct elect_config *elect = &m->header.elect;
-    struct judge_programs *self = &m->programs;
+void judge_programs_init(struct monitor *monitor) {
+    const struct elect_config *elect = &monitor->header.elect;
+    struct judge_programs *self = &monitor->programs;
     *self = (struct judge_programs){ .late_us = TIME_NEVER };
-    if (m->header.programs.overlap_us > 0)
-        self->overlap_us = m->header.programs.overlap_us;
-    else if (subject_info[m->header.subject].is_polled)
+    if (monitor->header.programs.overlap_us > 0)
+        self->overlap_us = monitor->header.programs.overlap_us;
+    else if (subject_info[monitor->header.subject].is_polled)
         self->overlap_us = TIME_NEVER;
     else
         self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
@@ -72,16 +72,16 @@ static bool is_calm(const struct state *state) {
 
 /* ---- S1 and S3: terms ---- */
 
-static void judge_leader(struct monitor *m, const struct event *event) {
-    m->programs.node[event->node].ever_led = true;
-    if (subject_info[m->state.subject].is_polled || event->term == TERM_NONE)
+static void judge_leader(struct monitor *monitor, const struct event *event) {
+    monitor->programs.node[event->node].ever_led = true;
+    if (subject_info[monitor->state.subject].is_polled || event->term == TERM_NONE)
         return;
 
-    const struct node_set rivals = judge_safety_lead(&m->safety, event->node, event->term);
-    for (uint8_t i = 0; i < m->state.elect.nodes; i++) {
+    const struct node_set rivals = judge_safety_lead(&monitor->safety, event->node, event->term);
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (!set_has(rivals, i))
             continue;
-        violations_add(&m->found, PROPERTY_S1, "%s leads in term %s, in which %s has led",
+        violations_add(&monitor->found, PROPERTY_S1, "%s leads in term %s, in which %s has led",
                        node_name(event->node), short_term(event->term).data, node_name(i));
     }
 }
@@ -98,29 +98,29 @@ static bool may_mean_leader(const char *role) {
     return text_find(role, length, "lead") == 0;
 }
 
-static void judge_role(struct monitor *m, const struct event *event) {
-    struct judged_program *node = &m->programs.node[event->node];
-    if (event->term != TERM_NONE && !subject_info[m->state.subject].is_polled) {
+static void judge_role(struct monitor *monitor, const struct event *event) {
+    struct judged_program *node = &monitor->programs.node[event->node];
+    if (event->term != TERM_NONE && !subject_info[monitor->state.subject].is_polled) {
         if (term_is_newer(node->term, event->term)) {
             const char *why = node->stored ? ", and made too little of what it had stored"
                                            : " and had stored nothing";
-            struct text text = violations_add(&m->found, PROPERTY_S3, "%s fell from term %s to %s",
-                                              node_name(event->node), short_term(node->term).data,
-                                              short_term(event->term).data);
+            struct text text = violations_add(
+                &monitor->found, PROPERTY_S3, "%s fell from term %s to %s", node_name(event->node),
+                short_term(node->term).data, short_term(event->term).data);
             if (node->restarted)
                 text_addf(&text, ": it was restarted%s", why);
         }
 
-        m->programs.reports_term = true;
+        monitor->programs.reports_term = true;
         node->term = event->term;
         node->restarted = false;
     }
 
     if (event->role != ROLE_LEADER) {
         if (may_mean_leader(event->role_name))
-            memcpy(m->programs.misnamed, event->role_name, sizeof event->role_name);
-    } else if (!m->state.node[event->node].led) {
-        judge_leader(m, event);
+            memcpy(monitor->programs.misnamed, event->role_name, sizeof event->role_name);
+    } else if (!monitor->state.node[event->node].led) {
+        judge_leader(monitor, event);
     } else if (event->term != TERM_NONE) {
         term_set_add(&node->maybe_led, event->term); /* if it does, a LEASE follows */
     }
@@ -151,33 +151,33 @@ static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
     self->node[b].overlaps = set_with(self->node[b].overlaps, a);
 }
 
-static void judge_lease(struct monitor *m, uint8_t holder) {
-    const struct state *state = &m->state;
+static void judge_lease(struct monitor *monitor, uint8_t holder) {
+    const struct state *state = &monitor->state;
     if (state->node[holder].lease_us == TIME_NEVER)
         return;
 
-    m->programs.reports_lease = true;
+    monitor->programs.reports_lease = true;
     if (!state_leads(state, holder, state->now_us))
         return;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (i == holder || set_has(m->programs.node[holder].overlaps, i))
+        if (i == holder || set_has(monitor->programs.node[holder].overlaps, i))
             continue;
         if (state->node[i].lease_us == TIME_NEVER || !state_leads(state, i, state->now_us))
             continue;
 
-        violations_add(&m->found, PROPERTY_S2, "%s holds a lease while %s's runs for another %s",
-                       node_name(holder), node_name(i),
-                       short_time(state->node[i].lease_us - state->now_us).data);
-        mark_overlap(&m->programs, holder, i);
+        violations_add(&monitor->found, PROPERTY_S2,
+                       "%s holds a lease while %s's runs for another %s", node_name(holder),
+                       node_name(i), short_time(state->node[i].lease_us - state->now_us).data);
+        mark_overlap(&monitor->programs, holder, i);
     }
 }
 
 /* By when one of two leaders must step down.  TIME_NEVER: a lease ends first, or it has been
  * reported.  Without terms an old leader cannot be told from a new one.  With terms the old one may
  * not know yet; but with `recover` it must find out if the two are connected. */
-static int64_t overlap_deadline_us(const struct monitor *m, uint8_t one, uint8_t other) {
-    const struct judge_programs *self = &m->programs;
+static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, uint8_t other) {
+    const struct judge_programs *self = &monitor->programs;
     const struct judged_program *a = &self->node[one], *b = &self->node[other];
     const int64_t from_us = time_max(a->leads_us, b->leads_us);
     if (from_us == TIME_NEVER || set_has(a->overlaps, other))
@@ -185,9 +185,9 @@ static int64_t overlap_deadline_us(const struct monitor *m, uint8_t one, uint8_t
 
     int64_t end_us = time_plus(from_us, self->overlap_us);
     if (a->term != TERM_NONE && b->term != TERM_NONE) {
-        const int64_t recover_us = m->header.programs.recover_us;
-        const bool connected = set_has(cuts_mutual(&m->state.cuts, one), other);
-        if (recover_us == 0 || !connected || !is_calm(&m->state))
+        const int64_t recover_us = monitor->header.programs.recover_us;
+        const bool connected = set_has(cuts_mutual(&monitor->state.cuts, one), other);
+        if (recover_us == 0 || !connected || !is_calm(&monitor->state))
             return TIME_NEVER;
         end_us = time_plus(time_max(from_us, self->faulted_us), recover_us);
     }
@@ -195,16 +195,16 @@ static int64_t overlap_deadline_us(const struct monitor *m, uint8_t one, uint8_t
     return end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER;
 }
 
-static void judge_overlaps(struct monitor *m, int64_t now_us) {
-    struct judge_programs *self = &m->programs;
-    for (uint8_t a = 0; a < m->state.elect.nodes; a++) {
+static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
+    struct judge_programs *self = &monitor->programs;
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            if (now_us <= overlap_deadline_us(m, a, b))
+            if (now_us <= overlap_deadline_us(monitor, a, b))
                 continue;
 
             const bool terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
-            const int64_t limit_us = terms ? m->header.programs.recover_us : self->overlap_us;
-            violations_add(&m->found, terms ? PROPERTY_L1 : PROPERTY_S2,
+            const int64_t limit_us = terms ? monitor->header.programs.recover_us : self->overlap_us;
+            violations_add(&monitor->found, terms ? PROPERTY_L1 : PROPERTY_S2,
                            "%s %s lead at once for more than %s%s", node_name(b), node_name(a),
                            short_time(limit_us).data, terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
@@ -224,27 +224,28 @@ static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) 
     return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
 }
 
-static bool may_have_led(const struct monitor *m, uint8_t leader, uint32_t term) {
-    const struct judged_program *node = &m->programs.node[leader];
+static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t term) {
+    const struct judged_program *node = &monitor->programs.node[leader];
     if (term == TERM_NONE)
         return node->ever_led || node->maybe_ever_led;
-    return term_set_may_have(&m->safety.node[leader].led, term) ||
+    return term_set_may_have(&monitor->safety.node[leader].led, term) ||
            term_set_may_have(&node->maybe_led, term) || node->maybe_led_any ||
            (node->ever_led && node->term == TERM_NONE);
 }
 
-static void judge_claims(struct monitor *m, int64_t now_us) {
-    struct judge_programs *self = &m->programs;
+static void judge_claims(struct monitor *monitor, int64_t now_us) {
+    struct judge_programs *self = &monitor->programs;
     int open = 0;
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim claim = self->claim[i];
-        if (may_have_led(m, claim.leader, claim.term))
+        if (may_have_led(monitor, claim.leader, claim.term))
             continue;
 
-        if (now_us <= claim.due_us || claim.coming > 0 || m->state.node[claim.leader].stalled) {
+        if (now_us <= claim.due_us || claim.coming > 0 ||
+            monitor->state.node[claim.leader].stalled) {
             self->claim[open++] = claim;
         } else if (!claim.missed) {
-            struct text text = violations_add(&m->found, PROPERTY_S6, "%s follows %s",
+            struct text text = violations_add(&monitor->found, PROPERTY_S6, "%s follows %s",
                                               node_name(claim.follower), node_name(claim.leader));
             if (claim.term != TERM_NONE)
                 text_addf(&text, " in term %s", short_term(claim.term).data);
@@ -277,12 +278,12 @@ static void add_claim(struct judge_programs *self, const struct event *event) {
     };
 }
 
-static void on_arrival(struct monitor *m, const struct event *event) {
-    struct judge_programs *self = &m->programs;
+static void on_arrival(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
     struct judged_program *node = &self->node[event->to];
 
     /* `check` has already decided for itself what a full link means. */
-    const bool excused = m->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
+    const bool excused = monitor->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
     const bool lost = event->kind == EVENT_DROP && !excused;
     if (node->coming > 0)
         node->coming--;
@@ -345,8 +346,8 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
 
 /* A leader serves the nodes that it reaches directly, and those that follow it and reach it through
  * others (a database may have told them).  If no node reports its leader, any leader counts. */
-static bool serves_majority(const struct monitor *m, uint8_t leader) {
-    const struct state *state = &m->state;
+static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
+    const struct state *state = &monitor->state;
     const struct node_set group = state_component(state, leader);
     struct node_set served = cuts_mutual(&state->cuts, leader);
 
@@ -357,7 +358,7 @@ static bool serves_majority(const struct monitor *m, uint8_t leader) {
             served = set_with(served, i);
     }
 
-    return !m->programs.reports_leader || state_is_majority(state, served);
+    return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
 /* Since when no leader serves a majority; TIME_NEVER: one does. */
@@ -368,48 +369,48 @@ static int64_t leaderless_since_us(const struct judge_programs *self,
 }
 
 /* TIME_NEVER: L1 is not judged now, is met, or has been reported. */
-static int64_t recovery_deadline_us(const struct monitor *m, const struct availability *now) {
-    const int64_t since_us = leaderless_since_us(&m->programs, now);
-    if (m->header.programs.recover_us == 0 || since_us == TIME_NEVER)
+static int64_t recovery_deadline_us(const struct monitor *monitor, const struct availability *now) {
+    const int64_t since_us = leaderless_since_us(&monitor->programs, now);
+    if (monitor->header.programs.recover_us == 0 || since_us == TIME_NEVER)
         return TIME_NEVER;
-    if (m->programs.late_us == since_us || !is_calm(&m->state))
+    if (monitor->programs.late_us == since_us || !is_calm(&monitor->state))
         return TIME_NEVER;
-    return time_max(m->programs.faulted_us, since_us) + m->header.programs.recover_us;
+    return time_max(monitor->programs.faulted_us, since_us) + monitor->header.programs.recover_us;
 }
 
 /* ---- called by the monitor ---- */
 
-void judge_programs_time(struct monitor *m, int64_t now_us) {
-    if (!writes_ready(&m->state.writes))
+void judge_programs_time(struct monitor *monitor, int64_t now_us) {
+    if (!writes_ready(&monitor->state.writes))
         return;
 
-    judge_overlaps(m, now_us);
+    judge_overlaps(monitor, now_us);
 
-    const struct availability now = state_availability(&m->state, now_us);
-    if (now_us > recovery_deadline_us(m, &now)) {
-        m->programs.late_us = leaderless_since_us(&m->programs, &now);
-        struct text text = violations_add(&m->found, PROPERTY_L1, "nobody leads");
+    const struct availability now = state_availability(&monitor->state, now_us);
+    if (now_us > recovery_deadline_us(monitor, &now)) {
+        monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
+        struct text text = violations_add(&monitor->found, PROPERTY_L1, "nobody leads");
         if (!set_is_empty(now.leaders)) {
             text_addf(&text, " but %s, which most nodes neither reach nor follow,",
                       short_set(now.leaders).data);
         }
 
         text_addf(&text, " %s after the last fault",
-                  short_time(m->header.programs.recover_us).data);
+                  short_time(monitor->header.programs.recover_us).data);
     }
 
-    judge_claims(m, now_us);
+    judge_claims(monitor, now_us);
 }
 
-void judge_programs_event(struct monitor *m, const struct event *event) {
-    struct judge_programs *self = &m->programs;
-    const struct state *state = &m->state;
+void judge_programs_event(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
     const uint8_t at = event->node;
     bool served = false;
     track_leaders(self, state);
 
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
-        served = set_has(state->availability.leaders, i) && serves_majority(m, i);
+        served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);
     }
 
     self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
@@ -444,18 +445,18 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
         break;
     case EVENT_DELIVER:
     case EVENT_DROP:
-        on_arrival(m, event);
+        on_arrival(monitor, event);
         break;
     case EVENT_ALARM:
         self->reports = true;
         break;
     case EVENT_ROLE:
         self->reports = true;
-        judge_role(m, event);
+        judge_role(monitor, event);
         break;
     case EVENT_LEASE:
-        judge_leader(m, event);
-        judge_lease(m, at);
+        judge_leader(monitor, event);
+        judge_lease(monitor, at);
         break;
     case EVENT_FOLLOW:
         self->reports = self->reports_leader = true;
@@ -464,33 +465,33 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
             add_claim(self, event);
         break;
     case EVENT_ERROR:
-        violations_add(&m->found, PROPERTY_N1, "%s", event->detail);
+        violations_add(&monitor->found, PROPERTY_N1, "%s", event->detail);
         break;
     default:
         break;
     }
 
-    judge_claims(m, event->t_us); /* this event may have settled one */
+    judge_claims(monitor, event->t_us); /* this event may have settled one */
 }
 
-int64_t judge_programs_open_us(const struct monitor *m, int64_t asked_us) {
-    const struct judge_programs *self = &m->programs;
-    const struct availability now = state_availability(&m->state, m->state.now_us);
-    int64_t open_us = recovery_deadline_us(m, &now);
-    if (open_us > time_plus(asked_us, m->header.programs.recover_us))
+int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct judge_programs *self = &monitor->programs;
+    const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
+    int64_t open_us = recovery_deadline_us(monitor, &now);
+    if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
         open_us = TIME_PAST;
 
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
-        if (claim->made_us > asked_us || m->state.node[claim->leader].stalled)
+        if (claim->made_us > asked_us || monitor->state.node[claim->leader].stalled)
             continue;
         open_us =
             time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
     }
 
-    for (uint8_t a = 0; a < m->state.elect.nodes; a++) {
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            const int64_t end_us = overlap_deadline_us(m, a, b);
+            const int64_t end_us = overlap_deadline_us(monitor, a, b);
             const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
             if (end_us != TIME_NEVER && from_us <= asked_us)
                 open_us = time_max(open_us, end_us);
@@ -500,9 +501,9 @@ int64_t judge_programs_open_us(const struct monitor *m, int64_t asked_us) {
     return open_us;
 }
 
-struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us) {
-    const struct judge_programs *self = &m->programs;
-    const struct state *state = &m->state;
+struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us) {
+    const struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
     struct unjudged out = { { UNJUDGED_NOT } };
     if (!writes_ready(&state->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
@@ -525,7 +526,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us)
             out.why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
 
-    if (m->header.programs.recover_us == 0)
+    if (monitor->header.programs.recover_us == 0)
         out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
     else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))
         out.why[PROPERTY_L1] = UNJUDGED_FAULTS;

@@ -7,7 +7,6 @@
 #include "election/elect.h"
 #include "election/message.h"
 #include "election/quorum.h"
-#include "judge/judges.h"
 #include "judge/term_set.h"
 #include "judge/violations.h"
 #include "trace/command.h"

@@ -1,8 +1,9 @@
 /* Judges W1: no write that a real system has confirmed is lost. */
+#include "judge/judge_writes.h"
+
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "judge/judges.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
 #include "trace/cuts.h"
@@ -10,12 +11,12 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
-void judge_writes(struct monitor *m) {
-    if (m->state.writes.gone <= m->may_lose)
+void judge_writes_check(struct monitor *monitor) {
+    if (monitor->state.writes.lost <= monitor->may_lose)
         return;
-    struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
-    writes_describe(&m->state.writes, &text);
-    m->may_lose = m->state.writes.gone;
+    struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
+    writes_describe(&monitor->state.writes, &text);
+    monitor->may_lose = monitor->state.writes.lost;
 }
 
 int64_t judge_writes_open_us(const struct state *state) {

@@ -1,21 +1,19 @@
 /* Numbers, counts and folds the events of a run, and calls the judges that apply to it. */
 #include "judge/monitor.h"
 
-#include <stdarg.h>
 #include <string.h>
 
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/node.h"
-#include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "election/quorum.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
 #include "judge/judge_logs.h"
+#include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
-#include "judge/judges.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -24,23 +22,6 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-
-struct text violations_add(struct violations *self, enum property property, const char *format,
-                           ...) {
-    va_list arguments;
-    if (self->count < VIOLATIONS_MAX)
-        self->count++;
-    struct violation *violation = &self->v[self->count - 1];
-    violation->property = property;
-    violation->t_us = self->t_us;
-
-    struct text text = text_in(violation->detail, sizeof violation->detail);
-    text_addf(&text, "%s %s: ", property_name(property), property_info[property].title);
-    va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
-    va_end(arguments);
-    return text;
-}
 
 /* ---- the judges of the built-in election ---- */
 
@@ -366,46 +347,4 @@ bool monitor_hint(const struct monitor *self, struct text *out) {
 
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
     return judges_of[self->state.subject].unjudged(self, now_us);
-}
-
-const char *unjudged_reason(enum unjudged_reason why) {
-#define X(symbol, reason) [UNJUDGED_##symbol] = reason,
-    static const char *const reasons[] = { UNJUDGED_REASONS(X) };
-#undef X
-    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
-    return reasons[why];
-}
-
-bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
-    const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0))
-            return true;
-    }
-    return false;
-}
-
-void unjudged_describe(const struct unjudged *self, struct text *out) {
-    const char *separator = "";
-    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
-        bool any = false;
-
-        for (int i = 0; i < PROPERTY_COUNT; i++) {
-            if (self->why[i] != why)
-                continue;
-            text_addf(out, "%s%s", separator, property_info[i].name);
-            separator = ", ";
-            any = true;
-        }
-
-        if (any)
-            text_addf(out, " (%s)", unjudged_reason(why));
-    }
-}
-
-void unjudged_add(struct unjudged *self, const struct unjudged *other) {
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (other->why[i] < self->why[i])
-            self->why[i] = other->why[i];
-    }
 }

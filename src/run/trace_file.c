@@ -24,7 +24,7 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
     *self = (struct trace_file){ .file = file, .header = header };
     if (file == NULL)
         return;
-    write_header_line(header, &line);
+    jsonl_write_header(header, &line);
     write_line(self, &line);
 }
 
@@ -33,7 +33,7 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
     if (self->file == NULL)
         return;
     struct text line = text_in(buffer, sizeof buffer);
-    write_event_line(event, self->header, &line);
+    jsonl_write_event(event, self->header, &line);
     write_line(self, &line);
 }
 
@@ -41,6 +41,6 @@ void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict
     struct text line = text_local(TRACE_LINE_BYTES);
     if (self->file == NULL)
         return;
-    write_verdict_line(verdict, self->header, &line);
+    jsonl_write_verdict(verdict, self->header, &line);
     write_line(self, &line);
 }

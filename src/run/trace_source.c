@@ -57,7 +57,7 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
             continue;
 
         int column;
-        *err = read_trace_line(line, bytes, &self->header, out, &column, info);
+        *err = jsonl_read_line(line, bytes, &self->header, out, &column, info);
         if (*err == ERR_NONE)
             return ENGINE_EVENT;
 

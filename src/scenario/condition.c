@@ -366,7 +366,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_WRITE_REFUSED:
         return state->refused > watch->refused;
     case CONDITION_KEPT:
-        return is_read_back(watch, state) && state->writes.gone == 0;
+        return is_read_back(watch, state) && state->writes.lost == 0;
     case CONDITION_OUTAGE: {
         if (state->has_clients) {
             watch->again_us = now_us + WRITES_GAP_US;
@@ -418,7 +418,7 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     if (condition->kind == CONDITION_KEPT)
-        return is_read_back(self, state) && state->writes.gone > 0;
+        return is_read_back(self, state) && state->writes.lost > 0;
     return condition->kind == CONDITION_OUTAGE &&
            longest_outage(self, state, now_us).length_us >=
                timers_duration_us(&state->elect.timers, condition->limit);

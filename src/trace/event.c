@@ -7,35 +7,15 @@
 #include "base/time.h"
 #include "election/elect.h"
 #include "election/message.h"
-#include "election/quorum.h"
 #include "election/reasons.h"
 #include "election/rules.h"
 #include "trace/command.h"
-#include "trace/parts.h"
-#include "trace/property.h"
-#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
 #define X(symbol, ...) { __VA_ARGS__ },
 const struct event_info event_info[] = { EVENTS(X) };
-const struct property_info property_info[] = { PROPERTIES(X) };
 #undef X
-
-enum property property_by_name(const char *name) {
-    enum property property = 0;
-    while (property < PROPERTY_COUNT && !text_equal(property_name(property), name))
-        property++;
-    return property;
-}
-
-bool property_applies(enum property property, enum subject subject, enum quorum_policy policy) {
-    const unsigned runs = property_info[property].runs;
-    const bool lacks_quorum = subject_info[subject].has_known_quorum && policy == QUORUM_NONE;
-    if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum)
-        return false;
-    return (runs >> subject & 1) != 0;
-}
 
 enum role role_by_name(const char *word) {
     if (text_equal(word, "leader"))
@@ -43,18 +23,7 @@ enum role role_by_name(const char *word) {
     return text_equal(word, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
 }
 
-struct short_text short_term(uint32_t term) {
-    if (term_name(term) == NODE_NONE)
-        return short_format("%u", term_number(term));
-    return short_format("%u/%s", term_number(term), node_name(term_name(term)));
-}
-
 /* ---- events in words ---- */
-
-void term_describe(const char *before, uint32_t term, struct text *out) {
-    if (term != TERM_NONE)
-        text_addf(out, "%sterm %s", before, short_term(term).data);
-}
 
 /* "B > C heartbeat of A, term 3"; for a program "B > C ask, term 3" */
 static void describe_message(const struct event *event, struct text *out) {

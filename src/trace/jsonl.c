@@ -23,16 +23,15 @@
 #include "election/timers.h"
 #include "trace/command.h"
 #include "trace/event.h"
+#include "trace/fields.h"
 #include "trace/header.h"
+#include "trace/log_fields.h"
 #include "trace/logged.h"
-#include "trace/parts.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "trace/term.h"
 
 enum { SCHEMA = 1 };
-
-static const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
 
 /* ---- the tables ---- */
 
@@ -58,7 +57,7 @@ enum { STAMP_FIELDS = 3 };
         POSITIVE_TIME("from_us", first_write_us, ALWAYS),                                          \
         POSITIVE_TIME("until_us", last_write_us, ALWAYS)
 
-static const struct field *const events[EVENT_COUNT] = {
+static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), PROMISE,
                           FIELD("revived", BOOL, revived, NEW)),
     [EVENT_STOP] = EVENT(NODE),
@@ -115,7 +114,7 @@ static const struct field *const events[EVENT_COUNT] = {
     LINK, FIELD("message", TEXT, message_type, ALWAYS), OWN_TERM,                                  \
         FIELD("routine", BOOL, routine, SET)
 
-static const struct field *const program_events[EVENT_COUNT] = {
+static const struct json_field *const program_events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, OWN_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
     [EVENT_ROLE] = EVENT(NODE, FIELD("role", TEXT, role_name, ALWAYS), OWN_TERM,
                          FIELD("names_no_leader", BOOL, silent, SET), OWN_WHY),
@@ -132,7 +131,7 @@ static const struct field *const program_events[EVENT_COUNT] = {
 #define RECORD struct trace_header
 #define TIMER(name, member) RANGE(name, elect.timers.member, 1, TIMER_MAX_US, ALWAYS)
 
-static const struct field header_fields[] = {
+static const struct json_field header_fields[] = {
     { .name = "v", .type = FIELD_VERSION },
     FIELD("program", TEXT, program, ALWAYS),
     WORD("engine", engine, engine_names, , ALWAYS),
@@ -169,7 +168,7 @@ static const struct field header_fields[] = {
         NUMBER("elections", elections, ALWAYS)
 #define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
 
-static const struct field *const verdict_fields[] = {
+static const struct json_field *const verdict_fields[] = {
     /* [names_messages] */
     FIELDS(VERDICT, OBJECT("messages", SENT(PRE_VOTE, ALWAYS), SENT(HEARTBEAT, ALWAYS),
                            SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
@@ -177,12 +176,12 @@ static const struct field *const verdict_fields[] = {
 };
 #undef RECORD
 
-static const struct field *event_fields(enum event_kind kind, bool programs) {
+static const struct json_field *event_fields(enum event_kind kind, bool programs) {
     REQUIRE(kind < EVENT_COUNT);
     return programs && program_events[kind] != NULL ? program_events[kind] : events[kind];
 }
 
-static const char *field_word(const struct field *field, int64_t value) {
+static const char *field_word(const struct json_field *field, int64_t value) {
     REQUIRE(value < field->max);
     return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
 }
@@ -195,7 +194,7 @@ const char *event_difference(const struct event *a, const struct event *b, bool 
     if (a->kind != b->kind)
         return "event";
 
-    for (const struct field *field = event_fields(a->kind, programs); field->name != NULL;
+    for (const struct json_field *field = event_fields(a->kind, programs); field->name != NULL;
          field++) {
         const size_t at = field->offset;
         if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq))
@@ -208,17 +207,6 @@ const char *event_difference(const struct event *a, const struct event *b, bool 
 }
 
 /* ---- the header in words ---- */
-
-const char *engine_name(enum engine_kind kind) {
-    return engine_names[kind];
-}
-
-struct short_text header_name(const struct trace_header *self, uint8_t node) {
-    const char *first = self->programs.names;
-    if (first[0] == '\0')
-        return (struct short_text){ { node_letter(node) } };
-    return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
-}
 
 /* ---- writing ---- */
 
@@ -254,7 +242,7 @@ static void write_nodes(struct text *out, const char *prefix, struct node_set se
     }
 }
 
-static void write_list(const struct field *field, const void *record,
+static void write_list(const struct json_field *field, const void *record,
                        const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
     const struct event *event = record;
@@ -294,11 +282,11 @@ static void write_list(const struct field *field, const void *record,
     text_add_char(out, ']');
 }
 
-static void write_object(const struct field *fields, const void *record,
+static void write_object(const struct json_field *fields, const void *record,
                          const struct trace_header *header, struct text *out);
 
 /* number: the member's value, if it is one. */
-static void write_value(const struct field *field, const void *record, int64_t number,
+static void write_value(const struct json_field *field, const void *record, int64_t number,
                         const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
     const struct trace_verdict *verdict = record;
@@ -370,9 +358,9 @@ static void write_value(const struct field *field, const void *record, int64_t n
 }
 
 /* The fields of an object that has been opened, and its end. */
-static void write_object(const struct field *fields, const void *record,
+static void write_object(const struct json_field *fields, const void *record,
                          const struct trace_header *header, struct text *out) {
-    for (const struct field *field = fields; field->name != NULL; field++) {
+    for (const struct json_field *field = fields; field->name != NULL; field++) {
         const void *at = (const char *)record + field->offset;
         int64_t number = *(const uint8_t *)at; /* of a text: its first byte */
         if (field->type != FIELD_TEXT && field->bytes == sizeof(uint32_t))
@@ -392,21 +380,21 @@ static void write_object(const struct field *fields, const void *record,
     text_add_char(out, '}');
 }
 
-void write_header_line(const struct trace_header *header, struct text *out) {
+void jsonl_write_header(const struct trace_header *header, struct text *out) {
     text_add(out, "{\"type\":\"header\"");
     write_object(header->subject == SUBJECT_LOGS ? log_header_fields : header_fields, header,
                  header, out);
 }
 
-void write_event_line(const struct event *event, const struct trace_header *header,
-                      struct text *out) {
+void jsonl_write_event(const struct event *event, const struct trace_header *header,
+                       struct text *out) {
     text_add(out, "{\"type\":\"event\"");
     write_object(event_fields(event->kind, subject_info[header->subject].reports_roles), event,
                  header, out);
 }
 
-void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
-                        struct text *out) {
+void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
+                         struct text *out) {
     text_add(out, "{\"type\":\"verdict\"");
     write_object(verdict_fields[subject_info[header->subject].names_messages], verdict, header,
                  out);
@@ -415,9 +403,9 @@ void write_verdict_line(const struct trace_verdict *verdict, const struct trace_
 /* ---- reading ---- */
 
 /* Keeps the first problem and ignores the rest, so that callers check only once, at the end. */
-struct parser {
+struct json_parser {
     const char *record, *event, *object; /* where it is, for messages, or NULL */
-    const struct field *field;           /* the one being read */
+    const struct json_field *field;      /* the one being read */
     uint8_t nodes;                       /* limits names */
     bool logs;
     uint8_t members;      /* how many names the header of logs has given */
@@ -427,7 +415,8 @@ struct parser {
     char string[512]; /* the last one decoded; ours are all shorter */
 };
 
-__attribute__((format(printf, 2, 3))) static void fail(struct parser *p, const char *format, ...) {
+__attribute__((format(printf, 2, 3))) static void fail(struct json_parser *p, const char *format,
+                                                       ...) {
     va_list arguments;
     if (p->failed)
         return;
@@ -447,7 +436,7 @@ __attribute__((format(printf, 2, 3))) static void fail(struct parser *p, const c
 }
 
 /* value NULL: the field is missing. */
-static void fail_value(struct parser *p, const char *name, const char *value,
+static void fail_value(struct json_parser *p, const char *name, const char *value,
                        const char *expected) {
     struct text shown = text_local(80);
     if (value != NULL)
@@ -457,7 +446,7 @@ static void fail_value(struct parser *p, const char *name, const char *value,
 }
 
 /* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
-static bool check_type(struct parser *p, const struct field *field, const char *value) {
+static bool check_type(struct json_parser *p, const struct json_field *field, const char *value) {
     enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
     if (field->type <= FIELD_SEED)
         type = JSON_STRING;
@@ -471,13 +460,13 @@ static bool check_type(struct parser *p, const struct field *field, const char *
     return false;
 }
 
-static const char *read_string(struct parser *p, const char *value) {
+static const char *read_string(struct json_parser *p, const char *value) {
     struct text text = text_in(p->string, sizeof p->string);
     json_string(value, &text);
     return p->string;
 }
 
-static int64_t read_integer(struct parser *p, const char *value, int64_t min, int64_t max) {
+static int64_t read_integer(struct json_parser *p, const char *value, int64_t min, int64_t max) {
     int64_t number = 0;
     if (json_integer(value, min, max, &number))
         return number;
@@ -485,7 +474,7 @@ static int64_t read_integer(struct parser *p, const char *value, int64_t min, in
     return 0;
 }
 
-static uint8_t read_node(struct parser *p, const char *name) {
+static uint8_t read_node(struct json_parser *p, const char *name) {
     if (name[0] >= 'A' && name[0] < 'A' + p->nodes && name[1] == '\0')
         return (uint8_t)(name[0] - 'A');
     fail(p, "field `%s` names `%.80s`; expected a node, A to %c", p->field->name, name,
@@ -493,7 +482,7 @@ static uint8_t read_node(struct parser *p, const char *name) {
     return 0;
 }
 
-static uint32_t read_term(struct parser *p, const char *value) {
+static uint32_t read_term(struct json_parser *p, const char *value) {
     struct json_member number, name;
     if (json_type_of(value) == JSON_NULL)
         return TERM_NONE;
@@ -515,7 +504,7 @@ static uint32_t read_term(struct parser *p, const char *value) {
 }
 
 /* One string of a list.  The nodes of SET and NODES go into *set. */
-static void read_item(struct parser *p, const char *item, void *record, struct node_set *set) {
+static void read_item(struct json_parser *p, const char *item, void *record, struct node_set *set) {
     const enum field_type type = p->field->type;
     const char *name = p->field->name;
     struct event *event = record;
@@ -549,8 +538,8 @@ static void read_item(struct parser *p, const char *item, void *record, struct n
     }
 }
 
-static void read_list(struct parser *p, const char *list, void *record) {
-    const struct field *field = p->field;
+static void read_list(struct json_parser *p, const char *list, void *record) {
+    const struct json_field *field = p->field;
     void *at = (char *)record + field->offset;
     struct node_set set = SET_EMPTY;
     struct json_member item;
@@ -579,7 +568,7 @@ static void read_list(struct parser *p, const char *list, void *record) {
         fail(p, "`%s` must name 2 to 10 nodes from A on", field->name);
 }
 
-static void read_types(struct parser *p, const char *object, struct trace_verdict *out) {
+static void read_types(struct json_parser *p, const char *object, struct trace_verdict *out) {
     struct json_member member;
     while (!p->failed && json_next(&object, &member)) {
         int64_t count;
@@ -596,8 +585,8 @@ static void read_types(struct parser *p, const char *object, struct trace_verdic
 }
 
 /* The value of a field whose member is an integer, bool, node or enum. */
-static int64_t read_number(struct parser *p, const char *value) {
-    const struct field *field = p->field;
+static int64_t read_number(struct json_parser *p, const char *value) {
+    const struct json_field *field = p->field;
     if (field->type == FIELD_TERM)
         return read_term(p, value);
     if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL)
@@ -629,10 +618,10 @@ static int64_t read_number(struct parser *p, const char *value) {
     }
 }
 
-static void read_object(struct parser *p, const char *object, const struct field *fields,
+static void read_object(struct json_parser *p, const char *object, const struct json_field *fields,
                         void *record);
 
-static void read_value(struct parser *p, const struct field *field, const char *value,
+static void read_value(struct json_parser *p, const struct json_field *field, const char *value,
                        void *record) {
     void *at = (char *)record + field->offset;
     p->field = field;
@@ -676,14 +665,14 @@ static void read_value(struct parser *p, const struct field *field, const char *
     }
 }
 
-static void read_object(struct parser *p, const char *object, const struct field *fields,
+static void read_object(struct json_parser *p, const char *object, const struct json_field *fields,
                         void *record) {
-    const struct field *next = fields;
+    const struct json_field *next = fields;
     struct json_member member;
     uint32_t seen = 0;
 
     while (!p->failed && json_next(&object, &member)) {
-        const struct field *field = next; /* they usually come in the order of the table */
+        const struct json_field *field = next; /* they usually come in the order of the table */
         if (field->name == NULL || !json_string_is(member.name, field->name)) {
             field = fields;
             while (field->name != NULL && !json_string_is(member.name, field->name))
@@ -709,13 +698,13 @@ static void read_object(struct parser *p, const char *object, const struct field
 }
 
 /* The string that decides what the rest of the record is; "" after a failure. */
-static const char *read_tag(struct parser *p, const char *object, const char *name) {
-    const struct field field = { .name = name, .type = FIELD_TEXT };
+static const char *read_tag(struct json_parser *p, const char *object, const char *name) {
+    const struct json_field field = { .name = name, .type = FIELD_TEXT };
     const char *value = json_find(object, name);
     return check_type(p, &field, value) ? read_string(p, value) : "";
 }
 
-static void read_header(struct parser *p, const char *object, struct trace_header *out) {
+static void read_header(struct json_parser *p, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
     p->nodes = NODES_MAX;
     p->logs = json_find(object, "logs") != NULL;
@@ -752,7 +741,8 @@ static void read_header(struct parser *p, const char *object, struct trace_heade
     out->has_clients &= subject_info[out->subject].has_start_up;
 }
 
-static void read_event(struct parser *p, const char *object, bool programs, struct event *out) {
+static void read_event(struct json_parser *p, const char *object, bool programs,
+                       struct event *out) {
     const char *name = read_tag(p, object, "event");
     enum event_kind kind = 0;
     while (kind < EVENT_COUNT && !text_equal(name, event_name(kind)))
@@ -773,13 +763,13 @@ static void read_event(struct parser *p, const char *object, bool programs, stru
         out->role = role_by_name(out->role_name);
 }
 
-enum err read_trace_line(const char *line, size_t length, const struct trace_header *header,
+enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject_info *subject = &subject_info[header->subject];
-    struct parser p = { .record = "line",
-                        .nodes = header->elect.nodes,
-                        .logs = subject->has_log_events,
-                        .info = info };
+    struct json_parser p = { .record = "line",
+                             .nodes = header->elect.nodes,
+                             .logs = subject->has_log_events,
+                             .info = info };
     size_t wrong;
     *column = 1;
 

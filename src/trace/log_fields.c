@@ -1,12 +1,14 @@
 /* The JSON fields of a trace that is made from log files. */
+#include "trace/log_fields.h"
+
 #include "base/calendar.h"
 #include "trace/event.h"
+#include "trace/fields.h"
 #include "trace/header.h"
 #include "trace/logged.h"
-#include "trace/parts.h"
 
 #define RECORD struct event
-const struct field log_fields[] = {
+const struct json_field log_fields[] = {
     STAMP,
     FIELD("node", NODE_OR_NULL, node, ALWAYS),
     WORD("what", logged.what, logged_info, .name, ALWAYS),
@@ -37,7 +39,7 @@ const struct field log_fields[] = {
 #undef RECORD
 
 #define RECORD struct trace_header
-static const struct field logs_fields[] = {
+static const struct json_field logs_fields[] = {
     FIELD("system", TEXT, logs.system, ALWAYS),
     FIELD("members", MEMBERS, logs.name, ALWAYS),
     FIELD("without_log", SET, logs.unlogged, ALWAYS),
@@ -55,7 +57,7 @@ static const struct field logs_fields[] = {
     { .name = NULL },
 };
 
-const struct field log_header_fields[] = {
+const struct json_field log_header_fields[] = {
     { .name = "v", .type = FIELD_VERSION },
     FIELD("program", TEXT, program, ALWAYS),
     FIELD("nodes", NODES, elect.nodes, ALWAYS),

@@ -15,7 +15,6 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/names.h"
-#include "trace/parts.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -32,7 +31,7 @@ enum logged_weight logged_weight(const struct event *event) {
     return event->kind == EVENT_LOG ? logged_info[event->logged.what].weight : WEIGHT_MARK;
 }
 
-const char *logged_sign(const struct event *event) {
+const char *logged_glyph(const struct event *event) {
     return event->kind == EVENT_LOG ? logged_info[event->logged.what].sign : "!";
 }
 

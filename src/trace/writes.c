@@ -8,10 +8,7 @@
 #include "base/time.h"
 #include "trace/command.h"
 #include "trace/event.h"
-#include "trace/header.h"
 #include "trace/leaders.h"
-#include "trace/parts.h"
-#include "trace/state.h"
 
 static void count_pause(struct write_cost *cost) {
     const int64_t pause_us = cost->until_us - cost->kept_us;
@@ -42,7 +39,7 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
                 next_us = edge_us;
             if (!begun)
                 continue;
-            if (span->gone)
+            if (span->lost)
                 losers = set_with(losers, span->node);
             else
                 writers = set_with(writers, span->node);
@@ -88,7 +85,7 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
         const struct write_span *span = &self->span[i];
         if (span->node != node || span->until_us < from_us || span->from_us >= until_us)
             continue;
-        if (span->gone)
+        if (span->lost)
             return WRITES_LOST;
         fate = WRITES_KEPT;
     }
@@ -114,7 +111,7 @@ static void add_span(struct writes *self, struct write_span added) {
     struct write_span *oldest = self->span;
     for (struct write_span *span = self->span; span < self->span + self->span_count; span++) {
         const bool same = span->node == added.node && span->by_leader == added.by_leader;
-        if (same && !added.gone && !span->gone && added.from_us - span->until_us <= WRITES_GAP_US) {
+        if (same && !added.lost && !span->lost && added.from_us - span->until_us <= WRITES_GAP_US) {
             widen(span, added);
             return;
         }
@@ -153,11 +150,11 @@ void writes_event(struct writes *self, const struct event *event) {
         node->acknowledged += event->write_count;
         self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
-        if (node->gone == 0)
-            node->lost = span_of(event);
-        widen(&node->lost, span_of(event));
-        self->gone += event->write_count;
-        node->gone += event->write_count;
+        if (node->lost == 0)
+            node->lost_span = span_of(event);
+        widen(&node->lost_span, span_of(event));
+        self->lost += event->write_count;
+        node->lost += event->write_count;
     }
 }
 
@@ -197,16 +194,16 @@ static void describe_span(struct write_span span, struct text *out) {
 void writes_describe(const struct writes *self, struct text *out) {
     const char *before = ", written";
     text_addf(out, "%s confirmed", short_count(self->acknowledged).data);
-    if (self->gone > 0)
-        text_addf(out, ", %s of them gone", short_count(self->gone).data);
+    if (self->lost > 0)
+        text_addf(out, ", %s of them gone", short_count(self->lost).data);
     else if (writes_read_back(self))
         text_add(out, ", none of them gone");
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (self->node[i].gone == 0)
+        if (self->node[i].lost == 0)
             continue;
         text_add(out, before);
-        describe_span(self->node[i].lost, out);
+        describe_span(self->node[i].lost_span, out);
         before = ",";
     }
 }
@@ -217,15 +214,4 @@ void writes_describe_event(const struct event *event, struct text *out) {
     if (event->kind == EVENT_LOST)
         text_addf(out, " %s GONE, written", one ? "is" : "are");
     describe_span(span_of(event), out);
-}
-
-struct outage state_write_outage(const struct state *self, int64_t from_us, int64_t now_us) {
-    const struct write_cost cost = writes_cost(&self->writes, from_us, now_us);
-    return (struct outage){ cost.pause_from_us, cost.pause_us, OUTAGE_WRITES, NODE_NONE };
-}
-
-void header_add_system(const struct trace_header *self, struct text *out) {
-    if (self->programs.system[0] == '\0')
-        return;
-    text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
 }

@@ -33,7 +33,7 @@ bool story_step_is_cause(const struct story_step *step) {
     return kinds[step->kind].is_cause;
 }
 
-const char *story_step_sign(const struct story_step *step) {
+const char *story_step_glyph(const struct story_step *step) {
     return step->kind == STORY_ASK && step->need == 0 ? "◆" : kinds[step->kind].sign;
 }
 

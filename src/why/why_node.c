@@ -264,7 +264,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
                  short_count(state->writes.node[node].acknowledged).data,
-                 short_count(state->writes.node[node].gone).data);
+                 short_count(state->writes.node[node].lost).data);
 
     const struct node_set rivals = set_without(beliefs_leaders(state, now_us), node);
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&

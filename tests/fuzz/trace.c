@@ -25,11 +25,11 @@ static void must(int holds, const char *what) {
 static void print(const struct trace_line *record, const struct trace_header *header, char *line) {
     struct text text = text_in(line, TRACE_LINE_BYTES);
     if (record->kind == LINE_HEADER)
-        write_header_line(&record->header, &text);
+        jsonl_write_header(&record->header, &text);
     if (record->kind == LINE_EVENT)
-        write_event_line(&record->event, header, &text);
+        jsonl_write_event(&record->event, header, &text);
     if (record->kind == LINE_VERDICT)
-        write_verdict_line(&record->verdict, header, &text);
+        jsonl_write_verdict(&record->verdict, header, &text);
     must(!text.cut, "a record that does not fit its line");
 }
 
@@ -39,7 +39,7 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     struct err_info info;
     int column;
     print(record, header, first);
-    must(read_trace_line(first, strlen(first), header, &again, &column, &info) == ERR_NONE,
+    must(jsonl_read_line(first, strlen(first), header, &again, &column, &info) == ERR_NONE,
          "the written line is no good");
     print(&again, header, second);
     must(strcmp(first, second) == 0, "writing twice differs");
@@ -56,7 +56,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
             end++;
         const bool begun = header.elect.nodes != 0;
         const enum err err =
-            read_trace_line((const char *)data + at, end - at, &header, &record, &column, &info);
+            jsonl_read_line((const char *)data + at, end - at, &header, &record, &column, &info);
         must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");
         must(column >= 1 && (size_t)column <= end - at + 1, "the column is outside the line");
         if (err != ERR_NONE || begun == (record.kind == LINE_HEADER))

@@ -316,7 +316,7 @@ TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
     programs(0);
     for (int i = 0; i < 30; i++)
         JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
-    write_verdict_line(&monitor.verdict, &trace.header, &line);
+    jsonl_write_verdict(&monitor.verdict, &trace.header, &line);
     EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
 }
 

@@ -95,8 +95,8 @@ static void write_and_read(struct run *self) {
     assert_true(history_open(&self->history, &self->header));
     for (size_t i = 0; i < kept.count; i++) {
         struct text text = text_in(buffer, sizeof buffer);
-        write_event_line(history_get(&kept, i, &event), &self->header, &text);
-        assert_int_equal(read_trace_line(buffer, text.length, &self->header, &line, &column, &info),
+        jsonl_write_event(history_get(&kept, i, &event), &self->header, &text);
+        assert_int_equal(jsonl_read_line(buffer, text.length, &self->header, &line, &column, &info),
                          ERR_NONE);
         history_add(&self->history, &line.event);
     }

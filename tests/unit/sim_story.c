@@ -153,7 +153,7 @@ static void check_story(const struct story *whole) {
         story_step_describe(step, false, &full);
         assert_in_range(text_columns(brief.data), 1, 18);
         assert_in_range(text_columns(full.data), 1, 35);
-        assert_int_equal(text_columns(story_step_sign(step)), 1);
+        assert_int_equal(text_columns(story_step_glyph(step)), 1);
         assert_true(step->first <= step->last && step->last <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
     }

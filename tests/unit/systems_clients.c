@@ -4,7 +4,6 @@
 #include "base/time.h"
 #include "systems/clients.h"
 #include "trace/event.h"
-#include "trace/parts.h"
 #include "trace/writes.h"
 
 #include "unit/test.h"
@@ -106,7 +105,7 @@ TEST(what_a_lagging_replica_lacks_is_not_lost) {
     assert_int_equal(writes.checked_us, TIME_PAST);
     write_for(15000, REFUSES, KEEPS);
     assert_int_equal(writes.checked_us, 6 * US_PER_S);
-    assert_int_equal(writes.gone, 0);
+    assert_int_equal(writes.lost, 0);
 }
 
 TEST(what_the_leader_lacks_is_lost) {
@@ -115,7 +114,7 @@ TEST(what_the_leader_lacks_is_lost) {
     ask_for_a_read();
     read_back(0, true);
     write_for(16000, REFUSES, KEEPS);
-    assert_int_equal(writes.gone, 60);
+    assert_int_equal(writes.lost, 60);
 }
 
 TEST(a_service_that_keeps_nothing_is_not_taken_to_lag) {
@@ -126,7 +125,7 @@ TEST(a_service_that_keeps_nothing_is_not_taken_to_lag) {
         write_for(100, LOSES, REFUSES);
         read_back(NUMBERS, true);
     }
-    assert_int_equal(writes.gone, 170);
+    assert_int_equal(writes.lost, 170);
 }
 
 TEST(a_read_that_fails_or_is_interrupted_proves_nothing) {
@@ -140,10 +139,10 @@ TEST(a_read_that_fails_or_is_interrupted_proves_nothing) {
     write_for(1000, REFUSES, KEEPS);
     read_back(NUMBERS, true);
     ask_for_a_read();
-    assert_int_equal(writes.gone, 0);
+    assert_int_equal(writes.lost, 0);
     read_back(NUMBERS, true);
     write_for(100, REFUSES, KEEPS);
-    assert_int_equal(writes.gone, 10);
+    assert_int_equal(writes.lost, 10);
 }
 
 TEST(more_losses_and_pauses_than_can_be_stored_are_all_counted) {
@@ -158,7 +157,7 @@ TEST(more_losses_and_pauses_than_can_be_stored_are_all_counted) {
     ask_for_a_read();
     read_back(NUMBERS, true);
     write_for(4000, REFUSES, KEEPS);
-    assert_int_equal(writes.gone, 300);
+    assert_int_equal(writes.lost, 300);
     EXPECT_TEXT(cost_since(0), "longest pause 7.0 s, all 307.0 s, [...]");
     EXPECT_TEXT(cost_since(9), "longest pause 1.0 s, [...]");
 }

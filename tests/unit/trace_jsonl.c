@@ -32,7 +32,7 @@ static int column;
 
 static bool read_bytes(const char *line, size_t length) {
     info.text[0] = '\0';
-    const enum err err = read_trace_line(line, length, &header, &record, &column, &info);
+    const enum err err = jsonl_read_line(line, length, &header, &record, &column, &info);
     assert_true(err == ERR_NONE || (err == ERR_TRACE && info.text[0] != '\0'));
     return err == ERR_NONE;
 }
@@ -54,11 +54,11 @@ static const char *written(void) {
     static char line[TRACE_LINE_BYTES];
     struct text text = text_in(line, sizeof line);
     if (record.kind == LINE_HEADER)
-        write_header_line(&record.header, &text);
+        jsonl_write_header(&record.header, &text);
     if (record.kind == LINE_EVENT)
-        write_event_line(&record.event, &header, &text);
+        jsonl_write_event(&record.event, &header, &text);
     if (record.kind == LINE_VERDICT)
-        write_verdict_line(&record.verdict, &header, &text);
+        jsonl_write_verdict(&record.verdict, &header, &text);
     assert_false(text.cut);
     return line;
 }

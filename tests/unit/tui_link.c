@@ -238,8 +238,8 @@ static void follow_link(void) {
     assert_int_equal(was.count, is.count);
     for (size_t i = 0; i < was.count; i++) {
         struct text one = text_local(2000), other = text_local(2000);
-        write_event_line(&was.events[i], &d.session->header, &one);
-        write_event_line(&is.events[i], &d.session->header, &other);
+        jsonl_write_event(&was.events[i], &d.session->header, &one);
+        jsonl_write_event(&is.events[i], &d.session->header, &other);
         EXPECT_TEXT(one.data, other.data);
     }
     free(was.events);

@@ -30,7 +30,7 @@ static enum mark logs_mark_of(const struct event *event) {
     if (logged_weight(event) < WEIGHT_MARK)
         return MARK_COUNT;
 
-    while (kind < MARK_OTHER && !text_equal(glyphs[kind], logged_sign(event)))
+    while (kind < MARK_OTHER && !text_equal(glyphs[kind], logged_glyph(event)))
         kind++;
     return kind;
 }

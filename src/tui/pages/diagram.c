@@ -106,7 +106,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     for (; at < end && history_get(history, at, &event)->t_us < bottom_us; at++) {
         row = fill_rows(self, &state, row, event.t_us);
         if (event.kind == EVENT_SEND)
-            add_arrow(self, flight_of(&event, at));
+            add_arrow(self, state_flight_of(&event, at));
         end_arrow(self, &event);
         add_mark(self, &state, &event, at);
         state_event(&state, &event);

@@ -49,7 +49,7 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
     }
 
     const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
-    const char *glyph = logged_sign(event);
+    const char *glyph = logged_glyph(event);
     enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
     if (ahead)
         style = STYLE_DIM;

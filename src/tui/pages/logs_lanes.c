@@ -180,7 +180,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
                          logs_member_looks[after->logs.member[node].status].style,
-                         logged_sign(event));
+                         logged_glyph(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);

@@ -71,7 +71,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
         cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
-                   story_step_sign(step));
+                   story_step_glyph(step));
         draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
                       text.data);
         if (at == picked)

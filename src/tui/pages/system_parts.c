@@ -66,8 +66,8 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
 
 void system_draw_costs(const struct scene *self, struct rect rect) {
     const struct writes *writes = &self->state->writes;
-    draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                  figure_writes(writes->acknowledged, writes->gone));
+    draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->lost > 0 ? STYLE_BAD : STYLE_PLAIN,
+                  figure_writes(writes->acknowledged, writes->lost));
 }
 
 void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
@@ -92,21 +92,21 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
         draw_writes_bar(self, node,
                         (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
         draw_text_cut(self->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
-                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                      figure_writes(writes->acknowledged, writes->gone));
+                      writes->lost > 0 ? STYLE_BAD : STYLE_PLAIN,
+                      figure_writes(writes->acknowledged, writes->lost));
     }
 }
 
 void system_add_writes(const struct dashboard *d, struct strip *strip) {
     const struct writes *writes = &d->view->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
-    const bool lost = writes->gone > 0;
+    const bool lost = writes->lost > 0;
     if (stopped_us > 0)
         strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
                   (long)(stopped_us / US_PER_S));
 
     strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
-              figure_writes(writes->acknowledged, writes->gone));
+              figure_writes(writes->acknowledged, writes->lost));
 }
 
 /* Never "safe": lost writes show up late. */

@@ -1,22 +1,13 @@
-/* What the files of this room share. */
+/* Tables that map the JSON fields of a trace to the members of a struct.  jsonl.c reads and writes
+ * by them.  Define RECORD as the struct before using the macros, which name its members. */
 #pragma once
 
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/macros.h"
-#include "base/text.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/state.h"
-#include "trace/writes.h"
-
-/* The parts of the state that have their own fold. */
-void logs_state_event(struct state *state, const struct event *event); /* an EVENT_LOG */
-void writes_event(struct writes *self, const struct event *event);
-void writes_describe_event(const struct event *event, struct text *out); /* a CONFIRM or LOST */
-
-/* ==== Tables of JSON fields (jsonl.c).  The macros name members of the struct RECORD. */
 
 enum field_when {
     WHEN_ALWAYS,
@@ -49,13 +40,13 @@ enum field_type {
     FIELD_TIMES,        /* one for each node, [0,-2300,null] */
 };
 
-struct field {
+struct json_field {
     const char *name; /* NULL ends a table */
     enum field_type type;
     enum field_when when;
     size_t offset, bytes; /* of the member */
     int64_t min, max;     /* WORD: max is the number of words */
-    const struct field *inner;
+    const struct json_field *inner;
     const char *const *words; /* the name in the first row of a table */
     size_t row_bytes;
 };
@@ -74,11 +65,9 @@ struct field {
         name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
             .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
     }
-#define FIELDS(...) ((const struct field[]){ __VA_ARGS__, { .name = NULL } })
+#define FIELDS(...) ((const struct json_field[]){ __VA_ARGS__, { .name = NULL } })
 #define OBJECT(name, ...)                                                                          \
     { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }
 #define STAMP                                                                                      \
     POSITIVE_TIME("t_us", t_us, ALWAYS), NUMBER("seq", seq, ALWAYS),                               \
         WORD("event", kind, event_info, .name, ALWAYS)
-
-extern const struct field log_fields[], log_header_fields[];

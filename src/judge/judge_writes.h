@@ -1,0 +1,13 @@
+/* The judge of W1 (durability): no write that a real system has acknowledged is lost. */
+#pragma once
+
+#include <stdint.h>
+
+struct monitor;
+struct state;
+
+/* Call it after the clients have read back.  Adds a violation to monitor->found if more writes are
+ * lost than is allowed or has been reported. */
+void judge_writes_check(struct monitor *monitor);
+/* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
+int64_t judge_writes_open_us(const struct state *state);

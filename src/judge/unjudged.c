@@ -1,0 +1,49 @@
+/* The properties that a run could not judge, each with the reason.  A verdict lists them, so that
+ * "no violation" is not taken to mean that they hold. */
+#include "judge/unjudged.h"
+
+#include "base/require.h"
+#include "base/text.h"
+#include "trace/property.h"
+
+const char *unjudged_reason(enum unjudged_reason why) {
+#define X(symbol, reason) [UNJUDGED_##symbol] = reason,
+    static const char *const reasons[] = { UNJUDGED_REASONS(X) };
+#undef X
+    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
+    return reasons[why];
+}
+
+bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
+    const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0))
+            return true;
+    }
+    return false;
+}
+
+void unjudged_describe(const struct unjudged *self, struct text *out) {
+    const char *separator = "";
+    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+        bool any = false;
+
+        for (int i = 0; i < PROPERTY_COUNT; i++) {
+            if (self->why[i] != why)
+                continue;
+            text_addf(out, "%s%s", separator, property_info[i].name);
+            separator = ", ";
+            any = true;
+        }
+
+        if (any)
+            text_addf(out, " (%s)", unjudged_reason(why));
+    }
+}
+
+void unjudged_add(struct unjudged *self, const struct unjudged *other) {
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (other->why[i] < self->why[i])
+            self->why[i] = other->why[i];
+    }
+}
