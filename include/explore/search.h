@@ -16,7 +16,7 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t expanded, judged; /* states whose moves were made; and those that L1 has judged */
+    uint64_t expanded, judged; /* states whose moves were made; those judged for liveness */
     uint64_t beyond_terms;     /* moves not followed because a term got too high */
     uint64_t overflows;        /* messages that did not fit into a state */
     uint32_t depth;            /* of the last level begun: all paths so long have been judged */
@@ -52,6 +52,7 @@ struct successors {
     uint32_t violation; /* 0: no move violates anything; else a rank, the lowest being reported */
 };
 
+/* Appends a successor whose state the model has already written at states + used. */
 static inline void successors_add(struct successors *self, struct successor next) {
     self->next[self->count++] = next;
     self->used += next.bytes;
@@ -91,12 +92,42 @@ struct model {
  * memory to begin.  Joins its threads before it returns. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats);
-void search_close(struct search *self); /* NULL is allowed */
+
+/* Frees what search_run() returned.  NULL is allowed. */
+void search_close(struct search *self);
 
 struct search_path {
     uint32_t start, length;
     uint64_t *fingerprint; /* of the state after each step; the caller frees it */
 };
-/* The shortest path to a state.  False: out of memory. */
+
+/* Finds the shortest path from a start state to the state with this number.  Returns false if
+ * memory runs out. */
 bool search_path(const struct search *self, uint32_t state, struct search_path *out);
-uint64_t search_fingerprint(const void *state, size_t bytes); /* never 0 */
+
+/* The 64-bit hash by which the search knows a state.  It is never 0. */
+uint64_t search_fingerprint(const void *state, size_t bytes);
+
+/* ---- for passes over a finished search, such as explore/search_liveness.c ---- */
+
+/* The arrays of a search; explore/search_graph.h has the types of their elements. */
+enum search_array {
+    /* By a state's number.  A number may stay unused: then all is zero. */
+    ARRAY_FINGERPRINTS,
+    ARRAY_PARENTS, /* of a start state: its index */
+    ARRAY_FACTS,
+    /* The table: open addressing, at most 80 % full.  A slot is 0, or a state's number + 1, with
+     * the fingerprint's own bits in those that no number needs. */
+    ARRAY_SLOTS,
+    ARRAY_EDGES,
+    ARRAY_FRAMES,
+    ARRAY_COUNT
+};
+
+/* Extends an array with zeros to at least `count` elements.  Returns false at a limit.  Requires
+ * the lock, or that no other thread runs. */
+bool search_grow(struct search *self, enum search_array array, uint32_t count);
+
+/* Checks for an interrupt and for the limit on memory.  Returns false once any limit is reached.
+ * Requires the lock, or that no other thread runs. */
+bool search_poll(struct search *self);

@@ -1,4 +1,4 @@
-/* The built-in election as a model. */
+/* Model checking of the built-in election: the search, and its counterexamples. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,22 +9,19 @@
 #include "judge/violations.h"
 #include "trace/event.h"
 
-/* Completes a config from its ticks, drift and elect.nodes, .policy and .broken.  unit_us is
- * EXPLORE_UNIT_US for a search, or more for readable times in a replay (with drift, a multiple of
- * it).  False: a timer is longer than 250 units. */
-bool explore_configure(struct explore_config *self, int64_t unit_us);
-/* The number of start states, or UINT64_MAX.  explore_run() needs fewer than 2^32. */
-uint64_t explore_starts(const struct explore_config *config);
+/* The model for search_run(); borrows the config. */
+struct model election_model(struct explore_config *config);
 
 enum { EXPLORE_PATH_MAX = 4096 };
 
+/* A counterexample: a start state, and for each step an index into the moves of its state. */
 struct explore_path {
     struct explore_config config; /* explore_shrink() may lower its nodes and bounds */
     struct violation violation;
     uint32_t start;
     int length;
-    int loop;                  /* L1: the moves from here on repeat for ever; -1: they do not */
-    bool race;                 /* L1: terms rise without end */
+    int loop;                  /* L1 (recovery): the moves from here on repeat for ever; or -1 */
+    bool race;                 /* L1 (recovery): terms rise without end */
     bool walked;               /* found by a random walk: there may be a shorter one */
     uint8_t left[BOUND_COUNT]; /* if so, the faults that it did not use */
     uint8_t move[EXPLORE_PATH_MAX];
@@ -39,16 +36,18 @@ struct explore_result {
         uint64_t one_way;    /* in which one is required, but not that all acknowledge it */
         uint64_t unsure;     /* from which a path leaves the bounds */
         int ticks_max;       /* the longest recovery */
-        int bound_ticks;     /* what L1 allows for it */
+        int bound_ticks;     /* what L1 (recovery) allows for it */
     } liveness;
     bool violated;
     struct explore_path path; /* if violated */
 };
 
-/* False: out of memory.  Reaching a limit is a result.  Beside a large search there are random
- * walks; limits->progress can see in *out what they have found. */
+/* Explores all states within the bounds and judges them.  Returns false if memory runs out;
+ * reaching a limit is a result.  Beside a large search there are random walks; limits->progress
+ * can see in *out what they have found. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
+
 /* Replaces the path by a shorter one to the same property, with fewer faults or nodes, if a few
  * short searches find one. */
 void explore_shrink(struct explore_result *result, const struct search_limits *limits);
@@ -61,6 +60,7 @@ struct explore_step {
     int events;
     bool calm; /* the loop begins after this step; without a loop, it is the last fault */
 };
+
 /* Replays a path with all its events.  A loop is repeated beyond any bound on recovery. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context);

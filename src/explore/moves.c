@@ -1,4 +1,13 @@
-/* What can happen next in a state, and what it does to the state. */
+/* What can happen next in a state of the model checker, and what it does to the state.
+ *
+ * A move is one transition: a message arrives, a timer fires, time passes by whole ticks, or a
+ * fault begins or ends.  `left` counts the faults of each kind that may still happen.  A flight is
+ * a message on its link; a late one is held back and may arrive at any time.  Each hop round the
+ * ring is acknowledged by a HOPACK; direct messages are not.  The active list is the membership
+ * that `quorum active` counts by.  Names in `backticks` are reductions: see reduce.c. */
+#include "explore/moves.h"
+
+#include <stddef.h>
 #include <string.h>
 
 #include "base/node.h"
@@ -12,7 +21,9 @@
 #include "election/quorum.h"
 #include "election/reasons.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/order.h"
+#include "explore/reduce.h"
 #include "ring/make_event.h"
 #include "ring/node_clock.h"
 #include "ring/ring.h"
@@ -27,12 +38,14 @@ struct moves {
     int count;
 };
 
+/* Appends a move to the list.  What a and b mean depends on the kind: see struct move. */
 static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
     REQUIRE(moves->count < MOVES_MAX);
     moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
 }
 
-/* Only the first message of a link can arrive.  Any late one can, but of equal ones one will do. */
+/* Can the flight at this index be delivered now?  Flights are sorted by link, and only the first
+ * of a link can arrive.  Any late one can, but of equal ones one will do. */
 static bool can_arrive(const struct explore_state *self, int at) {
     const struct flight *flight = &self->flight[at];
     if (self->node[flight->to].life != LIFE_UP)
@@ -46,17 +59,18 @@ static bool can_arrive(const struct explore_state *self, int at) {
     return !before->late || essence_key(self, before) != essence_key(self, flight);
 }
 
-/* The fate of a message is chosen when it could arrive: choosing earlier makes no difference. */
+/* Adds the delivery of the flight at this index, and each fault that may hit it.  The fate of a
+ * message is chosen when it could arrive: choosing earlier makes no difference. */
 static void add_message_moves(struct moves *moves, uint8_t at) {
     const struct explore_state *self = moves->state;
     const struct flight *flight = &self->flight[at];
     const struct message *message = &flight->message;
-    const bool token = message->kind != MESSAGE_HOPACK;
+    const bool needs_ack = message->kind != MESSAGE_HOPACK;
     const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
 
     /* an acknowledgement that is taken at once is never in flight, so its fate is chosen here */
-    if (token && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
+    if (needs_ack && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
         if (loses)
             add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
@@ -70,12 +84,13 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
         add(moves, MOVE_LOSE, at, 0);
     if (holds)
         add(moves, MOVE_HOLD, at, 0);
-    if (token && self->left[BOUND_DUPLICATES] > 0)
+    if (needs_ack && self->left[BOUND_DUPLICATES] > 0)
         add(moves, MOVE_DOUBLE, at, 0);
 }
 
-/* `idle cuts`: within a tick, a link is cut only when that loses a message, or the acknowledgement
- * of one.  An earlier cut has the same effect then, or none until time passes. */
+/* Adds the one-way cuts of links.  due: something must happen before time passes.
+ * `idle cuts`: within a tick, a link is cut only when that loses a message, or the
+ * acknowledgement of one.  An earlier cut has the same effect then, or none until time passes. */
 static void add_cuts(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
@@ -99,6 +114,8 @@ static void add_cuts(struct moves *moves, bool due) {
     }
 }
 
+/* Adds the faults of nodes and links that the bounds still allow, and the repairs, which cost
+ * nothing.  due: something must happen before time passes. */
 static void add_faults(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes, *left = self->left;
@@ -137,7 +154,8 @@ static void add_faults(struct moves *moves, bool due) {
         add_cuts(moves, due);
 }
 
-/* One, or with `time jump` all the ticks until something is due, if no fault can begin or end. */
+/* How many ticks the next passing of time takes: one, or with `time jump` all until something is
+ * due, if no fault can begin or end meanwhile.  At most 100, so that it fits into a move. */
 static uint8_t ticks_to_pass(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
@@ -160,6 +178,8 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
 }
 
+/* Lists what can happen next: deliveries, timers, a change of the active list, the passing of
+ * time if nothing is due, and faults. */
 int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
     const struct elect_config *config = &self->config->elect;
     struct moves moves = { .state = self, .out = out };
@@ -198,7 +218,8 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
 
 /* ==== Making a move. */
 
-struct moving {
+/* The context of one move while it is being made. */
+struct move_context {
     struct explore_state *state;
     struct move_log *log;
     struct membership membership;
@@ -206,39 +227,47 @@ struct moving {
     enum move_kind kind; /* decides what becomes of an acknowledgement */
 };
 
-static struct event *next_event(const struct moving *m) {
-    REQUIRE(m->log->count < MOVE_EVENTS_MAX);
-    return &m->log->event[m->log->count++];
+/* Appends an event to the log of the move, for the caller to fill in. */
+static struct event *next_event(const struct move_context *context) {
+    REQUIRE(context->log->count < MOVE_EVENTS_MAX);
+    return &context->log->event[context->log->count++];
 }
 
 /* ---- messages ---- */
 
-/* copy_of: the id of the message it duplicates, or 0. */
-static void log_send(const struct moving *m, const struct flight *flight, uint32_t copy_of) {
-    if (!m->log->complete)
+/* Logs that a message is sent.  No judge needs that, so only a complete log has it.  copy_of is
+ * the id of the message that it duplicates, or 0. */
+static void log_send(const struct move_context *context, const struct flight *flight,
+                     uint32_t copy_of) {
+    if (!context->log->complete)
         return;
 
-    struct event *event = next_event(m);
-    make_event_send(event, m->state->now_us, &flight->message,
+    struct event *event = next_event(context);
+    make_event_send(event, context->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to },
-                    &m->state->node[flight->message.origin].clock);
+                    &context->state->node[flight->message.origin].clock);
     event->copy_of = copy_of;
 }
 
-static void log_deliver(const struct moving *m, const struct flight *flight) {
-    if (!m->log->complete)
+/* Logs that a message arrives, if the log is to be complete. */
+static void log_deliver(const struct move_context *context, const struct flight *flight) {
+    if (!context->log->complete)
         return;
-    make_event_deliver(next_event(m), m->state->now_us, &flight->message,
+    make_event_deliver(next_event(context), context->state->now_us, &flight->message,
                        (struct envelope){ flight->id, flight->to });
 }
 
-static void log_drop(const struct moving *m, const struct flight *flight, enum drop_reason why) {
-    if (!m->log->complete)
+/* Logs that a message is lost, if the log is to be complete. */
+static void log_drop(const struct move_context *context, const struct flight *flight,
+                     enum drop_reason why) {
+    if (!context->log->complete)
         return;
-    make_event_drop(next_event(m), m->state->now_us, &flight->message,
+    make_event_drop(next_event(context), context->state->now_us, &flight->message,
                     (struct envelope){ flight->id, flight->to }, flight->to, why);
 }
 
+/* Puts a message in flight at this index.  If there is no space, the state is marked as
+ * unusable. */
 static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
     if (self->flight_count == FLIGHTS_MAX) {
         self->overflow = true;
@@ -250,85 +279,99 @@ static void insert_flight(struct explore_state *self, int at, const struct fligh
     self->flight[at] = *flight;
 }
 
+/* Removes the flight at this index; the others keep their order. */
 static void remove_flight(struct explore_state *self, int at) {
     self->flight_count--;
     for (int i = at; i < self->flight_count; i++)
         self->flight[i] = self->flight[i + 1];
 }
 
-/* Drops what can no longer arrive: on a cut link, or at a dead node unless it is held back. */
-static void drop_flights(const struct moving *m, uint8_t from, uint8_t to, enum drop_reason why) {
-    for (int i = 0; i < m->state->flight_count; i++) {
-        const struct flight *flight = &m->state->flight[i];
+/* Drops the messages to `to` that can no longer arrive.  With DROP_DOWN the node has died: that
+ * hits all but those held back, and `from` is ignored.  Else the link from `from` was cut. */
+static void drop_flights(const struct move_context *context, uint8_t from, uint8_t to,
+                         enum drop_reason why) {
+    for (int i = 0; i < context->state->flight_count; i++) {
+        const struct flight *flight = &context->state->flight[i];
         const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
         if (flight->to != to || !hit)
             continue;
-        log_drop(m, flight, why);
-        remove_flight(m->state, i--);
+        log_drop(context, flight, why);
+        remove_flight(context->state, i--);
     }
 }
 
-/* Delivers an acknowledgement at once if a reduction allows that. */
-static bool take_ack(const struct moving *m, const struct flight *ack) {
-    if (ack->late || !reduce_ack_at_once(m->state, ack->to, &ack->message))
+/* Delivers an acknowledgement at once if a reduction allows that.  Returns whether it did. */
+static bool take_ack(const struct move_context *context, const struct flight *ack) {
+    if (ack->late || !reduce_ack_at_once(context->state, ack->to, &ack->message))
         return false;
-    log_deliver(m, ack);
-    elect_answered(&m->state->node[ack->to].elect, &m->state->config->elect.timers, &ack->message,
-                   local_us(m->state, ack->to));
+    log_deliver(context, ack);
+    elect_answered(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
+                   &ack->message, local_us(context->state, ack->to));
     return true;
 }
 
-static void send(const struct moving *m, uint8_t from, uint8_t to, const struct message *message) {
-    struct explore_state *state = m->state;
+/* Sends a message.  It is dropped if its link is cut, its receiver is dead or has a full
+ * channel, or the move is one that loses the acknowledgement.  Else it goes in flight, unless it
+ * is an acknowledgement that can be taken at once. */
+static void send(const struct move_context *context, uint8_t from, uint8_t to,
+                 const struct message *message) {
+    struct explore_state *state = context->state;
     const bool ack = message->kind == MESSAGE_HOPACK;
     struct flight flight = { .message = *message,
                              .to = to,
                              .rest = state->config->ticks.hop,
-                             .late = ack && m->kind == MOVE_DELIVER_LATE_ACK,
+                             .late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
                              .id = ++state->last_id };
     int queued = 0; /* only a stalled node's messages pile up */
     for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
 
-    log_send(m, &flight, 0);
+    log_send(context, &flight, 0);
     if (set_has(state->blocked[from], to))
-        log_drop(m, &flight, DROP_PARTITION);
+        log_drop(context, &flight, DROP_PARTITION);
     else if (state->node[to].life == LIFE_DOWN)
-        log_drop(m, &flight, DROP_DOWN);
+        log_drop(context, &flight, DROP_DOWN);
     else if (queued >= state->config->channel)
-        log_drop(m, &flight, DROP_FULL);
-    else if (ack && m->kind == MOVE_DELIVER_LOST_ACK)
-        log_drop(m, &flight, DROP_LOSS);
-    else if (!ack || !take_ack(m, &flight))
+        log_drop(context, &flight, DROP_FULL);
+    else if (ack && context->kind == MOVE_DELIVER_LOST_ACK)
+        log_drop(context, &flight, DROP_LOSS);
+    else if (!ack || !take_ack(context, &flight))
         insert_flight(state, state->flight_count, &flight);
 }
 
 /* ---- steps of a node ---- */
 
-/* Requires that the node leads.  count: of its duties in this term; a state has at most two. */
-static struct leader_write begin_leader_write(const struct moving *m, uint8_t node,
+/* The node, which must lead, tests its lease and prepares a write to the shared resource.  count
+ * numbers its writes in this term; a state has at most two. */
+static struct leader_write begin_leader_write(const struct move_context *context, uint8_t node,
                                               uint32_t count) {
-    const struct explore_state *state = m->state;
+    const struct explore_state *state = context->state;
     struct write_schedule write_schedule;
     struct leader_write write;
     leader_write_init(&write_schedule);
     REQUIRE(leader_write_step(&write_schedule, &state->config->elect, &state->node[node].elect,
                               local_us(state, node), &write));
     write.count = count;
-    make_event_leader_write(next_event(m), state->now_us, &write);
+    make_event_leader_write(next_event(context), state->now_us, &write);
     return write;
 }
 
-static void finish_leader_write(const struct moving *m, struct leader_write write) {
-    const bool accepted = fence_accepts(&m->state->fence, write.term);
-    make_event_write(next_event(m), m->state->now_us, &write, accepted, m->state->fence.highest);
+/* The write reaches the shared resource, whose fence refuses terms below the highest it has
+ * seen. */
+static void finish_leader_write(const struct move_context *context, struct leader_write write) {
+    const bool accepted = fence_accepts(&context->state->fence, write.term);
+    make_event_write(next_event(context), context->state->now_us, &write, accepted,
+                     context->state->fence.highest);
 }
 
-static bool is_same_token(const struct message *a, const struct message *b) {
+/* Are these two hops or copies of one message?  The votes that it has gathered do not count. */
+static bool is_same_message(const struct message *a, const struct message *b) {
     return a->kind == b->kind && a->origin == b->origin && a->term == b->term &&
            a->sent_us == b->sent_us;
 }
 
+/* Checks that each heartbeat which the step sends is the node's own, the one that it has just
+ * taken, or one that it was waiting to send again.  Returns true if one is not. */
 bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
                     const struct waiting *waited, int count) {
     for (int i = 0; i < effects->count; i++) {
@@ -336,9 +379,9 @@ bool explore_forges(const struct effects *effects, uint8_t node, const struct me
         if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT)
             continue;
 
-        bool known = sent->origin == node || (taken != NULL && is_same_token(sent, taken));
+        bool known = sent->origin == node || (taken != NULL && is_same_message(sent, taken));
         for (int k = 0; k < count && !known; k++)
-            known = is_same_token(sent, &waited[k].message);
+            known = is_same_message(sent, &waited[k].message);
         if (!known)
             return true;
     }
@@ -346,14 +389,15 @@ bool explore_forges(const struct effects *effects, uint8_t node, const struct me
     return false;
 }
 
-/* message: for INPUT_MESSAGE, else NULL. */
-static void step(const struct moving *m, uint8_t node, enum input_kind kind,
+/* Gives one input to the node's real election code and carries out the effects: sends its
+ * messages and logs its events.  `message` is for INPUT_MESSAGE, else NULL. */
+static void step(const struct move_context *context, uint8_t node, enum input_kind kind,
                  const struct message *message) {
-    struct explore_state *state = m->state;
+    struct explore_state *state = context->state;
     struct elect *elect = &state->node[node].elect;
     struct input input = { .kind = kind,
                            .now_us = local_us(state, node),
-                           .membership = m->membership };
+                           .membership = context->membership };
     struct effects effects;
     struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
     const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
@@ -362,26 +406,26 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
-    m->log->forged |= explore_forges(&effects, node, message, waited, waiting);
+    context->log->forged |= explore_forges(&effects, node, message, waited, waiting);
 
     bool leased = false;
     for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
         if (effect->kind == EFFECT_SEND) {
-            send(m, node, effect->to, &effect->message);
+            send(context, node, effect->to, &effect->message);
             continue;
         }
 
         const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                             effect->kind == EFFECT_RELEASE;
-        if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete))
+        if (effect->kind == EFFECT_PERSIST || !(judged || context->log->complete))
             continue;
 
         const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
         const bool own = effect->message.from == node; /* a replay finds the ids of these */
-        (void)make_event_effect(next_event(m), state->now_us, effect, node,
+        (void)make_event_effect(next_event(context), state->now_us, effect, node,
                                 &state->node[node].clock, listed ? state->active.version : 0,
-                                (struct envelope){ own ? 0 : m->cause_id, node });
+                                (struct envelope){ own ? 0 : context->cause_id, node });
         if (effect->kind != EFFECT_LEASE)
             continue;
 
@@ -391,96 +435,104 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
 
     /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
     if (leased)
-        finish_leader_write(m, begin_leader_write(m, node, 1));
+        finish_leader_write(context, begin_leader_write(context, node, 1));
 }
 
-static void deliver(struct moving *m, int at) {
-    const struct flight flight = m->state->flight[at];
-    remove_flight(m->state, at);
-    log_deliver(m, &flight);
-    m->cause_id = flight.id;
-    step(m, flight.to, INPUT_MESSAGE, &flight.message);
+/* Hands the flight at this index to its receiver. */
+static void deliver(struct move_context *context, int at) {
+    const struct flight flight = context->state->flight[at];
+    remove_flight(context->state, at);
+    log_deliver(context, &flight);
+    context->cause_id = flight.id;
+    step(context, flight.to, INPUT_MESSAGE, &flight.message);
 }
 
-static void start_node(const struct moving *m, uint8_t node, bool revived) {
-    struct explore_node *self = &m->state->node[node];
+/* Starts a node's election: with the term and vote that it had stored if it is revived, else
+ * with none. */
+static void start_node(const struct move_context *context, uint8_t node, bool revived) {
+    struct explore_node *self = &context->state->node[node];
     const struct hard_state blank = { .term = 0, .voted = NODE_NONE };
     struct effects effects;
-    elect_start(&self->elect, &m->state->config->elect, node,
+    elect_start(&self->elect, &context->state->config->elect, node,
                 revived ? self->elect.hard_state : blank, self->elect.hop, self->clock.local_us,
                 &effects);
     self->life = LIFE_UP;
 }
 
 /* Makes all the changes to the active list that are due; logs the list at least once. */
-static void update_list(const struct moving *m) {
-    struct explore_state *state = m->state;
+static void update_list(const struct move_context *context) {
+    struct explore_state *state = context->state;
     bool changed = false;
     for (; active_advance(&state->active, state->now_us); changed = true)
-        make_event_membership(next_event(m), state->now_us, &state->active);
+        make_event_membership(next_event(context), state->now_us, &state->active);
     if (!changed)
-        make_event_membership(next_event(m), state->now_us, &state->active);
+        make_event_membership(next_event(context), state->now_us, &state->active);
 }
 
 /* ---- faults ---- */
 
-static void apply_node_fault(const struct moving *m, uint8_t at) {
+/* Kills, revives, stalls or wakes the node `at`, or makes it resign, as the kind of the move
+ * says.  A write that a stall has held up reaches the resource when the node wakes; a kill loses
+ * it. */
+static void apply_node_fault(const struct move_context *context, uint8_t at) {
     static const enum command_kind commands[MOVE_COUNT] = {
         [MOVE_KILL] = COMMAND_KILL,   [MOVE_REVIVE] = COMMAND_REVIVE,
         [MOVE_STALL] = COMMAND_STALL, [MOVE_STALL_MID_WRITE] = COMMAND_STALL,
         [MOVE_WAKE] = COMMAND_WAKE,   [MOVE_RESIGN] = COMMAND_RESIGN,
     };
-    struct explore_state *state = m->state;
+    struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
     const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
     const bool held_write = node->holds_write;
-    node->holds_write = m->kind == MOVE_STALL_MID_WRITE;
+    node->holds_write = context->kind == MOVE_STALL_MID_WRITE;
 
-    if (m->log->complete) {
-        struct command command = command_for(commands[m->kind], set_of(at));
+    if (context->log->complete) {
+        struct command command = command_for(commands[context->kind], set_of(at));
         command.mid_write = node->holds_write;
-        make_event_command(next_event(m), state->now_us, &command);
+        make_event_command(next_event(context), state->now_us, &command);
     }
 
-    if (m->kind == MOVE_KILL) {
+    if (context->kind == MOVE_KILL) {
         node->life = LIFE_DOWN;
         node->elect.waiting_count = 0;
         node->elect.role = ROLE_FOLLOWER;
-        make_event(next_event(m), state->now_us, EVENT_STOP, at);
-        drop_flights(m, NODE_NONE, at, DROP_DOWN);
+        make_event(next_event(context), state->now_us, EVENT_STOP, at);
+        drop_flights(context, NODE_NONE, at, DROP_DOWN);
         if (listed)
             active_killed(&state->active, at, state->now_us);
         if (listed)
-            update_list(m);
-    } else if (m->kind == MOVE_REVIVE) {
-        start_node(m, at, true);
-        make_event_start(next_event(m), state->now_us, &node->elect, &node->clock, true);
+            update_list(context);
+    } else if (context->kind == MOVE_REVIVE) {
+        start_node(context, at, true);
+        make_event_start(next_event(context), state->now_us, &node->elect, &node->clock, true);
         if (listed)
             active_revived(&state->active, at, state->now_us);
         if (listed)
-            update_list(m);
-    } else if (m->kind == MOVE_RESIGN) {
-        step(m, at, INPUT_RESIGN, NULL);
-    } else if (m->kind == MOVE_WAKE) {
-        if (m->log->complete)
-            make_event(next_event(m), state->now_us, EVENT_WAKE, at);
+            update_list(context);
+    } else if (context->kind == MOVE_RESIGN) {
+        step(context, at, INPUT_RESIGN, NULL);
+    } else if (context->kind == MOVE_WAKE) {
+        if (context->log->complete)
+            make_event(next_event(context), state->now_us, EVENT_WAKE, at);
         node->life = LIFE_UP;
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
         if (held_write)
-            finish_leader_write(m, write);
+            finish_leader_write(context, write);
     } else {
-        node->write_term = node->holds_write ? begin_leader_write(m, at, 2).term : 0;
-        if (m->log->complete)
-            make_event(next_event(m), state->now_us, EVENT_STALL, at);
+        node->write_term = node->holds_write ? begin_leader_write(context, at, 2).term : 0;
+        if (context->log->complete)
+            make_event(next_event(context), state->now_us, EVENT_STALL, at);
         node->life = LIFE_STALLED;
     }
 }
 
-static void apply_link_fault(const struct moving *m, struct move move) {
-    struct explore_state *state = m->state;
+/* Heals all links, cuts the link from move.a to move.b, or separates the nodes whose bits are in
+ * move.a from the rest.  What is in flight on a cut link is lost. */
+static void apply_link_fault(const struct move_context *context, struct move move) {
+    struct explore_state *state = context->state;
     const uint8_t nodes = state->config->elect.nodes;
     const struct node_set group = { move.a };
-    if (m->log->complete) {
+    if (context->log->complete) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
 
         if (move.kind == MOVE_CUT) {
@@ -494,7 +546,7 @@ static void apply_link_fault(const struct moving *m, struct move move) {
             command.group[1] = set_minus(set_all(nodes), group);
         }
 
-        make_event_command(next_event(m), state->now_us, &command);
+        make_event_command(next_event(context), state->now_us, &command);
     }
 
     if (move.kind == MOVE_HEAL) {
@@ -509,13 +561,15 @@ static void apply_link_fault(const struct moving *m, struct move move) {
             if (!cut)
                 continue;
             state->blocked[from] = set_with(state->blocked[from], to);
-            drop_flights(m, from, to, DROP_PARTITION);
+            drop_flights(context, from, to, DROP_PARTITION);
         }
     }
 }
 
 /* ---- the whole move ---- */
 
+/* Advances the cluster's time and each node's clock, and shortens what messages may still
+ * travel. */
 static void pass_time(struct explore_state *self, int ticks) {
     self->now_us += ticks * self->config->tick_us;
     for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
@@ -530,16 +584,17 @@ static void pass_time(struct explore_state *self, int ticks) {
     }
 }
 
-/* The move may have spent the last fault or ended the wait for an overdue hop.  Then reductions
- * apply to messages that are already in flight. */
-static void take_idle_messages(struct moving *m) {
-    struct explore_state *state = m->state;
-    m->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
+/* Delivers the messages in flight whose arrival need not be a move of its own.  The move may
+ * have spent the last fault or ended the wait for an overdue hop; then reductions apply to
+ * messages that were sent earlier. */
+static void take_idle_messages(struct move_context *context) {
+    struct explore_state *state = context->state;
+    context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
     reduce_safe_hops(state);
 
     for (int i = 0; i < state->flight_count; i++) {
-        if (reduce_is_dead_token(state, &state->flight[i]))
-            deliver(m, i--);
+        if (reduce_is_dead_message(state, &state->flight[i]))
+            deliver(context, i--);
     }
 
     if (interruptions(state) != 0)
@@ -547,11 +602,13 @@ static void take_idle_messages(struct moving *m) {
 
     for (int i = 0; i < state->flight_count; i++) {
         const struct flight *flight = &state->flight[i];
-        if (flight->message.kind == MESSAGE_HOPACK && take_ack(m, flight))
+        if (flight->message.kind == MESSAGE_HOPACK && take_ack(context, flight))
             remove_flight(state, i--);
     }
 }
 
+/* Charges the move to its bound on faults, makes it, and then delivers the messages that have
+ * become idle. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log) {
     /* the bound that a move uses up, plus one */
     static const uint8_t costs[MOVE_COUNT] = {
@@ -568,11 +625,11 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         [MOVE_RESIGN] = 1 + BOUND_RESIGNS,
     };
     const struct elect_config *config = &self->config->elect;
-    struct moving m = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
+    struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
     if (config->policy == QUORUM_ACTIVE)
-        m.membership = active_membership(&self->active);
+        context.membership = active_membership(&self->active);
     else
-        m.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
+        context.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
 
     log->count = 0;
     log->forged = false;
@@ -583,13 +640,13 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     case MOVE_DELIVER:
     case MOVE_DELIVER_LOST_ACK:
     case MOVE_DELIVER_LATE_ACK:
-        deliver(&m, move.a);
+        deliver(&context, move.a);
         break;
     case MOVE_TIMER:
-        step(&m, move.a, INPUT_TIME, NULL);
+        step(&context, move.a, INPUT_TIME, NULL);
         break;
     case MOVE_LIST:
-        update_list(&m);
+        update_list(&context);
         break;
     case MOVE_TICK:
     case MOVE_TICK_LATE:
@@ -599,33 +656,35 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         self->flight[move.a].late = true;
         break;
     case MOVE_LOSE:
-        log_drop(&m, &self->flight[move.a], DROP_LOSS);
+        log_drop(&context, &self->flight[move.a], DROP_LOSS);
         remove_flight(self, move.a);
         break;
     case MOVE_DOUBLE: {
         struct flight copy = self->flight[move.a];
         copy.id = ++self->last_id;
         insert_flight(self, move.a + 1, &copy);
-        log_send(&m, &copy, self->flight[move.a].id);
+        log_send(&context, &copy, self->flight[move.a].id);
         break;
     }
     case MOVE_PARTITION:
     case MOVE_CUT:
     case MOVE_HEAL:
-        apply_link_fault(&m, move);
+        apply_link_fault(&context, move);
         break;
     default:
-        apply_node_fault(&m, move.a);
+        apply_node_fault(&context, move.a);
         break;
     }
 
-    take_idle_messages(&m);
+    take_idle_messages(&context);
 }
 
+/* Builds a start state.  The lowest bits of the index choose fast or slow clocks, and the rest
+ * the nodes' local states, as far as the config asks for either. */
 void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
                    struct move_log *log) {
     const struct elect_config *elect = &config->elect;
-    const struct moving m = { .state = self, .log = log };
+    const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
     self->config = config;
     self->grants.highest_node = NODE_NONE;
@@ -634,13 +693,13 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     log->count = 0;
     log->forged = false;
     if (log->complete && elect->policy == QUORUM_ACTIVE)
-        update_list(&m);
+        update_list(&context);
 
     for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
-        start_node(&m, i, false);
+        start_node(&context, i, false);
 
         /* the first tick is empty, so that faults can come before the first election */
         if (config->between_ticks)
@@ -648,10 +707,11 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
         if (config->any)
             explore_any_state(config, &index, &node->elect);
 
-        make_event_start(next_event(&m), 0, &node->elect, &node->clock, false);
+        make_event_start(next_event(&context), 0, &node->elect, &node->clock, false);
     }
 }
 
+/* Copies a state without the unused ends of its arrays: this is done once for every move. */
 void explore_copy(struct explore_state *to, const struct explore_state *from) {
     memcpy(to, from,
            offsetof(struct explore_state, flight) + from->flight_count * sizeof from->flight[0]);

@@ -9,8 +9,8 @@
  *   - decides what becomes of a message of the set (by healing its link, or by reviving or waking
  *     its receiver), or depends on the set in that way;
  *   - is judged, when the first step of the set may be judged too.
- * To know what the others can do, each token that exists or is due is followed as far as it may
- * get in this tick, and so is each token that it may cause.
+ * To know what the others can do, each message that exists or is due is followed as far as it may
+ * get in this tick, and so is each message that it may cause.  That is the survey.
  *
  * No state is missed.  Take any path through the rest of the tick.  The set moves on it, or the
  * tick would not end.  Its first move is possible right now, since nothing before it has given the
@@ -19,14 +19,21 @@
  *
  * No violation is missed.  Steps that may grant a lease keep their order.  If a rule is broken or
  * the timers are unsafe, so do all steps that the judges see: when one step ends a lease and
- * another grants one in the same tick, S2 is violated only if the grant comes first.  Otherwise no
- * step ends a running lease or promise, so no step can hide a violation by coming earlier.  Nor is
- * agreement on a leader lost within a tick, so recoveries take as long as in any other order.
+ * another grants one in the same tick, S2 (lease exclusivity) is violated only if the grant comes
+ * first.  Otherwise no step ends a running lease or promise, so no step can hide a violation by
+ * coming earlier.  Nor is agreement on a leader lost within a tick, so recoveries take as long as
+ * in any other order.
  *
  * Nothing is put off for ever.  A tick has no cycle, because each move uses up a fault or something
- * that only time gives back.  A node stands once (E > 0); it sends a LEADER token once for each
- * term and for each heartbeat (H > 0); after giving up a hop it waits until a later tick (TH > 0);
- * and each hop brings a token nearer to its origin, where it ends. */
+ * that only time gives back.  A node sends one pre-vote, and one heartbeat for each term and each
+ * interval; after giving up a hop it waits until a later tick (all these timers are above 0); and
+ * each hop brings a message nearer to its origin, where it ends.
+ *
+ * A message goes round the ring, each hop being acknowledged, or directly to a node and back.  A
+ * heartbeat also asks for votes; its `need` is a higher term that a voter asks for.  A config is
+ * `intact` if votes count, no rule is broken and the timers are safe. */
+#include "explore/order.h"
+
 #include "base/node.h"
 #include "base/time.h"
 #include "election/active.h"
@@ -36,7 +43,9 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/moves.h"
+#include "explore/reduce.h"
 
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
 #define TERM_RAISED UINT32_MAX /* of a heartbeat that is sent again in some higher term */
@@ -47,7 +56,7 @@ struct survey {
     struct node_set contenders;              /* may be granted a lease in this tick */
     struct node_set full[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
 
-    uint8_t source;                /* the node whose tokens are being followed */
+    uint8_t source;                /* the node whose messages are being followed */
     struct node_set needs[ACTORS]; /* [actor]: who must be in any set with it */
     struct node_set judged_first;  /* whose next step may be judged */
     struct node_set judged_later;  /* who may cause such a step of any node */
@@ -55,13 +64,15 @@ struct survey {
 
 /* In all that follows, `first` says that it may happen in the very next step of the source. */
 
+/* Records that the source may cause a step that the judges see. */
 static void note_judged(struct survey *self, bool first) {
     self->judged_later = set_with(self->judged_later, self->source);
     if (first)
         self->judged_first = set_with(self->judged_first, self->source);
 }
 
-/* matters: the receiver may notice whether this message comes before another. */
+/* Records which actors depend on each other because the source may cause a message on this link.
+ * matters: the receiver may notice whether this message comes before another. */
 static void note_message(struct survey *self, uint8_t from, uint8_t to, bool matters, bool first) {
     const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
     struct node_set *mine = &self->needs[self->source];
@@ -77,37 +88,42 @@ static void note_message(struct survey *self, uint8_t from, uint8_t to, bool mat
         *mine = set_with(*mine, HEALER);
 }
 
-static void take(struct survey *self, struct message token, uint8_t at, bool first);
+static void take(struct survey *self, struct message message, uint8_t at, bool first);
 
-static void send(struct survey *self, struct message token, uint8_t from, uint8_t to, bool first) {
+/* Follows a message over one hop, with its acknowledgement, and on from there unless the
+ * receiver will drop it.  If links change only between ticks, a cut one ends it. */
+static void send(struct survey *self, struct message message, uint8_t from, uint8_t to,
+                 bool first) {
     if (self->state->config->between_ticks && set_has(self->state->blocked[from], to))
         return;
 
-    const bool ends = reduce_token_ends(self->state, &token, to);
+    const bool ends = reduce_message_ends(self->state, &message, to);
     if (from != to)
-        note_message(self, from, to, !ends || !token.direct, first);
-    if (from != to && !token.direct)
+        note_message(self, from, to, !ends || !message.direct, first);
+    if (from != to && !message.direct)
         note_message(self, to, from, false, false);
     if (!ends)
-        take(self, token, to, first && from == to);
+        take(self, message, to, first && from == to);
 }
 
-/* A node sends a token of its own: round the ring, directly, or either way. */
-static void originate(struct survey *self, struct message token, bool ring, bool direct,
+/* Follows a message that a node sends of its own: round the ring, directly, or both.  A direct
+ * heartbeat goes to all nodes, a direct pre-vote only to those from the sender on, which are the
+ * worse candidates. */
+static void originate(struct survey *self, struct message message, bool ring, bool direct,
                       bool first) {
     const struct explore_config *config = self->state->config;
-    const uint8_t at = token.origin;
-    const bool leader = token.kind == MESSAGE_HEARTBEAT;
-    if (leader && !config->intact)
+    const uint8_t at = message.origin;
+    const bool is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
+    if (is_heartbeat && !config->intact)
         note_judged(self, first);
     if (ring)
-        send(self, token, at, config->elect.next[at], first);
+        send(self, message, at, config->elect.next[at], first);
 
-    token.direct = true;
-    for (uint8_t to = leader ? 0 : at; direct && to < config->elect.nodes; to++) {
+    message.direct = true;
+    for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->elect.nodes; to++) {
         /* it counts its own answer at once, but that seldom elects it */
-        if (to != at || leader || !config->intact || !has_fixed_quorum(config))
-            send(self, token, at, to, first);
+        if (to != at || is_heartbeat || !config->intact || !has_fixed_quorum(config))
+            send(self, message, at, to, first);
     }
 }
 
@@ -115,52 +131,57 @@ static struct message heartbeat(uint8_t origin, uint32_t term) {
     return (struct message){ .kind = MESSAGE_HEARTBEAT, .origin = origin, .term = term };
 }
 
-/* Rule 4: may a heartbeat that is back be sent again at once? */
-static bool may_raise_term(const struct survey *self, const struct message *token) {
+/* May a heartbeat that has returned be sent again at once, in a higher term (rule 4)?  That
+ * happens if a voter has asked for one, or under `quorum active` if another node has been
+ * granted this term or may be in this tick. */
+static bool may_raise_term(const struct survey *self, const struct message *message) {
     const struct explore_state *state = self->state;
     const uint32_t granted = state->active.granted;
-    if (token->term == TERM_RAISED)
+    if (message->term == TERM_RAISED)
         return false; /* that one goes everywhere already */
-    if (token->need > token->term || !state->config->intact)
+    if (message->need > message->term || !state->config->intact)
         return true;
     if (state->config->elect.policy != QUORUM_ACTIVE)
         return false;
 
-    return !set_is_empty(set_without(self->contenders, token->origin)) ||
-           (token->term <= granted && state->node[token->origin].elect.lease_term != granted);
+    return !set_is_empty(set_without(self->contenders, message->origin)) ||
+           (message->term <= granted && state->node[message->origin].elect.lease_term != granted);
 }
 
-/* A node takes a token that does not simply end there. */
-static void take(struct survey *self, struct message token, uint8_t at, bool first) {
+/* Follows what the node `at` may do with a message that does not simply end there: pass it on,
+ * or, if it is the origin, send heartbeats. */
+static void take(struct survey *self, struct message message, uint8_t at, bool first) {
     const struct explore_config *config = self->state->config;
     const struct hard_state hard_state = self->state->node[at].elect.hard_state;
-    const bool home = token.origin == at, leader = token.kind == MESSAGE_HEARTBEAT;
-    if (leader && (home || !config->intact))
+    const bool returned = message.origin == at, is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
+    if (is_heartbeat && (returned || !config->intact))
         note_judged(self, first);
 
-    if (!home) {
-        const bool refuses = token.term < hard_state.term ||
-                             (token.term == hard_state.term && token.origin != hard_state.voted);
-        if (leader && refuses && !reduce_stays_bound(self->state, at) &&
-            token.need <= hard_state.term)
-            token.need = hard_state.term + 1;
-        send(self, token, at, token.direct ? token.origin : config->elect.next[at], first);
-    } else if (!leader) { /* rule 5: directly if it was elected so; round if all have answered */
-        const bool ring = !token.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
-        originate(self, heartbeat(at, hard_state.term + 1), ring, token.direct, first);
-    } else if (may_raise_term(self, &token)) {
+    if (!returned) {
+        const bool refuses = message.term < hard_state.term || (message.term == hard_state.term &&
+                                                                message.origin != hard_state.voted);
+        if (is_heartbeat && refuses && !reduce_stays_promised(self->state, at) &&
+            message.need <= hard_state.term)
+            message.need = hard_state.term + 1;
+        send(self, message, at, message.direct ? message.origin : config->elect.next[at], first);
+    } else if (!is_heartbeat) { /* rule 5: directly if it was elected so; round if all have answered
+                                 */
+        const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
+        originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, first);
+    } else if (may_raise_term(self, &message)) {
         originate(self, heartbeat(at, TERM_RAISED), true, true, first);
     }
 }
 
-/* Follows the tokens that the source sends because its time has come, or once it is revived. */
+/* Follows the messages that the source sends because its time has come, or once it is revived:
+ * hops that have timed out, heartbeats and pre-votes. */
 static void survey_timers(struct survey *self) {
     const uint8_t at = self->source;
     const struct explore_config *config = self->state->config;
     const struct explore_node *node = &self->state->node[at];
     const struct elect *elect = &node->elect;
     const int64_t now_us = local_us(self->state, at);
-    const struct message candidacy = { .kind = MESSAGE_PRE_VOTE, .origin = at };
+    const struct message pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = at };
     const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
     if (!up && config->between_ticks)
         return;
@@ -168,7 +189,7 @@ static void survey_timers(struct survey *self) {
         note_judged(self, true);
 
     if (node->life == LIFE_DOWN) {
-        originate(self, candidacy, elect->hard_state.voted == NODE_NONE || !config->intact, false,
+        originate(self, pre_vote, elect->hard_state.voted == NODE_NONE || !config->intact, false,
                   up);
         return;
     }
@@ -185,10 +206,11 @@ static void survey_timers(struct survey *self) {
         originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
                   up);
     if (elect_free(elect, now_us))
-        originate(self, candidacy, !retry || !config->intact, retry, up);
+        originate(self, pre_vote, !retry || !config->intact, retry, up);
 }
 
-/* Computes self->needs. */
+/* Computes self->needs: follows all that timers and messages in flight may cause in this tick,
+ * and then takes the transitive closure of the dependencies. */
 static void survey(struct survey *self) {
     const struct explore_state *state = self->state;
     const struct flight *begin = state->flight, *end = begin + state->flight_count;
@@ -198,16 +220,16 @@ static void survey(struct survey *self) {
 
     for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
         const struct message own = { .kind = MESSAGE_PRE_VOTE, .origin = i };
-        if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_token_ends(state, &own, i))
+        if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_message_ends(state, &own, i))
             self->contenders = set_with(self->contenders, i);
     }
 
     for (self->source = 0; self->source < nodes; self->source++)
         survey_timers(self);
     for (const struct flight *flight = begin; flight < end; flight++) {
-        const struct message *token = &flight->message;
-        const uint8_t from = token->from, at = self->source = flight->to;
-        if (token->kind == MESSAGE_HOPACK)
+        const struct message *message = &flight->message;
+        const uint8_t from = message->from, at = self->source = flight->to;
+        if (message->kind == MESSAGE_HOPACK)
             continue;
         if (state->node[at].life != LIFE_UP && state->config->between_ticks)
             continue;
@@ -215,10 +237,10 @@ static void survey(struct survey *self) {
         const bool behind =
             flight > begin && flight[-1].to == at && flight[-1].message.from == from;
         const bool first = state->node[at].life == LIFE_UP && !behind;
-        if (!token->direct)
-            note_message(self, at, from, !reduce_ack_at_once(state, from, token), first);
-        if (!reduce_token_ends(state, token, at))
-            take(self, *token, at, first);
+        if (!message->direct)
+            note_message(self, at, from, !reduce_ack_at_once(state, from, message), first);
+        if (!reduce_message_ends(state, message, at))
+            take(self, *message, at, first);
     }
 
     struct node_set *needs = self->needs;
@@ -236,7 +258,8 @@ static void survey(struct survey *self) {
     }
 }
 
-/* Is the rest of this tick as the survey assumes? */
+/* Is the rest of this tick as the survey assumes?  Hops must take no time, and of faults only
+ * losses, duplicates and one last cut may remain. */
 static bool can_survey(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     unsigned unforeseen = interruptions(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
@@ -262,6 +285,8 @@ static bool can_survey(const struct explore_state *self) {
     return active_next_us(&self->active) > self->now_us;
 }
 
+/* The actor that a move belongs to.  A message is its receiver's, and so is a cut that loses
+ * one; a cut of an empty link can only lose an acknowledgement, so it is the sender's. */
 static uint8_t actor_of(const struct explore_state *state, struct move move) {
     if (move.kind == MOVE_HEAL)
         return HEALER;
@@ -271,6 +296,8 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
     return of_node ? move.a : state->flight[move.a].to;
 }
 
+/* Of the sets of actors that may go first, takes the one with the fewest moves, and keeps only
+ * these moves. */
 int order_reduce(const struct explore_state *state, struct move *moves, int count) {
     if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state))
         return count;

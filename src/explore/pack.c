@@ -6,8 +6,14 @@
  *   - terms are relative to the lowest one left anywhere (reduction `relative terms`), so the bound
  *     on terms limits how far apart they get;
  *   - a hop number becomes the hop's place in its sender's list;
- *   - a LEADER token that can no longer grant anything loses its signatures and its age;
- *   - the time a node last stood becomes how long it still waits. */
+ *   - a heartbeat that can no longer grant anything loses its votes and its age;
+ *   - the time of a node's last pre-vote becomes how long it still waits.
+ *
+ * Times are counted in units of EXPLORE_UNIT_US, in a byte each; terms take four bits.  Each put_
+ * function writes at `at` and returns the position behind that; its get_ function reads the same
+ * fields in the same order.  A field that the config makes constant is left out. */
+#include "explore/pack.h"
+
 #include <string.h>
 
 #include "base/node.h"
@@ -19,7 +25,8 @@
 #include "election/message.h"
 #include "election/quorum.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/reduce.h"
 #include "ring/node_clock.h"
 
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
@@ -29,17 +36,20 @@ enum { RESIGNED = 128 }; /* with a node's answers */
 enum { JOINS = 128 };    /* in a change of the active list */
 enum { LATE = 128 };     /* instead of the ticks a message may still travel */
 
+/* Can links be cut in this exploration? */
 static bool has_cuts(const struct explore_config *config) {
     return config->bound[BOUND_PARTITIONS] > 0 || config->bound[BOUND_CUTS] > 0;
 }
 
+/* Can a message stay in flight while time passes? */
 static bool has_travel(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0;
 }
 
-/* Rule 4 tells the last heartbeat by when the next was due.  So that matters even when it is
- * overdue, for as long as the last can grant a lease. */
-static int64_t beat_memory_us(const struct elect_config *config) {
+/* For how long it matters that a heartbeat is overdue.  Rule 4 (a heartbeat returns) tells the
+ * last heartbeat by when the next was due, so that time matters for as long as the last can
+ * grant a lease. */
+static int64_t heartbeat_memory_us(const struct elect_config *config) {
     return time_max(0, config->timers.lease_us - config->timers.heartbeat_us);
 }
 
@@ -55,55 +65,60 @@ struct packer {
     uint32_t shift;           /* subtracted from every term but 0 */
 };
 
-static void note_term(struct packer *p, uint32_t term) {
-    if (term < p->lowest)
-        p->lowest = term;
-    if (term > p->highest)
-        p->highest = term;
+/* Widens the range of the state's terms to include this one. */
+static void note_term(struct packer *packer, uint32_t term) {
+    if (term < packer->lowest)
+        packer->lowest = term;
+    if (term > packer->highest)
+        packer->highest = term;
 }
 
-static void note_message(struct packer *p, const struct message *message) {
+/* Widens the range of terms by those in a message; only heartbeats and releases have any. */
+static void note_message(struct packer *packer, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RELEASE)
         return;
-    note_term(p, message->term);
+    note_term(packer, message->term);
     if (message->need != 0)
-        note_term(p, message->need - 1); /* no node has that term yet */
+        note_term(packer, message->need - 1); /* no node has that term yet */
 }
 
-static void survey_terms(struct packer *p) {
-    const struct explore_state *state = p->state;
-    const int nodes = p->config->elect.nodes;
-    p->lowest = UINT32_MAX;
+/* Finds the lowest and highest term that still matter anywhere in the state, and the shift that
+ * makes the lowest one 1.  The fence counts only while a write below it can still come. */
+static void survey_terms(struct packer *packer) {
+    const struct explore_state *state = packer->state;
+    const int nodes = packer->config->elect.nodes;
+    packer->lowest = UINT32_MAX;
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
-        note_term(p, node->elect.hard_state.term);
+        note_term(packer, node->elect.hard_state.term);
         if (node->holds_write)
-            note_term(p, node->write_term);
+            note_term(packer, node->write_term);
         if (node->elect.role == ROLE_LEADER)
-            note_term(p, node->elect.lease_term);
+            note_term(packer, node->elect.lease_term);
     }
 
-    p->fence_open = p->lowest < state->fence.highest || !terms_only_rise(p->config);
-    if (p->fence_open)
-        note_term(p, state->fence.highest);
+    packer->fence_open = packer->lowest < state->fence.highest || !terms_only_rise(packer->config);
+    if (packer->fence_open)
+        note_term(packer, state->fence.highest);
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
         for (int i = 0; i < node->elect.waiting_count; i++)
-            note_message(p, &node->elect.waiting[i].message);
+            note_message(packer, &node->elect.waiting[i].message);
     }
 
     for (int i = 0; i < state->flight_count; i++)
-        note_message(p, &state->flight[i].message);
+        note_message(packer, &state->flight[i].message);
     for (int i = 0; i < state->grants.count; i++)
-        note_term(p, state->grants.v[i].term);
+        note_term(packer, state->grants.v[i].term);
     if (state->grants.highest_node != NODE_NONE)
-        note_term(p, state->grants.highest_term);
-    if (reduces(p->config, REDUCE_TERMS) && p->lowest > 1)
-        p->shift = p->lowest - 1;
+        note_term(packer, state->grants.highest_term);
+    if (reduces(packer->config, REDUCE_TERMS) && packer->lowest > 1)
+        packer->shift = packer->lowest - 1;
 }
 
-static unsigned term_of(const struct packer *p, uint32_t term) {
-    return term == 0 ? 0 : (term - p->shift) & 15;
+/* A term as it is packed: shifted, in four bits.  0 means "none" and stays 0. */
+static unsigned term_of(const struct packer *packer, uint32_t term) {
+    return term == 0 ? 0 : (term - packer->shift) & 15;
 }
 
 static uint8_t *put(uint8_t *at, unsigned byte) {
@@ -111,7 +126,7 @@ static uint8_t *put(uint8_t *at, unsigned byte) {
     return at + 1;
 }
 
-/* Time left, in units; what is over is 0. */
+/* Writes a time that is left, in units, of which it must be a whole number.  What is over is 0. */
 static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
     if (left_us <= 0)
         return put(at, 0);
@@ -121,38 +136,44 @@ static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
     return put(at, units);
 }
 
-static uint8_t *put_token(const struct packer *p, uint8_t *at, const struct message *message,
-                          struct essence essence) {
+/* Writes the content of a message: of a release its term, of a pre-vote its votes, and of a
+ * heartbeat its votes, its terms and how long it can still grant a lease. */
+static uint8_t *put_content(const struct packer *packer, uint8_t *at, const struct message *message,
+                            struct essence essence) {
     if (message->kind == MESSAGE_RELEASE)
-        return put(at, term_of(p, message->term));
+        return put(at, term_of(packer, message->term));
 
     at = put(at, essence.votes);
     if (message->kind != MESSAGE_HEARTBEAT)
         return at;
 
-    at = put(at, term_of(p, message->term) << 4 | term_of(p, message->need));
+    at = put(at, term_of(packer, message->term) << 4 | term_of(packer, message->need));
     return put(at, essence.left);
 }
 
-static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explore_node *node) {
-    const struct elect_config *config = &p->config->elect;
+/* Writes a node: flags, term, vote and promise; then, unless it is dead, the timers of its role
+ * and the hops that wait for an acknowledgement. */
+static uint8_t *put_node(const struct packer *packer, uint8_t *at,
+                         const struct explore_node *node) {
+    const struct elect_config *config = &packer->config->elect;
     const struct elect *elect = &node->elect;
     const int64_t now_us = node->clock.local_us;
     const bool up = node->life != LIFE_DOWN, free = elect_free(elect, now_us);
-    const bool stood = up && elect->pre_vote_us != TIME_PAST;
+    const bool has_pre_vote = up && elect->pre_vote_us != TIME_PAST;
     at = put(at, (unsigned)node->life | (unsigned)elect->role << ROLE_SHIFT |
                      (up && elect->follows && !free ? FOLLOWS : 0u) |
                      (node->holds_write ? HOLDS_WRITE : 0u) |
-                     (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (stood ? HAS_PRE_VOTE : 0u));
-    at = put(at, term_of(p, elect->hard_state.term) << 4 | (elect->hard_state.voted & NIBBLE_NONE));
+                     (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (has_pre_vote ? HAS_PRE_VOTE : 0u));
+    at = put(at, term_of(packer, elect->hard_state.term) << 4 |
+                     (elect->hard_state.voted & NIBBLE_NONE));
     at = put_left(at, free ? 0 : elect->promise_us - now_us);
     if (!up)
         return at;
 
-    if (stood) {
+    if (has_pre_vote) {
         /* If a RELEASE may end its promise early, the wait must not include the promise. */
-        const bool releases =
-            !free && elect->hard_state.voted != elect->me && p->config->bound[BOUND_RESIGNS] > 0;
+        const bool releases = !free && elect->hard_state.voted != elect->me &&
+                              packer->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us =
             releases ? elect->promise_us - elect->pre_vote_us - config->timers.pre_vote_interval_us
                      : 0;
@@ -161,11 +182,11 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
 
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->holds_write)
-        at = put(at, term_of(p, node->write_term));
+        at = put(at, term_of(packer, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        at = put_left(at, elect->heartbeat_us + beat_memory_us(config) - now_us);
+        at = put_left(at, elect->heartbeat_us + heartbeat_memory_us(config) - now_us);
         at = put(at, node->voters.bits);
     }
 
@@ -173,7 +194,7 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
         at = put_left(at, elect->candidate_since_us + config->timers.lease_us - now_us);
     } else if (elect->role == ROLE_LEADER) {
         at = put_left(at, elect->lease_us - now_us);
-        at = put(at, term_of(p, elect->lease_term));
+        at = put(at, term_of(packer, elect->lease_term));
         if (config->policy == QUORUM_ACTIVE)
             at = put(at, node->members.bits);
     }
@@ -183,25 +204,29 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
         const struct message *message = &hop->message;
         at = put(at, (unsigned)message->kind << 6 | (unsigned)message->origin << 3 | hop->to);
         at = put_left(at, hop->deadline_us - now_us);
-        at = put_token(p, at, message, essence_of_token(p->state, message));
+        at = put_content(packer, at, message, essence_of_message(packer->state, message));
     }
 
     return at;
 }
 
-static uint8_t *put_flight(const struct packer *p, uint8_t *at, const struct flight *flight) {
+/* Writes a message in flight: its kind, link and origin, which hop it is, its timing, and its
+ * content unless it is an acknowledgement. */
+static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struct flight *flight) {
     const struct message *message = &flight->message;
-    const struct essence essence = essence_of_flight(p->state, flight);
+    const struct essence essence = essence_of_flight(packer->state, flight);
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
     at = put(at, (unsigned)message->origin << 5 | essence.place);
-    if (has_travel(p->config))
+    if (has_travel(packer->config))
         at = put(at, flight->late ? LATE : flight->rest);
-    if (has_slow_hops(p->config))
+    if (has_slow_hops(packer->config))
         at = put(at, essence.age);
 
-    return message->kind == MESSAGE_HOPACK ? at : put_token(p, at, message, essence);
+    return message->kind == MESSAGE_HOPACK ? at : put_content(packer, at, message, essence);
 }
 
+/* Writes, in this order: the faults left, the cuts, the active list, past grants, the fence, the
+ * nodes and the messages in flight. */
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]) {
     const struct explore_config *config = state->config;
     struct packer survey = { .state = state, .config = config };
@@ -211,8 +236,8 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
         return 0;
 
     survey_terms(&survey);
-    const struct packer p = survey;
-    if (p.highest - p.shift > config->term_spread)
+    const struct packer packer = survey;
+    if (packer.highest - packer.shift > config->term_spread)
         return 0;
 
     uint8_t *at = put(out, state->flight_count);
@@ -243,20 +268,21 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     const uint8_t *first = at;
 
     for (int i = 0; i < grants->count; i++) {
-        const unsigned byte = term_of(&p, grants->v[i].term) << 4 | grants->v[i].node;
+        const unsigned byte = term_of(&packer, grants->v[i].term) << 4 | grants->v[i].node;
         uint8_t *place = at++;
         for (; place > first && place[-1] > byte; place--)
             *place = place[-1];
         *place = (uint8_t)byte;
     }
 
-    at = put(at, term_of(&p, grants->highest_term) << 4 | (grants->highest_node & NIBBLE_NONE));
-    at = put(at, p.fence_open ? term_of(&p, state->fence.highest) : 0);
+    at =
+        put(at, term_of(&packer, grants->highest_term) << 4 | (grants->highest_node & NIBBLE_NONE));
+    at = put(at, packer.fence_open ? term_of(&packer, state->fence.highest) : 0);
 
     for (int i = 0; i < config->elect.nodes; i++)
-        at = put_node(&p, at, &state->node[i]);
+        at = put_node(&packer, at, &state->node[i]);
     for (int i = 0; i < state->flight_count; i++)
-        at = put_flight(&p, at, &state->flight[i]);
+        at = put_flight(&packer, at, &state->flight[i]);
     ENSURE(at - out <= PACK_BYTES_MAX);
     return (size_t)(at - out);
 }
@@ -269,105 +295,115 @@ struct unpacker {
     int64_t now_us; /* on the cluster's clock and on every node's */
 };
 
-static unsigned get(struct unpacker *u) {
-    REQUIRE(u->at < u->end);
-    return *u->at++;
+static unsigned get(struct unpacker *unpacker) {
+    REQUIRE(unpacker->at < unpacker->end);
+    return *unpacker->at++;
 }
 
 /* The time at which what put_left() wrote is over. */
-static int64_t get_deadline(struct unpacker *u) {
-    return u->now_us + (int64_t)get(u) * EXPLORE_UNIT_US;
+static int64_t get_deadline(struct unpacker *unpacker) {
+    return unpacker->now_us + (int64_t)get(unpacker) * EXPLORE_UNIT_US;
 }
 
+/* The node whose number is in the low four bits, or NODE_NONE. */
 static uint8_t node_of(unsigned byte) {
     return (byte & 15) == NIBBLE_NONE ? NODE_NONE : byte & 15;
 }
 
-static void get_token(struct unpacker *u, struct message *message) {
+/* Reads the content of a message whose kind is already set. */
+static void get_content(struct unpacker *unpacker, struct message *message) {
     if (message->kind == MESSAGE_RELEASE) {
-        message->term = get(u);
+        message->term = get(unpacker);
         return;
     }
 
-    message->votes.bits = (uint16_t)get(u);
+    message->votes.bits = (uint16_t)get(unpacker);
     if (message->kind == MESSAGE_PRE_VOTE)
         return;
 
-    const unsigned terms = get(u);
+    const unsigned terms = get(unpacker);
     message->term = terms >> 4;
     message->need = terms & 15;
-    message->sent_us = get_deadline(u) - u->config->elect.timers.lease_us;
+    message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
 }
 
-static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) {
-    const struct elect_config *config = &u->config->elect;
+/* Reads the node with the number `me`.  Times left become deadlines, and its waiting hops are
+ * numbered from 1. */
+static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t me) {
+    const struct elect_config *config = &unpacker->config->elect;
     struct elect *elect = &node->elect;
-    const unsigned flags = get(u), vote = get(u);
-    const int64_t promise_us = get_deadline(u);
+    const unsigned flags = get(unpacker), vote = get(unpacker);
+    const int64_t promise_us = get_deadline(unpacker);
     memset(node, 0, offsetof(struct explore_node, elect.waiting));
     node->life = (enum life)(flags & 3);
     node->holds_write = (flags & HOLDS_WRITE) != 0;
-    node->clock = (struct node_clock){ .cluster_us = u->now_us, .local_us = u->now_us };
-    if (u->config->drift)
+    node->clock =
+        (struct node_clock){ .cluster_us = unpacker->now_us, .local_us = unpacker->now_us };
+    if (unpacker->config->drift)
         node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
 
     elect->me = me;
     elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted = node_of(vote) };
-    elect->lease_us = elect->candidate_since_us = elect->heartbeat_us = TIME_PAST;
-    elect->pre_vote_us = elect->promise_us = TIME_PAST;
+    elect->lease_us = TIME_PAST;
+    elect->candidate_since_us = TIME_PAST;
+    elect->heartbeat_us = TIME_PAST;
+    elect->pre_vote_us = TIME_PAST;
+    elect->promise_us = TIME_PAST;
     if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
         elect->pre_vote_us = 0;
-        elect->pre_vote_us = get_deadline(u) - elect_pre_vote_deadline(elect, config);
+        elect->pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
     }
 
-    if (promise_us > u->now_us)
+    if (promise_us > unpacker->now_us)
         elect->promise_us = promise_us;
     if (node->life == LIFE_DOWN)
         return;
 
-    const unsigned answers = get(u);
+    const unsigned answers = get(unpacker);
     elect->answers.bits = answers & (RESIGNED - 1);
     elect->resigned = (answers & RESIGNED) != 0;
     elect->role = (enum role)(flags >> ROLE_SHIFT & 3);
     elect->follows = (flags & FOLLOWS) != 0;
     if (node->holds_write)
-        node->write_term = get(u);
+        node->write_term = get(unpacker);
 
-    const unsigned hops = get(u);
-    elect->hop = elect->waiting_count = hops & 15;
+    const unsigned hops = get(unpacker);
+    elect->waiting_count = hops & 15;
+    elect->hop = elect->waiting_count;
     elect->backoff = (uint8_t)(hops >> 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        elect->heartbeat_us = get_deadline(u) - beat_memory_us(config);
-        node->voters.bits = (uint16_t)get(u);
+        elect->heartbeat_us = get_deadline(unpacker) - heartbeat_memory_us(config);
+        node->voters.bits = (uint16_t)get(unpacker);
     }
 
     if (elect->role == ROLE_CANDIDATE) {
-        elect->candidate_since_us = get_deadline(u) - config->timers.lease_us;
+        elect->candidate_since_us = get_deadline(unpacker) - config->timers.lease_us;
     } else if (elect->role == ROLE_LEADER) {
-        elect->candidate_since_us = u->now_us;
-        elect->lease_us = get_deadline(u);
-        elect->lease_term = get(u);
+        elect->candidate_since_us = unpacker->now_us;
+        elect->lease_us = get_deadline(unpacker);
+        elect->lease_term = get(unpacker);
         if (config->policy == QUORUM_ACTIVE)
-            node->members.bits = (uint16_t)get(u);
+            node->members.bits = (uint16_t)get(unpacker);
     }
 
     for (uint32_t i = 0; i < elect->waiting_count; i++) {
-        const unsigned names = get(u);
+        const unsigned names = get(unpacker);
         struct waiting *hop = &elect->waiting[i];
-        *hop = (struct waiting){ .to = names & 7, .deadline_us = get_deadline(u) };
+        *hop = (struct waiting){ .to = names & 7, .deadline_us = get_deadline(unpacker) };
         hop->message.kind = (enum message_kind)(names >> 6);
         hop->message.from = me;
         hop->message.origin = names >> 3 & 7;
         hop->message.hop = i + 1;
-        get_token(u, &hop->message);
+        get_content(unpacker, &hop->message);
     }
 }
 
-static void get_flight(struct unpacker *u, struct flight *flight) {
-    const unsigned ends = get(u), names = get(u);
-    const unsigned rest = has_travel(u->config) ? get(u) : 0;
-    const int64_t age_us = has_slow_hops(u->config) ? get(u) * EXPLORE_UNIT_US : 0;
+/* Reads a message in flight, as put_flight() wrote it. */
+static void get_flight(struct unpacker *unpacker, struct flight *flight) {
+    const unsigned ends = get(unpacker), names = get(unpacker);
+    const unsigned rest = has_travel(unpacker->config) ? get(unpacker) : 0;
+    const int64_t age_us = has_slow_hops(unpacker->config) ? get(unpacker) * EXPLORE_UNIT_US : 0;
     struct message *message = &flight->message;
     *flight = (struct flight){ .to = ends & 7, .rest = rest & (LATE - 1), .late = rest == LATE };
     message->kind = (enum message_kind)(ends >> 6);
@@ -375,60 +411,62 @@ static void get_flight(struct unpacker *u, struct flight *flight) {
     message->origin = (uint8_t)(names >> 5);
     message->direct = (names & 31) == PLACE_DIRECT;
     message->hop = message->direct ? 0 : names & 31;
-    message->tried_us = u->now_us - age_us;
+    message->tried_us = unpacker->now_us - age_us;
     if (message->kind != MESSAGE_HOPACK)
-        get_token(u, message);
+        get_content(unpacker, message);
 }
 
-void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *config,
+/* Reads what pack_state() wrote.  All clocks are set to UNPACK_AT_TICKS, so that times in the
+ * past are still positive. */
+void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config *config,
                   struct explore_state *out) {
-    struct unpacker u = { config, at, at + bytes, UNPACK_AT_TICKS * config->tick_us };
+    struct unpacker unpacker = { config, data, data + bytes, UNPACK_AT_TICKS * config->tick_us };
     memset(out, 0, offsetof(struct explore_state, flight));
     out->config = config;
-    out->now_us = u.now_us;
-    out->flight_count = (uint8_t)get(&u);
+    out->now_us = unpacker.now_us;
+    out->flight_count = (uint8_t)get(&unpacker);
 
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
-            out->left[i] = (uint8_t)get(&u);
+            out->left[i] = (uint8_t)get(&unpacker);
     }
 
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
-        out->blocked[i].bits = (uint16_t)get(&u);
+        out->blocked[i].bits = (uint16_t)get(&unpacker);
 
     struct active *active = &out->active;
     active_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken);
     if (config->elect.policy == QUORUM_ACTIVE) {
-        active->members.bits = (uint16_t)get(&u);
-        const int64_t held_us = get_deadline(&u);
-        active->changed_us = held_us > u.now_us ? held_us - active->hold_off_us : TIME_PAST;
-        active->pending_count = (uint8_t)get(&u);
+        active->members.bits = (uint16_t)get(&unpacker);
+        const int64_t held_us = get_deadline(&unpacker);
+        active->changed_us = held_us > unpacker.now_us ? held_us - active->hold_off_us : TIME_PAST;
+        active->pending_count = (uint8_t)get(&unpacker);
 
         for (int i = 0; i < active->pending_count; i++) {
-            const unsigned change = get(&u);
+            const unsigned change = get(&unpacker);
             active->pending[i] = (struct active_change){ .node = change & (JOINS - 1),
                                                          .join = (change & JOINS) != 0,
-                                                         .ready_us = get_deadline(&u) };
+                                                         .ready_us = get_deadline(&unpacker) };
         }
     }
 
     struct grants *grants = &out->grants;
-    grants->count = (uint8_t)get(&u);
+    grants->count = (uint8_t)get(&unpacker);
     for (int i = 0; i < grants->count; i++) {
-        const unsigned grant = get(&u);
+        const unsigned grant = get(&unpacker);
         grants->v[i].term = grant >> 4;
         grants->v[i].node = grant & 15;
     }
 
-    const unsigned highest = get(&u);
+    const unsigned highest = get(&unpacker);
     grants->highest_term = highest >> 4;
     grants->highest_node = node_of(highest);
     active_granted(active, grants->highest_term);
-    out->fence.highest = get(&u);
+    out->fence.highest = get(&unpacker);
 
     for (uint8_t i = 0; i < config->elect.nodes; i++)
-        get_node(&u, &out->node[i], i);
+        get_node(&unpacker, &out->node[i], i);
     for (int i = 0; i < out->flight_count; i++)
-        get_flight(&u, &out->flight[i]);
-    ENSURE(u.at == u.end);
+        get_flight(&unpacker, &out->flight[i]);
+    ENSURE(unpacker.at == unpacker.end);
 }

@@ -1,4 +1,10 @@
-/* Breadth-first search over any model, and the set of visited states. */
+/* Breadth-first search over any model, and the set of visited states.
+ *
+ * A level is all states at one distance from the start.  It is a queue of memory blocks, which
+ * workers (threads) take one at a time.  To expand a state is to have the model make its
+ * successors.  They wait in the worker's batch, and are then looked up in a hash table by their
+ * fingerprint, a 64-bit hash.  A new state gets a number, which indexes the arrays of fingerprints,
+ * parents and facts (its fault-free moves, or edges, for judging liveness). */
 #include "explore/search.h"
 
 #include <pthread.h>
@@ -27,7 +33,7 @@ enum {
     GO_ON_STATES = 250000, /* in search of a shorter path than the scout's */
 };
 
-struct worker {
+struct search_worker {
     _Alignas(64) struct search *search; /* in cache lines of its own */
     struct successors batch;
     size_t batch_max;   /* less than BATCH when the limit on states is near */
@@ -42,7 +48,7 @@ struct worker {
 };
 
 /* In a block, this precedes the bytes of a state. */
-struct record {
+struct queued_state {
     uint32_t number, bytes;
 };
 
@@ -51,13 +57,16 @@ uint64_t search_fingerprint(const void *state, size_t bytes) {
     return low == 0 ? 1 : low;
 }
 
-/* Requires the lock, or that no other thread runs. */
+/* Stops the search; the first limit reached is the one reported.  Requires the lock, or that no
+ * other thread runs. */
 static void reach_limit(struct search *self, enum search_limit limit) {
     if (self->stats.limit == LIMIT_NONE)
         self->stats.limit = limit;
     self->stop = true;
 }
 
+/* Updates the peak of memory, and stops the search if that is too high or the user interrupts.
+ * Returns whether it may go on. */
 bool search_poll(struct search *self) {
     const struct search_limits *limits = self->limits;
     const size_t bytes =
@@ -87,9 +96,9 @@ static void blocks_join(struct blocks *to, struct blocks *from) {
     from->first = from->last = NULL;
 }
 
-/* NULL if the queue is empty. */
-static struct block *blocks_take(struct blocks *self) {
-    struct block *block = self->first;
+/* Removes the first block of a queue and returns it, or NULL if the queue is empty. */
+static struct search_block *blocks_take(struct blocks *self) {
+    struct search_block *block = self->first;
     if (block == NULL)
         return NULL;
     self->first = block->next;
@@ -97,8 +106,9 @@ static struct block *blocks_take(struct blocks *self) {
     return block;
 }
 
-/* Requires the lock.  NULL: at a limit. */
-static struct block *new_block(struct search *self) {
+/* Returns a spare block; if there is none, cuts a new huge page into blocks first.  Returns NULL
+ * at a limit.  Requires the lock. */
+static struct search_block *new_block(struct search *self) {
     if (self->spare.first != NULL)
         return blocks_take(&self->spare);
     uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
@@ -112,16 +122,17 @@ static struct block *new_block(struct search *self) {
 #endif
     self->pointers[self->pages++] = page;
     for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
-        struct block *block = (void *)(page + at);
+        struct search_block *block = (void *)(page + at);
         block->next = NULL;
         blocks_join(&self->spare, &(struct blocks){ block, block });
     }
     return search_poll(self) ? blocks_take(&self->spare) : NULL;
 }
 
-bool search_grow(struct search *self, enum array array, uint32_t count) {
+/* Adds zeroed blocks to an array until it holds `count` elements.  Returns false at a limit. */
+bool search_grow(struct search *self, enum search_array array, uint32_t count) {
     while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
-        struct block *block = new_block(self);
+        struct search_block *block = new_block(self);
         if (block == NULL)
             return false;
         self->block[array][self->blocks[array]++] = memset(block, 0, BLOCK_BYTES);
@@ -130,18 +141,21 @@ bool search_grow(struct search *self, enum array array, uint32_t count) {
     return true;
 }
 
-/* Gives a worker the next elements of an array.  False: out of memory. */
-static bool take(struct search *self, enum array array, uint32_t count, struct range *out) {
+/* Reserves the next `count` elements of an array for one worker, which then fills them without
+ * the lock.  Elements of ARRAY_FINGERPRINTS are state numbers, so the other arrays by number grow
+ * with it.  Returns false at a limit. */
+static bool reserve(struct search *self, enum search_array array, uint32_t count,
+                    struct range *out) {
     pthread_mutex_lock(&self->lock);
     const struct range range = { self->taken[array], self->taken[array] + count };
-    const bool numbers = array == FINGERPRINTS;
+    const bool numbers = array == ARRAY_FINGERPRINTS;
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
         reach_limit(self, LIMIT_STATES);
 
     const bool taken =
         range.end > range.next && search_grow(self, array, range.end) &&
-        (!numbers || search_grow(self, PARENTS, range.end)) &&
-        (!numbers || !self->model->keep_edges || search_grow(self, FACTS, range.end));
+        (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
+        (!numbers || !self->model->keep_edges || search_grow(self, ARRAY_FACTS, range.end));
     if (taken) {
         *out = range;
         self->taken[array] = range.end;
@@ -151,13 +165,13 @@ static bool take(struct search *self, enum array array, uint32_t count, struct r
     return taken;
 }
 
-/* Appends to a worker's queue.  False: out of memory. */
-static bool enqueue(struct search *self, struct blocks *queue, struct record record,
+/* Appends a state, behind its record, to a worker's queue.  Returns false if memory runs out. */
+static bool enqueue(struct search *self, struct blocks *queue, struct queued_state record,
                     const uint8_t *state) {
     const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
     if (queue->first == NULL || sizeof *queue->last + queue->last->used + bytes > BLOCK_BYTES) {
         pthread_mutex_lock(&self->lock);
-        struct block *block = new_block(self);
+        struct search_block *block = new_block(self);
         pthread_mutex_unlock(&self->lock);
         if (block == NULL)
             return false;
@@ -166,7 +180,7 @@ static bool enqueue(struct search *self, struct blocks *queue, struct record rec
         blocks_join(queue, &(struct blocks){ block, block });
     }
 
-    uint8_t *at = queue->last->at + queue->last->used;
+    uint8_t *at = queue->last->data + queue->last->used;
     memcpy(at, &record, sizeof record);
     memcpy(at + sizeof record, state, record.bytes);
     queue->last->used += bytes;
@@ -176,45 +190,46 @@ static bool enqueue(struct search *self, struct blocks *queue, struct record rec
 /* ---- the set of visited states ---- */
 
 /* The high bits of a fingerprint choose its slot; the slot holds some of the low ones. */
-static uint32_t home_slot(const struct search *self, uint64_t fingerprint) {
+static uint32_t first_slot(const struct search *self, uint64_t fingerprint) {
     return (uint32_t)((fingerprint >> 32) * self->slots >> 32);
 }
 
 static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
-    return search_at(self, SLOTS, index);
+    return search_at(self, ARRAY_SLOTS, index);
 }
 
 /* Could the table overflow if every thread inserted one more batch? */
 static bool is_crowded(const struct search *self) {
     const uint64_t more = BATCH + self->model->successors_max + NUMBERS_TAKEN;
-    return self->taken[FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
+    return self->taken[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
 }
 
-/* Makes the table half as large again until it has room, and fills it anew from the fingerprints.
- * Requires that no other thread runs. */
-static void make_room(struct search *self) {
+/* If the table is crowded, makes it half as large again until it is not, and fills it anew from
+ * the fingerprints.  Requires that no other thread runs. */
+static void grow_table(struct search *self) {
     self->crowded = false;
     if (!is_crowded(self))
         return;
 
-    for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
-        memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
+    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+        memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
     while (is_crowded(self))
         self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
-    if (!search_grow(self, SLOTS, self->slots))
+    if (!search_grow(self, ARRAY_SLOTS, self->slots))
         return;
 
     self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
 
-    const uint32_t numbers = self->taken[FINGERPRINTS];
+    const uint32_t numbers = self->taken[ARRAY_FINGERPRINTS];
     for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
         const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
-        __builtin_prefetch(search_at(self, SLOTS, home_slot(self, fingerprint_of(self, ahead))));
+        __builtin_prefetch(
+            search_at(self, ARRAY_SLOTS, first_slot(self, fingerprint_of(self, ahead))));
         const uint64_t fingerprint = fingerprint_of(self, i);
         if (fingerprint == 0)
             continue;
 
-        uint32_t at = home_slot(self, fingerprint);
+        uint32_t at = first_slot(self, fingerprint);
         while (*slot_at(self, at) != 0)
             at = at + 1 == self->slots ? 0 : at + 1;
         const uint32_t slot = ((uint32_t)fingerprint & ~self->number_mask) | (i + 1);
@@ -224,13 +239,13 @@ static void make_room(struct search *self) {
 
 /* Looks a state up, without a lock, and adds it if it is new; then it gets the worker's next
  * number, which must be available.  Returns its number. */
-static uint32_t insert(struct worker *worker, uint64_t fingerprint) {
+static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
     const struct search *self = worker->search;
     const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
-    for (uint32_t at = home_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
+    for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
         uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
         if (slot == 0) {
-            uint64_t *mine = search_at(self, FINGERPRINTS, worker->numbers.next);
+            uint64_t *mine = search_at(self, ARRAY_FINGERPRINTS, worker->numbers.next);
             *mine = fingerprint;
             if (atomic_compare_exchange_strong(slot_at(self, at), &slot,
                                                tag | (worker->numbers.next + 1)))
@@ -243,21 +258,25 @@ static uint32_t insert(struct worker *worker, uint64_t fingerprint) {
     }
 }
 
-/* All edges of a state come in a row, from one worker.  False: out of memory. */
-static bool add_edge(struct worker *worker, struct facts *from, struct edge edge) {
+/* Records a fault-free move of a state.  A single edge is kept in the state's facts; with the
+ * second both go to the array ARRAY_EDGES.  They stay adjacent there, because all edges of a state
+ * come in a row, from one worker, which reserves enough for any state.  Returns false if memory
+ * runs out. */
+static bool add_edge(struct search_worker *worker, struct state_facts *from, struct edge edge) {
     struct search *self = worker->search;
-    struct range *room = &worker->edges;
+    struct range *reserved = &worker->edges;
     if (from->edges == 1) {
-        if (room->end - room->next < UINT8_MAX && !take(self, EDGES, EDGES_TAKEN, room))
+        if (reserved->end - reserved->next < UINT8_MAX &&
+            !reserve(self, ARRAY_EDGES, EDGES_TAKEN, reserved))
             return false;
-        *(struct edge *)search_at(self, EDGES, room->next) = from->edge;
-        from->edge.to = room->next++;
+        *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next) = from->edge;
+        from->edge.to = reserved->next++;
     }
 
     if (from->edges++ == 0)
         from->edge = edge;
     else
-        *(struct edge *)search_at(self, EDGES, room->next++) = edge;
+        *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next++) = edge;
     return true;
 }
 
@@ -266,8 +285,9 @@ static bool add_edge(struct worker *worker, struct facts *from, struct edge edge
  * The table is larger than any cache.  So successors wait in a batch while their slots are
  * fetched.  They are inserted in order: states get the same numbers as without a batch. */
 
-/* Inserts the batch and queues its new states, which are counted in *added.  False: no memory. */
-static bool insert_batch(struct worker *worker, uint64_t *added) {
+/* Inserts the batch into the table and queues its new states, which are counted in *added.
+ * Returns false if memory runs out. */
+static bool insert_batch(struct search_worker *worker, uint64_t *added) {
     struct search *self = worker->search;
     const struct model *model = self->model;
     const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
@@ -275,13 +295,14 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
         if (end - next > PREFETCH) {
             const uint64_t ahead = next[PREFETCH].fingerprint;
-            const uint32_t slot = *slot_at(self, home_slot(self, ahead));
+            const uint32_t slot = *slot_at(self, first_slot(self, ahead));
             if (slot != 0 && (slot ^ (uint32_t)ahead) <= self->number_mask)
-                __builtin_prefetch(search_at(self, FINGERPRINTS, (slot & self->number_mask) - 1));
+                __builtin_prefetch(
+                    search_at(self, ARRAY_FINGERPRINTS, (slot & self->number_mask) - 1));
         }
 
-        struct facts *from =
-            model->keep_edges && !next->fault ? search_at(self, FACTS, next->parent) : NULL;
+        struct state_facts *from =
+            model->keep_edges && !next->fault ? search_at(self, ARRAY_FACTS, next->parent) : NULL;
         if (next->bytes == 0) {
             if (from != NULL)
                 from->flags |= STATE_LEAVES;
@@ -289,17 +310,18 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
         }
 
         struct range *numbers = &worker->numbers;
-        if (numbers->next == numbers->end && !take(self, FINGERPRINTS, NUMBERS_TAKEN, numbers))
+        if (numbers->next == numbers->end &&
+            !reserve(self, ARRAY_FINGERPRINTS, NUMBERS_TAKEN, numbers))
             return false;
 
         const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
         if (number == unused) {
             ++*added;
-            *(uint32_t *)search_at(self, PARENTS, number) = next->parent;
+            *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
             if (model->keep_edges)
-                *(struct facts *)search_at(self, FACTS, number) =
-                    (struct facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
-            if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state))
+                *(struct state_facts *)search_at(self, ARRAY_FACTS, number) =
+                    (struct state_facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
+            if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
                 return false;
             if (model->visit != NULL &&
                 !model->visit(model->context, state, number, self->level_depth))
@@ -314,7 +336,7 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
 }
 
 /* Empties the batch, adds it to the statistics and checks the limits. */
-static void flush(struct worker *worker) {
+static void flush(struct search_worker *worker) {
     struct search *self = worker->search;
     const struct search_limits *limits = self->limits;
     struct search_stats *stats = &self->stats;
@@ -349,8 +371,9 @@ static void flush(struct worker *worker) {
         limits->progress(&now);
 }
 
-/* Completes the successors that the model has added since the batch was `before`. */
-static void adopt(struct worker *worker, const struct successors *before, uint32_t parent) {
+/* Gives a parent and a fingerprint to the successors that the model has added since the batch
+ * was `before`, and flushes the batch if it is full. */
+static void adopt(struct search_worker *worker, const struct successors *before, uint32_t parent) {
     const struct search *self = worker->search;
     const uint8_t *state = before->states + before->used;
     struct successor *next = before->next + before->count;
@@ -358,7 +381,7 @@ static void adopt(struct worker *worker, const struct successors *before, uint32
     for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
         next->parent = parent;
         next->fingerprint = search_fingerprint(state, next->bytes);
-        __builtin_prefetch(search_at(self, SLOTS, home_slot(self, next->fingerprint)));
+        __builtin_prefetch(search_at(self, ARRAY_SLOTS, first_slot(self, next->fingerprint)));
         state += next->bytes;
     }
 
@@ -372,7 +395,8 @@ static void adopt(struct worker *worker, const struct successors *before, uint32
 
 /* ---- levels ---- */
 
-/* Keeps the lowest rank, then the lowest fingerprint: which thread comes first does not matter. */
+/* Notes that the state with this number has a violating move.  Of several it keeps the lowest
+ * rank, then the lowest fingerprint, so that it does not matter which thread comes first. */
 static void report_violation(struct search *self, uint32_t rank, uint32_t state) {
     struct search_stats *stats = &self->stats;
     pthread_mutex_lock(&self->lock);
@@ -390,16 +414,17 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
         self->stop = true;
 }
 
-/* Ends early when the search stops or the table must grow. */
-static void expand_block(struct worker *worker, struct block *block) {
+/* Expands the states in a block, and defers those that the model can expand only on a single
+ * thread.  Ends early when the search stops or the table must grow. */
+static void expand_block(struct search_worker *worker, struct search_block *block) {
     struct search *self = worker->search;
     const struct model *model = self->model;
     struct successors *batch = &worker->batch;
 
     while (block->done < block->used && !self->stop && !self->crowded) {
-        struct record record;
-        memcpy(&record, block->at + block->done, sizeof record);
-        const uint8_t *state = block->at + block->done + sizeof record;
+        struct queued_state record;
+        memcpy(&record, block->data + block->done, sizeof record);
+        const uint8_t *state = block->data + block->done + sizeof record;
         block->done += (uint32_t)sizeof record + record.bytes;
 
         batch->violation = 0;
@@ -422,13 +447,15 @@ static void expand_block(struct worker *worker, struct block *block) {
     flush(worker);
 }
 
+/* The body of a thread: expands blocks of the level until none is left, the search stops or the
+ * table must grow.  The argument is its struct search_worker. */
 static void *work(void *argument) {
-    struct worker *worker = argument;
+    struct search_worker *worker = argument;
     struct search *self = worker->search;
     pthread_mutex_lock(&self->lock);
 
     while (self->level.first != NULL && !self->stop && !self->crowded) {
-        struct block *block = blocks_take(&self->level);
+        struct search_block *block = blocks_take(&self->level);
         pthread_mutex_unlock(&self->lock);
         expand_block(worker, block);
         pthread_mutex_lock(&self->lock);
@@ -446,13 +473,15 @@ static void *work(void *argument) {
     return NULL;
 }
 
-/* If a thread cannot be started, the others do its work. */
+/* Expands the whole level on so many threads, which are joined whenever the table must grow.  If
+ * one cannot be started, the others do its work.  scouts: the calling thread first runs the
+ * model's scout; if that finds a violation, the search goes on only for GO_ON_STATES more. */
 static void expand_level(struct search *self, int threads, bool scouts) {
     const struct search_stats before = self->stats;
     self->threads = threads;
     for (; self->level.first != NULL && !self->stop; scouts = false) {
-        make_room(self);
-        struct worker *started = self->worker + 1;
+        grow_table(self);
+        struct search_worker *started = self->worker + 1;
         while (started < self->worker + threads &&
                pthread_create(&started->thread, NULL, work, started) == 0) {
             started++;
@@ -471,12 +500,14 @@ static void expand_level(struct search *self, int threads, bool scouts) {
     }
 }
 
+/* Inserts the start states, then expands level after level until there is no new state, a
+ * violation is found or the search is stopped. */
 static void search(struct search *self) {
     const struct model *model = self->model;
     const int jobs = self->limits->jobs;
-    struct worker *first = self->worker;
+    struct search_worker *first = self->worker;
     self->threads = 1;
-    make_room(self);
+    grow_table(self);
 
     for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
         const struct successors before = first->batch;
@@ -484,7 +515,7 @@ static void search(struct search *self) {
         before.next[before.count].fault = true; /* no edge leads here */
         adopt(first, &before, i);
         if (self->crowded)
-            make_room(self);
+            grow_table(self);
     }
 
     flush(first);
@@ -508,6 +539,8 @@ static void search(struct search *self) {
     }
 }
 
+/* Allocates the search and its workers' batches, and runs it.  The visited states outlive the
+ * workers. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
@@ -521,7 +554,7 @@ struct search *search_run(const struct model *model, const struct search_limits 
     if (self == NULL)
         return NULL;
 
-    struct worker workers[SEARCH_JOBS_MAX] = { 0 };
+    struct search_worker workers[SEARCH_JOBS_MAX] = { 0 };
     *self = (struct search){
         .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
     };
@@ -531,12 +564,12 @@ struct search *search_run(const struct model *model, const struct search_limits 
     self->states_max = limits->states_max;
     pthread_mutex_init(&self->lock, NULL);
     bool ready = true;
-    const size_t room = BATCH + model->successors_max; /* most of it is never touched */
+    const size_t capacity = BATCH + model->successors_max; /* most of it is never touched */
     for (int i = 0; i < limits->jobs; i++) {
-        struct worker *worker = &self->worker[i];
+        struct search_worker *worker = &self->worker[i];
         worker->search = self;
-        worker->batch.next = malloc(room * sizeof *worker->batch.next);
-        worker->batch.states = malloc(room * model->bytes_max);
+        worker->batch.next = malloc(capacity * sizeof *worker->batch.next);
+        worker->batch.states = malloc(capacity * model->bytes_max);
         ready = ready && worker->batch.next != NULL && worker->batch.states != NULL;
     }
 
@@ -566,18 +599,20 @@ void search_close(struct search *self) {
     free(self);
 }
 
+/* Follows the parents back to a start state twice: to count the steps, and to collect the
+ * fingerprints. */
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
     uint32_t at = state;
     for (out->length = 0; at >= self->start_numbers; out->length++)
-        at = *(const uint32_t *)search_at(self, PARENTS, at);
-    out->start = *(const uint32_t *)search_at(self, PARENTS, at);
+        at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
+    out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
     if (out->fingerprint == NULL)
         return false;
 
     for (uint32_t i = out->length; i-- > 0;) {
         out->fingerprint[i] = fingerprint_of(self, state);
-        state = *(const uint32_t *)search_at(self, PARENTS, state);
+        state = *(const uint32_t *)search_at(self, ARRAY_PARENTS, state);
     }
 
     return true;

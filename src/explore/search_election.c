@@ -1,4 +1,9 @@
-/* The built-in election as a model for the search, and the counterexamples that come of it. */
+/* The built-in election as a model for the search, and the counterexamples that come of it.
+ *
+ * The search keeps states packed into bytes, and knows them by their fingerprints (hashes).  A move
+ * is one transition.  A path is a counterexample: a start state, and for each step an index into
+ * the moves of its state.  Safety is judged move by move; L1 (recovery: once faults stop, a leader
+ * is agreed in time) is judged on the finished graph.  A walk is a path found at random. */
 #include "explore/search_election.h"
 
 #include <stdlib.h>
@@ -11,9 +16,15 @@
 #include "base/time.h"
 #include "election/message.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/moves.h"
+#include "explore/pack.h"
+#include "explore/reduce.h"
 #include "explore/search.h"
 #include "explore/search_graph.h"
+#include "explore/search_liveness.h"
+#include "explore/state_judge.h"
+#include "explore/walks.h"
 #include "judge/judge_safety.h"
 #include "judge/violations.h"
 #include "ring/make_event.h"
@@ -23,12 +34,14 @@
 
 enum {
     PARALLEL_MIN = 1024,
-    SHRINK_STATES_MAX = 1000000, /* for a search that only shortens a path */
-    SHRINK_WALK_STATES = 50000,  /* a walk, which takes many searches that reach no end */
+    SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
+    SHRINK_WALK_STATES = 50000,  /* for a walk, which takes many searches that reach no end */
 };
 
 /* ---- the model ---- */
 
+/* Normalizes and packs the state that a move has led to, and appends it with what the check of
+ * liveness needs to know.  A state beyond the bounds is only counted. */
 static void add_successor(struct explore_state *state, struct move move, struct successors *out) {
     static const uint8_t flags[] = {
         [AGREEMENT_MISSING] = STATE_LEADERLESS,
@@ -54,6 +67,7 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     successors_add(out, next);
 }
 
+/* The model's `start`: adds the start state with this index.  The context is the config. */
 static void start(void *context, uint32_t index, struct successors *out) {
     struct explore_state state;
     struct move_log log;
@@ -100,6 +114,8 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     }
 }
 
+/* The model's `expand`: adds the successors of a packed state.  It shares nothing between
+ * threads, so it need never be alone. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
                              struct successors *out) {
     struct violation violation;
@@ -108,6 +124,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     return EXPANDED;
 }
 
+/* Describes the built-in election to the search.  Edges are kept only if liveness is judged. */
 struct model election_model(struct explore_config *config) {
     REQUIRE(explore_starts(config) < STATE_NONE);
 
@@ -123,12 +140,13 @@ struct model election_model(struct explore_config *config) {
 
 /* ---- counterexamples ---- */
 
-/* Finds the moves that lead through these states; from step `calm` on, only fault-free ones.  If
- * the last state has a violating move, that is added.  False: out of memory. */
+/* Turns a list of fingerprints into a path, by expanding each state again and finding the move
+ * that leads to the next; from step `calm` on, only fault-free ones.  If the last state has a
+ * violating move, that is added.  Returns false if memory runs out. */
 static bool find_moves(const struct search_path *states, uint32_t calm, struct explore_path *path) {
     struct successor next[MOVES_MAX];
-    uint8_t state[PACK_BYTES_MAX], *room = malloc(MOVES_MAX * sizeof state);
-    if (room == NULL)
+    uint8_t state[PACK_BYTES_MAX], *buffer = malloc(MOVES_MAX * sizeof state);
+    if (buffer == NULL)
         return false;
 
     struct successors out = { .next = next, .states = state };
@@ -137,14 +155,14 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     size_t bytes = out.used;
 
     for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
-        out = (struct successors){ .next = next, .states = room };
+        out = (struct successors){ .next = next, .states = buffer };
         add_successors(&path->config, state, bytes, &out, &path->violation);
         if (out.violation != 0)
             path->move[path->length++] = (uint8_t)(out.count - 1);
         if (i == states->length)
             break;
 
-        const uint8_t *at = room;
+        const uint8_t *at = buffer;
         uint8_t move = 0;
         while ((i >= calm && next[move].fault) ||
                search_fingerprint(at, next[move].bytes) != states->fingerprint[i]) {
@@ -157,11 +175,12 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
         memcpy(state, at, bytes);
     }
 
-    free(room);
+    free(buffer);
     return true;
 }
 
-/* False: out of memory. */
+/* Judges L1 (recovery) on a complete search; if it is violated, puts the counterexample and its
+ * description into *out.  Returns false if memory runs out. */
 static bool judge_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct livelock livelock;
@@ -199,13 +218,15 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     return found;
 }
 
+/* Runs the search with random walks beside it.  Then it builds the path to a violation of
+ * safety, or, if the search was complete, judges liveness. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
     struct explore_config fixed = *config; /* the path changes while threads run */
     struct walks walks = { .result = out, .interrupted = limits->interrupted };
     struct model model = election_model(&fixed);
-    rng_init(&walks.chance, 0);
+    rng_init(&walks.rng, 0);
     model.scout = walks_scout;
     model.scout_context = &walks;
 
@@ -240,7 +261,7 @@ struct replay {
     char heading[1024];
     bool overtaken[IDS_MAX];                                  /* by message id */
     uint64_t delivered[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* the highest id on each link */
-    /* [from][kind][origin]: the last attempt to pass a token on */
+    /* [from][kind][origin]: the last attempt to pass a message on */
     struct envelope attempt[EXPLORE_NODES_MAX][MESSAGE_COUNT][EXPLORE_NODES_MAX];
 };
 
@@ -273,7 +294,7 @@ static void complete_event(struct replay *self, struct event *event) {
     }
 }
 
-/* Makes a move and says what it is. */
+/* Makes a move, and describes it in `heading`. */
 static void make_move(struct replay *self, struct move move, struct text *heading) {
     static const char *const fates[MOVE_COUNT] = {
         [MOVE_DELIVER] = " arrives",
@@ -341,6 +362,8 @@ static bool take_step(struct replay *self, int number) {
     return fault;
 }
 
+/* Plays the path twice, the second time calling `step` with the events of each move.  A loop is
+ * played up to LOOP_ROUNDS times. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context) {
     struct replay replay = { .path = path };
@@ -368,7 +391,8 @@ void explore_replay(const struct explore_path *path,
     }
 }
 
-/* Shortens a race of terms to its first rounds. */
+/* Cuts a path on which terms rise without end where they have risen by RACE_TERMS since the last
+ * fault: that is enough to show it. */
 static void cut_race(struct explore_path *path) {
     struct replay replay = { .path = path };
     uint32_t calm_term = 0; /* the highest term after the last fault */

@@ -1,4 +1,4 @@
-/* explore/search_graph.h - what the search and its liveness check share.
+/* The memory of a search, which the search and its liveness check share.
  *
  * All memory comes in blocks of one size, which are cut from huge pages and freed only at the end.
  * So what a queue or the table no longer needs serves the next array, nothing is ever held twice,
@@ -10,12 +10,10 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "explore/search.h"
-#include "explore/search_election.h"
 
 enum {
     BLOCK_BYTES = 1 << 14,
@@ -36,9 +34,9 @@ struct __attribute__((packed)) edge {
     uint8_t ticks;
 };
 
-/* What L1 needs to know of a state. */
-struct facts {
-    struct edge edge; /* if there are several, `to` is the index of the first in EDGES */
+/* What the check of L1 (recovery) needs to know of a state. */
+struct state_facts {
+    struct edge edge; /* if there are several, `to` is the index of the first in ARRAY_EDGES */
     uint8_t edges, flags, bound_ticks;
 };
 
@@ -49,28 +47,18 @@ struct stacked {
     uint32_t result, edge;  /* so far; the next one to follow */
 };
 
-enum array {
-    /* By a state's number.  A number may stay unused: then all is zero. */
-    FINGERPRINTS,
-    PARENTS, /* of a start state: its index */
-    FACTS,
-    /* The table: open addressing, at most 80 % full.  A slot is 0, or a state's number + 1, with
-     * the fingerprint's own bits in those that no number needs. */
-    SLOTS,
-    EDGES,
-    FRAMES,
-    ARRAY_COUNT
+/* The size of an element of each enum search_array. */
+static const uint8_t element_bytes[ARRAY_COUNT] = {
+    sizeof(uint64_t), sizeof(uint32_t),    sizeof(struct state_facts),
+    sizeof(uint32_t), sizeof(struct edge), sizeof(struct stacked)
 };
-static const uint8_t element_bytes[ARRAY_COUNT] = { sizeof(uint64_t),     sizeof(uint32_t),
-                                                    sizeof(struct facts), sizeof(uint32_t),
-                                                    sizeof(struct edge),  sizeof(struct stacked) };
 
 /* A queue of states with their numbers. */
 struct blocks {
-    struct block {
-        struct block *next;
+    struct search_block {
+        struct search_block *next;
         uint32_t used, done; /* bytes written, and expanded */
-        uint8_t at[];
+        uint8_t data[];
     } * first, *last;
 };
 
@@ -79,10 +67,10 @@ struct search {
     const struct search_limits *limits;
     uint8_t **block[ARRAY_COUNT]; /* of each array; they lie in `pointers` */
     uint32_t slots, number_mask;
-    uint32_t start_numbers; /* those below are of start states */
-    struct worker *worker;  /* one per job; the first is the calling thread */
-    int threads;            /* that work on this level */
-    uint32_t level_depth;   /* of the states that are being found */
+    uint32_t start_numbers;       /* those below are of start states */
+    struct search_worker *worker; /* one per job; the first is the calling thread */
+    int threads;                  /* that work on this level */
+    uint32_t level_depth;         /* of the states that are being found */
     atomic_bool stop;
     atomic_bool crowded; /* the table must grow before any thread goes on */
     uint8_t apart[64];   /* what all threads read shares no cache line with what they write */
@@ -98,34 +86,13 @@ struct search {
     uint8_t *pointers[]; /* to pages_max huge pages, then to the blocks of the arrays */
 };
 
-static inline void *search_at(const struct search *self, enum array array, uint32_t index) {
+/* The address of an element of an array, which must have grown that far. */
+static inline void *search_at(const struct search *self, enum search_array array, uint32_t index) {
     const uint32_t each = element_bytes[array], per_block = BLOCK_BYTES / each;
     return self->block[array][index / per_block] + (size_t)(index % per_block) * each;
 }
 
+/* The fingerprint of the state with this number; 0 if the number is unused. */
 static inline uint64_t fingerprint_of(const struct search *self, uint32_t state) {
-    return *(const uint64_t *)search_at(self, FINGERPRINTS, state);
+    return *(const uint64_t *)search_at(self, ARRAY_FINGERPRINTS, state);
 }
-
-/* Both require the lock, or that no other thread runs, and return false at a limit. */
-bool search_grow(struct search *self, enum array array, uint32_t count); /* adds zeros */
-bool search_poll(struct search *self); /* for the limit on memory, and an interrupt */
-
-/* How L1 fails. */
-struct livelock {
-    enum {
-        LIVELOCK_NONE,
-        LIVELOCK_SLOW,       /* recovery takes longer than its bound */
-        LIVELOCK_RACE,       /* a fault-free path leaves the bounds */
-        LIVELOCK_LEADERLESS, /* a cycle through a state without a leader */
-        LIVELOCK_UNSTABLE,   /* a cycle after which agreement can still be lost */
-    } kind;
-    struct search_path path; /* the caller frees its fingerprints, whatever the kind */
-    uint32_t calm;           /* the steps from here on are fault-free */
-    int loop;                /* those from here on repeat; -1: none */
-};
-
-/* Judges L1 after a complete search with keep_edges.  races: leaving the bounds is a livelock.
- * At a limit it judges nothing, and sets self->stats.limit. */
-void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
-                     struct livelock *out);

@@ -1,4 +1,4 @@
-/* L1, judged on the graph of all states and fault-free moves.
+/* L1 (recovery), judged on the graph of all states and fault-free moves, which are its edges.
  *
  * From every state that requires a leader, every fault-free path must reach a state from which
  * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
@@ -7,7 +7,12 @@
  * One depth-first search finds all that.  It completes each strongly connected component after
  * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
  * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
- * connected components", 2016).  The table has done its work, so its slots are these words. */
+ * connected components", 2016).  The table has done its work, so its slots are these words.\n *\n *
+ * States are given by their numbers.  A place is a position on the stack, counted from 1.  A
+ * state\n * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too
+ * high. */
+#include "explore/search_liveness.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,28 +30,33 @@ enum {
     TICKS = QUEUED - 1, /* the longest time until agreement lasts */
 };
 
+/* The word of a state: see DONE, above. */
 static uint32_t *word_of(const struct search *self, uint32_t state) {
-    return search_at(self, SLOTS, state);
+    return search_at(self, ARRAY_SLOTS, state);
 }
 
-static const struct facts *facts_of(const struct search *self, uint32_t state) {
-    return search_at(self, FACTS, state);
+static const struct state_facts *facts_of(const struct search *self, uint32_t state) {
+    return search_at(self, ARRAY_FACTS, state);
 }
 
-static struct edge edge_of(const struct search *self, const struct facts *facts, uint32_t index) {
+/* One of a state's edges.  A single edge is kept in the facts themselves, several in ARRAY_EDGES.
+ */
+static struct edge edge_of(const struct search *self, const struct state_facts *facts,
+                           uint32_t index) {
     if (facts->edges == 1)
         return facts->edge;
-    return *(const struct edge *)search_at(self, EDGES, facts->edge.to + index);
+    return *(const struct edge *)search_at(self, ARRAY_EDGES, facts->edge.to + index);
 }
 
 static struct stacked *frame_at(const struct search *self, uint32_t place) {
-    return search_at(self, FRAMES, place);
+    return search_at(self, ARRAY_FRAMES, place);
 }
 
-/* False: at a limit. */
+/* Puts a state on the stack at `place`, with the result that its own flags give.  caller is the
+ * place from which it was reached, or 0.  Returns false at a limit. */
 static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t caller) {
-    const bool room = place < self->blocks[FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
-    if (!room && !search_grow(self, FRAMES, place + 1))
+    const bool fits = place < self->blocks[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
+    if (!fits && !search_grow(self, ARRAY_FRAMES, place + 1))
         return false;
 
     const uint8_t flags = facts_of(self, state)->flags;
@@ -56,7 +66,8 @@ static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t c
     return true;
 }
 
-/* The states at these places are a component: what one of them can reach, all can. */
+/* Stores the result of the states at these places, which are a strongly connected component:
+ * what one of them can reach, all can.  Reports progress now and then. */
 static void complete(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
     for (uint32_t i = first; i < last; i++)
@@ -72,12 +83,13 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
     }
 }
 
-/* Gives a result to every state that can be reached from this one. */
+/* Gives a result to every state that can be reached from this one: Tarjan's algorithm, with a
+ * stack of its own instead of recursion. */
 static void judge_from(struct search *self, uint32_t root) {
     uint32_t top = 1; /* the last place that is in use */
     for (uint32_t place = push(self, top, root, 0) ? top : 0; place != 0 && !self->stop;) {
         struct stacked *frame = frame_at(self, place);
-        const struct facts *facts = facts_of(self, frame->state);
+        const struct state_facts *facts = facts_of(self, frame->state);
         uint32_t word = *word_of(self, frame->state) = frame->low;
         struct edge edge = { 0 };
 
@@ -123,9 +135,9 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
     int excess = 0, tightest = 0;
     stats->no_quorum = self->stats.states;
 
-    for (uint32_t s = 0; s < self->taken[FINGERPRINTS]; s++) {
-        const struct facts *facts = facts_of(self, s);
-        const uint32_t word = *word_of(self, s);
+    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
+        const struct state_facts *facts = facts_of(self, state);
+        const uint32_t word = *word_of(self, state);
         stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
         stats->leaderless += (facts->flags & STATE_LEADERLESS) != 0;
         stats->no_quorum -= (word & UNSTABLE) != 0 || (facts->flags & STATE_AGREED) != 0;
@@ -141,7 +153,7 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
         if (ticks - bound > excess) {
             excess = ticks - bound;
             out->kind = LIVELOCK_SLOW;
-            slowest = s;
+            slowest = state;
         }
 
         if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
@@ -150,7 +162,7 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
         stats->ticks_max = ticks;
         tightest = bound;
         if (excess == 0)
-            slowest = s;
+            slowest = state;
     }
 
     return slowest;
@@ -160,31 +172,31 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
  * clearest example is a leaderless state near the start that returns to itself. */
 static uint32_t find_livelock(const struct search *self, bool races, struct livelock *out) {
     uint32_t first = STATE_NONE;
-    for (uint32_t s = 0; s < self->taken[FINGERPRINTS]; s++) {
-        const bool loops = (*word_of(self, s) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
-        const uint8_t flags = facts_of(self, s)->flags;
+    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
+        const bool loops = (*word_of(self, state) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
+        const uint8_t flags = facts_of(self, state)->flags;
         if (loops && (flags & STATE_LEADERLESS) != 0) {
             out->kind = LIVELOCK_LEADERLESS;
-            return s;
+            return state;
         }
 
         if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0)))
             continue;
 
         out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_RACE;
-        first = s;
+        first = state;
     }
 
     return first;
 }
 
-/* The next two go on from the state at place 1.  They return the place where the path ends; its
- * callers lead back.  0: at a limit. */
+/* ---- the counterexample ---- */
 
-/* The shortest way back to it, breadth first. */
+/* Finds the shortest cycle through the state at place 1, breadth first, with the stack as its
+ * queue.  Returns the place where the cycle ends, whose callers lead back, or 0 at a limit. */
 static uint32_t close_loop(struct search *self) {
     for (uint32_t place = 1, last = 1;; place++) {
-        const struct facts *facts = facts_of(self, frame_at(self, place)->state);
+        const struct state_facts *facts = facts_of(self, frame_at(self, place)->state);
         for (uint32_t i = 0; i < facts->edges; i++) {
             const uint32_t to = edge_of(self, facts, i).to;
             if ((*word_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
@@ -199,7 +211,8 @@ static uint32_t close_loop(struct search *self) {
     }
 }
 
-/* The slowest way to lasting agreement. */
+/* Pushes the slowest path from the state at place 1 to lasting agreement: at each state it takes
+ * the edge that accounts for all its time.  Returns the last place, or 0 at a limit. */
 static uint32_t follow_slowest(struct search *self) {
     uint32_t place = 1, state = frame_at(self, 1)->state;
     for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
@@ -220,7 +233,8 @@ static uint32_t follow_slowest(struct search *self) {
     return place;
 }
 
-/* The path to the state, and on from there.  False: at a limit, or out of memory. */
+/* Builds the counterexample: the path to the state, and from there round its cycle or along its
+ * slowest recovery, as out->kind says.  Returns false at a limit, or if memory runs out. */
 static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     struct search_path *path = &out->path;
     if (!search_path(self, state, path) || !push(self, 1, state, 0))
@@ -246,16 +260,18 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     return end != 0;
 }
 
+/* Gives every state its result, and builds a counterexample from the worst one: a livelock if
+ * there is one, else a recovery that is too slow. */
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out) {
     *out = (struct livelock){ .loop = -1 };
-    for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
-        memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
+    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+        memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
 
     /* most moves lead to a later state, so from the end the stack stays low */
-    for (uint32_t s = self->taken[FINGERPRINTS]; s-- > 0 && !self->stop;) {
-        if (*word_of(self, s) == 0)
-            judge_from(self, s);
+    for (uint32_t state = self->taken[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
+        if (*word_of(self, state) == 0)
+            judge_from(self, state);
     }
 
     if (self->stop)

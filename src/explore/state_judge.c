@@ -1,4 +1,12 @@
-/* Judging a state: safety by the judge of traces, and whether a leader is required. */
+/* Judging a state of the model checker: safety by the judge of traces, and for L1 (recovery)
+ * whether a leader is required and how soon.
+ *
+ * The judge of traces remembers a run's history, but a state must be small.  So a judge is rebuilt
+ * from the state before a move, and the little that it must not forget is copied back afterwards:
+ * voters, memberships and grants (which node got a lease in which term).  A vote comes with a
+ * promise to vote for nobody else for a while.  `blocked[i]` is the nodes that i cannot reach. */
+#include "explore/state_judge.h"
+
 #include <string.h>
 
 #include "base/node.h"
@@ -11,7 +19,8 @@
 #include "election/rules.h"
 #include "election/timers.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/moves.h"
 #include "judge/judge_safety.h"
 #include "judge/term_set.h"
 #include "judge/violations.h"
@@ -19,20 +28,25 @@
 #include "trace/property.h"
 #include "trace/subject.h"
 
-/* A dead node is a follower, and so holds none. */
+/* Does the node hold an unexpired lease, by its own clock?  A dead node is a follower, and so
+ * holds none. */
 static bool holds_lease(const struct explore_state *state, uint8_t node) {
     return elect_leads(&state->node[node].elect, local_us(state, node));
 }
 
 /* ---- safety ---- */
 
-/* A token that exists was sent by its origin: explore_forges() holds every step to that. */
-static void resume_token(struct judge_safety *judge, const struct message *message) {
+/* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (leader view)
+ * asks.  explore_forges() holds every step to that. */
+static void resume_heartbeat(struct judge_safety *judge, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT)
         return;
     term_set_add(&judge->node[message->origin].announced, message->term);
 }
 
+/* Fills a judge with what it would know had it seen a run up to this state: terms, votes,
+ * promises, leases, heartbeats sent and past grants.  Its times are the cluster's, not the
+ * nodes'. */
 void state_judge_resume(struct judge_safety *judge, const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct grants *grants = &state->grants;
@@ -74,11 +88,11 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
         }
 
         for (int i = 0; i < elect->waiting_count; i++)
-            resume_token(judge, &elect->waiting[i].message);
+            resume_heartbeat(judge, &elect->waiting[i].message);
     }
 
     for (int i = 0; i < state->flight_count; i++)
-        resume_token(judge, &state->flight[i].message);
+        resume_heartbeat(judge, &state->flight[i].message);
     for (int i = 0; i < grants->count; i++)
         term_set_add(&judge->node[grants->v[i].node].led, grants->v[i].term);
 }
@@ -143,6 +157,8 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
     grants->highest_node = open ? judge->granted_node : NODE_NONE;
 }
 
+/* Shows the events of a move to the judge.  Returns true, with the first violation in *out, if
+ * one is of a property that is asked for and applies to the quorum policy. */
 bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
                       const struct move_log *log, struct violation *out) {
     struct violations found;
@@ -203,6 +219,8 @@ static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
     return true;
 }
 
+/* If some island (nodes that reach each other and no others) has a quorum, all of it must
+ * acknowledge one leader.  If a quorum is connected only amid one-way cuts, any leader will do. */
 enum agreement state_judge_agreement(const struct explore_state *state) {
     const enum quorum_policy policy = state->config->elect.policy;
     const uint8_t nodes = state->config->elect.nodes;
@@ -262,19 +280,22 @@ static bool is_handing_over(const struct explore_state *state) {
     return is_acknowledged(state, release->origin, set_all(config->nodes));
 }
 
+/* The time allowed for a recovery from this state: less during a clean handover, more with
+ * one-way cuts or pending changes of the active list.  It is stretched for the slowest clock. */
 int state_judge_bound_ticks(const struct explore_state *state) {
-    const struct timers *t = &state->config->elect.timers;
-    const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - t->drift_ppm;
-    int64_t bound_us = is_handing_over(state) ? timers_hand_over_us(t) : timers_recovery_us(t);
+    const struct timers *timers = &state->config->elect.timers;
+    const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - timers->drift_ppm;
+    int64_t bound_us =
+        is_handing_over(state) ? timers_hand_over_us(timers) : timers_recovery_us(timers);
 
     /* as in a trace, cuts that do not split the ring cleanly may split the votes once */
     const struct node_set all = set_all(state->config->elect.nodes);
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
-        bound_us = timers_half_connected_recovery_us(t);
+        bound_us = timers_half_connected_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
-        bound_us += state->active.pending_count * timers_hold_off_us(t);
+        bound_us += state->active.pending_count * timers_hold_off_us(timers);
         if (!set_is_empty(active_joining(&state->active)))
-            bound_us += timers_join_us(t);
+            bound_us += timers_join_us(timers);
     }
 
     bound_us = (bound_us * PPM_PER_ONE + slow - 1) / slow;

@@ -4,14 +4,20 @@
  * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
  * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
  * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run. */
+#include "explore/walks.h"
+
 #include <string.h>
 
 #include "base/rng.h"
 #include "base/time.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
+#include "explore/explore_state.h"
+#include "explore/moves.h"
+#include "explore/pack.h"
+#include "explore/reduce.h"
 #include "explore/search.h"
 #include "explore/search_election.h"
+#include "explore/state_judge.h"
 #include "judge/judge_safety.h"
 #include "judge/violations.h"
 #include "trace/property.h"
@@ -24,17 +30,18 @@ enum {
 };
 #define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_WAKE | 1u << MOVE_HEAL)
 
-/* Of the faults in `kinds` (a bit each) first a kind is drawn, then a move: there are many more
- * cuts than kills.  If there is none, it is a move that needs no new fault. */
-static uint8_t choose_move(struct rng *chance, const struct move *moves, int count,
-                           uint32_t kinds) {
-    const uint64_t order = rng_next(chance);
+/* Draws the next move and returns its index.  Of the faults in `kinds` (a bit for each enum
+ * move_kind) first a kind is drawn, then a move: there are many more cuts than kills.  If there
+ * is none, it is a move that needs no new fault. */
+static uint8_t choose_move(struct rng *rng, const struct move *moves, int count, uint32_t kinds) {
+    const uint64_t order = rng_next(rng);
     uint32_t best = 0;
     for (int i = 0; i < count; i++) {
         uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
         if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
             rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
-        rank = rank << 24 | rng_below(chance, 1 << 16) << 8 | (uint32_t)i;
+        /* The highest wins: by kind, then by a random number.  The low byte carries the index. */
+        rank = rank << 24 | rng_below(rng, 1 << 16) << 8 | (uint32_t)i;
         if (rank > best)
             best = rank;
     }
@@ -42,12 +49,15 @@ static uint8_t choose_move(struct rng *chance, const struct move *moves, int cou
     return (uint8_t)best;
 }
 
-/* L1 along one path: the bound that ends first, of all states since the last fault. */
+/* L1 (recovery) along one path: the bound that ends first, of all states since the last fault. */
 struct recovery {
     int64_t from_us, until_us;
     int64_t missed_us; /* the last moment without agreement */
 };
 
+/* Updates the deadline of recovery after a move; `fault` says that the move was one, which
+ * starts it anew.  Returns true, with the violation in *out, if agreement is missing after the
+ * deadline. */
 static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
@@ -72,19 +82,21 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
     return true;
 }
 
-/* Returns whether it violates something.  Else it ends when the ring has come to rest. */
-static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
+/* Makes one random walk of at most steps_max moves, with pauses between its faults, and records
+ * it in *path.  Returns whether it violates something.  Else it ends when the ring has come to
+ * rest: a leader has been agreed for longer than a promise lasts. */
+static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
     struct move_log log;
     log.complete = false;
-    path->start = rng_below(chance, (uint32_t)explore_starts(config));
+    path->start = rng_below(rng, (uint32_t)explore_starts(config));
     explore_start(&state, config, path->start, &log);
     reduce_normalize(&state);
 
     struct recovery recovery = { .until_us = TIME_NEVER };
-    uint32_t kinds = (uint32_t)rng_next(chance) | REPAIRS;
-    int pause = (int)rng_below(chance, 40); /* steps until the next fault */
+    uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
+    int pause = (int)rng_below(rng, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; pause--) {
         const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
         if (rests && (pause < 0 || kinds == 0))
@@ -94,7 +106,7 @@ static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
         struct judge_safety judge;
         uint8_t packed[PACK_BYTES_MAX];
         const int count = explore_moves(&state, moves);
-        const uint8_t at = choose_move(chance, moves, count, pause > 0 ? 0 : kinds);
+        const uint8_t at = choose_move(rng, moves, count, pause > 0 ? 0 : kinds);
         path->move[path->length++] = at;
         state_judge_resume(&judge, &state);
         explore_apply(&state, moves[at], &log);
@@ -112,14 +124,16 @@ static bool walk(struct rng *chance, struct explore_path *path, int steps_max) {
             continue;
 
         recovery.missed_us = state.now_us;
-        pause = 1 + (int)rng_below(chance, 2u << rng_below(chance, 5));
-        if (rng_below(chance, 8) == 0)
+        pause = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
+        if (rng_below(rng, 8) == 0)
             kinds = 0; /* what is broken now stays so */
     }
 
     return false;
 }
 
+/* Walks until the walks have had their share of the work that the search is about to do.  Once
+ * one has found a violation, only shorter ones are tried.  Returns true when the first is found. */
 bool walks_scout(void *context, const struct search_stats *stats) {
     struct walks *self = context;
     struct explore_result *result = self->result;
@@ -138,7 +152,7 @@ bool walks_scout(void *context, const struct search_stats *stats) {
            (self->interrupted == NULL || !self->interrupted())) {
         const bool first = !result->violated;
         const bool found =
-            walk(&self->chance, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
+            walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
         self->steps += (uint64_t)path.length + 1;
         if (!found)
             continue;

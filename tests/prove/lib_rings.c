@@ -9,7 +9,6 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "explore/config.h"
-#include "explore/search_election.h"
 #include "trace/property.h"
 
 #include "lib_rings.h"
@@ -19,10 +18,14 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         const char *name;
         uint8_t *value;
     } numbers[] = {
-        { "-n", &config->elect.nodes },      { "--channel", &config->channel },
-        { "--hop", &config->ticks.hop },     { "--hop-timeout", &config->ticks.hop_timeout },
-        { "--lease", &config->ticks.lease }, { "--heartbeat", &config->ticks.heartbeat },
-        { "--stand", &config->ticks.stand }, { "--promise", &config->ticks.promise },
+        { "-n", &config->elect.nodes },
+        { "--channel", &config->channel },
+        { "--hop", &config->ticks.hop },
+        { "--hop-timeout", &config->ticks.hop_timeout },
+        { "--lease", &config->ticks.lease },
+        { "--heartbeat", &config->ticks.heartbeat },
+        { "--stand", &config->ticks.pre_vote_interval },
+        { "--promise", &config->ticks.promise },
     };
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         if (text_equal(name, numbers[i].name))

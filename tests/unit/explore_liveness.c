@@ -4,6 +4,7 @@
 #include "explore/search.h"
 #include "explore/search_election.h"
 #include "explore/search_graph.h"
+#include "explore/search_liveness.h"
 
 #include "explore_rig.h"
 

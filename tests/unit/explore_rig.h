@@ -7,8 +7,7 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "explore/config.h"
-#include "explore/election_model.h"
-#include "explore/search_election.h"
+#include "explore/moves.h"
 
 #include "notation.h"
 

@@ -1,4 +1,12 @@
-/* The timers of an exploration, in ticks, and the local states it may start from. */
+/* The timers of an exploration, and the local states it may start from.
+ *
+ * Time passes in ticks.  A tick is one unit, or five if clocks drift by rho = 1/5.  N is the number
+ * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
+ * L the lease.  A vote comes with a promise to vote for nobody else for a while. */
+#include "explore/config.h"
+
+#include <stddef.h>
+
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
@@ -7,9 +15,7 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "election/timers.h"
-#include "explore/config.h"
-#include "explore/election_model.h"
-#include "explore/search_election.h"
+#include "explore/explore_state.h"
 
 enum { UNITS_MAX = 250, START_TERMS = 2 };
 
@@ -43,46 +49,50 @@ static int64_t scale(int64_t value, int64_t times, int64_t over) {
  */
 static struct timers derive(const struct explore_config *config, int64_t tick) {
     const struct explore_ticks *ticks = &config->ticks;
-    struct timers t = {
+    struct timers timers = {
         .hop_us = ticks->hop * tick,
         .hop_timeout_us = ticks->hop_timeout * tick,
         .heartbeat_us = ticks->heartbeat * tick,
         .lease_us = ticks->lease * tick,
         .promise_us = ticks->promise * tick,
-        .pre_vote_interval_us = ticks->stand * tick,
+        .pre_vote_interval_us = ticks->pre_vote_interval * tick,
         .drift_ppm = config->drift ? DRIFT_PPM : 0,
     };
-    const int64_t exact = PPM_PER_ONE, fast = exact + t.drift_ppm, slow = exact - t.drift_ppm;
+    const int64_t exact = PPM_PER_ONE, fast = exact + timers.drift_ppm,
+                  slow = exact - timers.drift_ppm;
     const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
     const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
 
-    if (t.hop_timeout_us == 0)
-        t.hop_timeout_us = scale(2 * t.hop_us, fast, exact) + tick;
-    const int64_t timeout = scale(t.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
-    t.ring_us = nodes * t.hop_us + unreachable * timeout;
-    const int64_t ring = scale(t.ring_us, fast, exact);
-    const int64_t slack = unreachable < nodes - 1 && t.hop_us == 0 ? tick : 0;
-    const int64_t beat = scale(t.ring_us + slack, fast, exact);
-    if (t.heartbeat_us == 0)
-        t.heartbeat_us = time_max(2 * tick, beat);
-    if (t.lease_us == 0)
-        t.lease_us = 2 * t.heartbeat_us + ring;
-    if (t.pre_vote_interval_us == 0)
-        t.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+    if (timers.hop_timeout_us == 0)
+        timers.hop_timeout_us = scale(2 * timers.hop_us, fast, exact) + tick;
+    const int64_t timeout =
+        scale(timers.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
+    timers.ring_us = nodes * timers.hop_us + unreachable * timeout;
+    const int64_t ring = scale(timers.ring_us, fast, exact);
+    const int64_t slack = unreachable < nodes - 1 && timers.hop_us == 0 ? tick : 0;
+    const int64_t heartbeat = scale(timers.ring_us + slack, fast, exact);
+    if (timers.heartbeat_us == 0)
+        timers.heartbeat_us = time_max(2 * tick, heartbeat);
+    if (timers.lease_us == 0)
+        timers.lease_us = 2 * timers.heartbeat_us + ring;
+    if (timers.pre_vote_interval_us == 0)
+        timers.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
 
-    t.leader_write_us = t.heartbeat_us;
+    timers.leader_write_us = timers.heartbeat_us;
 
     /* The hold-off, L/(1-rho), must be a whole number; so must L/2 when that rule is broken. */
     if (config->drift)
-        t.lease_us = scale(t.lease_us, 1, 4) * 4;
+        timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
     if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE))
-        t.lease_us += t.lease_us % 2;
-    if (t.promise_us == 0)
-        t.promise_us = scale(t.lease_us, fast, slow);
+        timers.lease_us += timers.lease_us % 2;
+    if (timers.promise_us == 0)
+        timers.promise_us = scale(timers.lease_us, fast, slow);
 
-    return t;
+    return timers;
 }
 
+/* Derives the timers in units, scales them to microseconds, and checks that each fits into the
+ * byte that a packed state has for it. */
 bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
@@ -95,11 +105,12 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
 
     elect_ring(&self->elect, order, self->elect.nodes);
 
-    struct timers *t = &self->elect.timers;
-    *t = derive(self, tick);
-    int64_t *const all[] = { &t->hop_us,   &t->hop_timeout_us, &t->heartbeat_us,
-                             &t->lease_us, &t->promise_us,     &t->pre_vote_interval_us,
-                             &t->ring_us,  &t->leader_write_us };
+    struct timers *timers = &self->elect.timers;
+    *timers = derive(self, tick);
+    int64_t *const all[] = { &timers->hop_us,       &timers->hop_timeout_us,
+                             &timers->heartbeat_us, &timers->lease_us,
+                             &timers->promise_us,   &timers->pre_vote_interval_us,
+                             &timers->ring_us,      &timers->leader_write_us };
     int64_t longest_us = 0;
 
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -108,8 +119,8 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     }
 
     self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
-                   timers_hold(t, INEQUALITY_PROMISE_COVERS_LEASE);
-    longest_us = time_max(longest_us, time_max(timers_join_us(t), timers_hold_off_us(t)));
+                   timers_hold(timers, INEQUALITY_PROMISE_COVERS_LEASE);
+    longest_us = time_max(longest_us, time_max(timers_join_us(timers), timers_hold_off_us(timers)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
@@ -117,19 +128,24 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
  *
  * Normally there is one: all nodes start at once with empty storage.  With `drift` there is one for
  * each assignment of fast and slow clocks.  With `any`, each node is also in any local state: it
- * has never voted, is bound to any node for any time, or is ELECTED.  None holds a lease, since
+ * has never voted, is promised to any node for any time, or is a candidate.  None holds a lease, as
  * that rests on the promises of others.  The index of a start state is a mixed-radix number. */
 
-struct choices {
-    uint64_t bound, all; /* local states in which a follower is bound; all local states */
+struct local_states {
+    uint64_t promised, all; /* local states of a follower that has voted; all local states */
 };
 
-static struct choices count_choices(const struct explore_config *config) {
+/* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.
+ * A candidate has two ages, START_TERMS terms and any rest of its promise.  A follower that has
+ * voted has as many states for each node that it may have voted for. */
+static struct local_states count_choices(const struct explore_config *config) {
     const uint64_t promises = (uint64_t)(config->elect.timers.promise_us / config->unit_us) + 1;
-    const uint64_t elected = 2 * START_TERMS * promises, bound = elected * config->elect.nodes;
-    return (struct choices){ bound, 2 + bound + elected };
+    const uint64_t candidates = 2 * START_TERMS * promises;
+    const uint64_t promised = candidates * config->elect.nodes;
+    return (struct local_states){ promised, 2 + promised + candidates };
 }
 
+/* Multiplies the assignments of clocks by the local states of each node; UINT64_MAX on overflow. */
 uint64_t explore_starts(const struct explore_config *config) {
     const uint64_t choices = count_choices(config).all;
     uint64_t count = config->drift ? UINT64_C(1) << config->elect.nodes : 1;
@@ -142,28 +158,31 @@ uint64_t explore_starts(const struct explore_config *config) {
     return count;
 }
 
+/* Removes the lowest digit in this radix from the number, and returns it. */
 static uint64_t take_digit(uint64_t *number, uint64_t radix) {
     const uint64_t digit = *number % radix;
     *number /= radix;
     return digit;
 }
 
+/* Decodes one of the local states that count_choices() counts: first the two that have never
+ * voted, then the followers, then the candidates. */
 void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
-    const struct choices choices = count_choices(config);
+    const struct local_states choices = count_choices(config);
     uint64_t choice = take_digit(index, choices.all);
     if (choice == 1)
         elect->pre_vote_us = 0;
     if (choice < 2)
         return;
 
-    const bool elected = choice - 2 >= choices.bound;
-    choice -= elected ? 2 + choices.bound : 2;
+    const bool is_candidate = choice - 2 >= choices.promised;
+    choice -= is_candidate ? 2 + choices.promised : 2;
     const bool odd = take_digit(&choice, 2) == 1;
     elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
     elect->hard_state.voted =
-        elected ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
+        is_candidate ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
     elect->promise_us = (int64_t)choice * config->unit_us;
-    if (elected) { /* just now, or so long ago that it is about to give up */
+    if (is_candidate) { /* just now, or so long ago that it is about to give up */
         elect->role = ROLE_CANDIDATE;
         elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
         elect->heartbeat_us = 0;

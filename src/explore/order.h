@@ -1,0 +1,9 @@
+/* Partial-order reduction: of steps whose order does not matter, one order is explored. */
+#pragma once
+
+#include "explore/explore_state.h"
+#include "explore/moves.h"
+
+/* `order of steps`: keeps only the moves that go first, and returns their number.  Requires that
+ * something must happen before time passes. */
+int order_reduce(const struct explore_state *state, struct move *moves, int count);
