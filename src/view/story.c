@@ -751,9 +751,11 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
 
 void story_logged(struct story *self, const struct state *before, const struct event *event) {
     enum {
-        /* After this long with one leader and nothing to tell, an incident is over. */
+        /* After this long with one leader and nothing to tell, an incident is over.
+         * Case: etcd, tests/logs/cases/etcd-13352. */
         CALM_US = 5000000,
-        /* After this long with nothing to tell, it is over whoever leads. */
+        /* After this long with nothing to tell, it is over whoever leads.
+         * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
         QUIET_US = 60000000,
     };
 

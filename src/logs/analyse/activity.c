@@ -7,7 +7,8 @@
 #include "logs/read/list.h"
 
 enum {
-    /* A member that starts may log for this long before the line that says so. */
+    /* A member that starts may log for this long before the line that says so.
+     * Case: etcd, tests/transcripts/logs_story.txt "A is cut off and campaigns". */
     STARTUP_US = 15000000,
 };
 

@@ -24,11 +24,17 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* A watcher checks its timers at least this often. */
+    /* A watcher checks its timers at least this often.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Two masters, and clocks that differ". */
     WATCHER_TICK_US = 150000,
-    /* A cluster is still starting up for this long after the first line about its election. */
+    /* A cluster is still starting up for this long after the first line about its election.
+     * Case: Consul, Nomad or Vault, tests/transcripts/logs_story.txt
+     * "Vault leads for a moment while". */
     STARTUP_US = 10000000,
-    /* A tenure during that time which is no longer than this is part of starting up. */
+    /* A tenure during that time which is no longer than this is part of starting up.
+     * Case: Consul, Nomad or Vault, tests/transcripts/logs_story.txt
+     * "Vault leads for a moment while". */
     STARTUP_TENURE_US = 2000000,
 };
 
@@ -115,7 +121,9 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             if (rule->system != analysis->system)
                 continue;
 
-            /* A related system writes similar lines that mean something else. */
+            /* A related system writes similar lines that mean something else.
+             * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+             * "Redis Cluster has a master". */
             if ((rule->means & MEANS(FOREIGN)) != 0)
                 return err_describe(
                     info, ERR_TRACE,
@@ -167,7 +175,8 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
         while (i < groups.count && groups.at[i].name != name)
             i++;
 
-        /* Groups that the rules call minor, such as that of the metadata, come last. */
+        /* Groups that the rules call minor, such as that of the metadata, come last.
+         * Case: NATS JetStream, tests/logs/series/nats. */
         const bool major = minor[0] == '\0' || strstr(name, minor) == NULL;
         if (i == groups.count &&
             !list_add(&groups, (struct group){ name, major ? UINT32_MAX : 0 })) {
@@ -257,7 +266,9 @@ static bool sort_entries(struct analysis *self) {
 /* ---- the timeout ----------------------------------------------------------------------------- */
 
 /* A watcher restarts its timer when it switches to a new leader.  If the old leader is still
- * silent, the watcher reports that exactly one timeout later. */
+ * silent, the watcher reports that exactly one timeout later.
+ * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+ * "Two masters, and clocks that differ". */
 static void measure_watchers_timeout(struct analysis *self) {
 
     const struct entry *switched[NODES_MAX] = { NULL }; /* where each watcher last named a leader */
@@ -405,7 +416,9 @@ int64_t analysis_incident_us(const struct analysis *self) {
     for (size_t i = 0; i < self->tenures.count; i++) {
         const struct tenure *tenure = &self->tenures.at[i];
 
-        /* Starting up is not what went wrong first. */
+        /* Starting up is not what went wrong first.
+         * Case: Consul, Nomad or Vault, tests/transcripts/logs_story.txt
+         * "Vault leads for a moment while". */
         if (tenure->began != NULL && is_startup(self, tenure))
             continue;
         if (tenure->isolated.to_us != 0)

@@ -17,17 +17,23 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* Lines of one member that are closer than this are about one change of its role. */
+    /* Lines of one member that are closer than this are about one change of its role.
+     * Case: Consul, Nomad or Vault, tests/logs/series/consul "C ends early". */
     SAME_CHANGE_US = 2000000,
-    /* From a vote or a candidacy to the news of who has won takes at most this long. */
+    /* From a vote or a candidacy to the news of who has won takes at most this long.
+     * Case: ZooKeeper, tests/transcripts/logs_story.txt "A follower that names only leaders". */
     VOTE_TO_RESULT_US = 4000000,
-    /* Others hear of a new leader within this time, unless the rules say that it takes longer. */
+    /* Others hear of a new leader within this time, unless the rules say that it takes longer.
+     * Case: etcd, tests/logs/cases/etcd-9668. */
     HEARD_WITHIN_US = 200000,
-    /* A member may log "I lead" this long after it stepped down, and mean the old claim. */
+    /* A member may log "I lead" this long after it stepped down, and mean the old claim.
+     * No test case needs this. */
     LATE_LEADS_US = 200000,
-    /* Two members that first name a leader within this time have both seen its election. */
+    /* Two members that first name a leader within this time have both seen its election.
+     * Case: Patroni, tests/logs/series/patroni "without C". */
     NAMED_TOGETHER_US = 1000000,
-    /* A winner that steps down within this time, and never logged `ready`, has not led. */
+    /* A winner that steps down within this time, and never logged `ready`, has not led.
+     * No test case needs this. */
     NEVER_READY_US = 60000000,
 };
 
@@ -70,7 +76,8 @@ static struct claim *open_claim_of(const struct claim_finder *self, uint8_t memb
 /* Opens a claim of `member` at the time of the line that reveals it.  NULL: no memory. */
 static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
                                  const struct entry *entry) {
-    /* "Lost leader X at term N" gives the writer's new term, not X's. */
+    /* "Lost leader X at term N" gives the writer's new term, not X's.
+     * Case: etcd, tests/logs/cases/etcd-13352. */
     const uint32_t term = entry_means(entry, MEANS(LOST)) ? FACT_NO_TERM : entry->term;
     const struct tenure tenure = { .member = member,
                                    .term = term,
@@ -101,7 +108,8 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
     const struct claim *previous = claim > self->claims.list.at ? claim - 1 : NULL;
     const int64_t log_begins_us = self->analysis->member[revealing->member].logs.from_us;
 
-    /* If its own log reaches back to the previous claim and shows no win, it is the older one. */
+    /* If its own log reaches back to the previous claim and shows no win, it is the older one.
+     * No test case needs this. */
     const bool is_older =
         previous != NULL && !claim->tenure.hearsay && log_begins_us <= previous->tenure.from.to_us;
     if (is_older)
@@ -109,7 +117,8 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
 
     struct span from = span_at(log_begins_us);
     if (previous != NULL && previous->unknown_us == TIME_NEVER && !is_older) {
-        /* Where leading takes a majority, it began after the previous leader stepped down. */
+        /* Where leading takes a majority, it began after the previous leader stepped down.
+         * Case: Consul, Nomad or Vault, tests/logs/series/consul "without A". */
         const struct entry *quit = previous->tenure.quit;
         const bool after_quit = quit != NULL && !leads_alone(self->analysis) &&
                                 !entry_means(quit, MEANS(START)) &&
@@ -150,11 +159,12 @@ static void on_became_leader(struct claim_finder *self, const struct entry *entr
     struct claim *claim = open_claim_of(self, entry->member);
     const uint32_t open_term = claim != NULL ? claim->tenure.term : FACT_NO_TERM;
 
-    /* It may win again without having logged that it stepped down.  Another term shows that. */
+    /* It may win again without having logged that it stepped down.  Another term shows that.
+     * No test case needs this. */
     const bool new_term =
         open_term != entry->term && open_term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
 
-    /* A leader in between shows it, too. */
+    /* A leader in between shows it, too.  Case: NATS JetStream, tests/logs/series/nats210. */
     if (claim == NULL || new_term || is_superseded(self, entry->member)) {
         (void)begin_claim(self, entry->member, entry);
         return;
@@ -164,7 +174,8 @@ static void on_became_leader(struct claim_finder *self, const struct entry *entr
     if (entry->term != FACT_NO_TERM)
         tenure->term = entry->term;
 
-    /* If others merely logged the win first, its own line replaces their hearsay. */
+    /* If others merely logged the win first, its own line replaces their hearsay.
+     * No test case needs this. */
     if (!tenure->hearsay)
         return;
 
@@ -195,15 +206,17 @@ static void on_still_leads(struct claim_finder *self, const struct entry *entry)
     if (claim == NULL)
         return;
 
-    /* If this is the first that its log says of its role, it led before the log begins. */
+    /* If this is the first that its log says of its role, it led before the log begins.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (writer->last_role == NULL && !writer->start_logged)
         backdate(self, claim);
 
-    /* A leader that complains of a second one has not replaced it. */
+    /* A leader that complains of a second one has not replaced it.  No test case needs this. */
     if (entry_means(entry, MEANS(RIVAL)))
         claim->elected = false;
 
-    /* Where watchers choose the leader, a member starts in the role that it had, unelected. */
+    /* Where watchers choose the leader, a member starts in the role that it had, unelected.
+     * Case: Redis with Sentinel, tests/logs/series/redis. */
     if (self->analysis->system->leading == LEADS_WATCHED && writer->last_role == NULL) {
         claim->elected = false;
         claim->tenure.resumed = writer->start_logged && self->claims.list.count > 1;
@@ -218,7 +231,8 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
     else if (entry_means(entry, MEANS(LEADS)))
         on_still_leads(self, entry);
 
-    /* A member that steps down before it has logged any other role must have led. */
+    /* A member that steps down before it has logged any other role must have led.
+     * Case: etcd, tests/logs/cases/etcd-13352. */
     const bool has_no_leader = entry_means(entry, MEANS(LOST)) && !entry_means(entry, MEANS(GONE));
     const bool steps_down = (has_no_leader && entry->who == entry->member) ||
                             entry_means(entry, MEANS(DOWN) | MEANS(RESIGNS));
@@ -226,7 +240,8 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
                                writer->claim_ended_us == TIME_PAST;
     const struct entry *first_role = writer->first_role != NULL ? writer->first_role : entry;
 
-    /* Not if the line also means `follower`: members that never led write those, too. */
+    /* Not if the line also means `follower`: members that never led write those, too.
+     * No test case needs this. */
     if (steps_down && never_claimed && !entry_means(entry, MEANS(FOLLOWER)) &&
         entry->at.from_us - first_role->at.to_us <= SAME_CHANGE_US) {
         struct claim *unseen = begin_claim(self, entry->member, entry);
@@ -241,7 +256,8 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
     if (has_no_leader || entry_means(entry, ends_claim))
         end_claim(self, entry->member, entry);
 
-    /* Some leaders take writes only a while after their win, and log when. */
+    /* Some leaders take writes only a while after their win, and log when.
+     * Case: ZooKeeper, tests/transcripts/logs_story.txt "A follower that names only leaders". */
     struct claim *claim = open_claim_of(self, entry->member);
     if (claim != NULL && entry_means(entry, MEANS(READY)) && !claim->ready) {
         claim->tenure.ready = entry->at;
@@ -269,7 +285,8 @@ static bool own_log_would_show(const struct claim_finder *self, uint8_t member, 
 }
 
 /* Gives up open claims whose end no log shows: `entry` is at least two terms later, and comes from
- * a log that begins after all those that would have shown the end. */
+ * a log that begins after all those that would have shown the end.
+ * Case: etcd, tests/logs/cases/etcd-9668. */
 static void drop_uncovered_claims(struct claim_finder *self, const struct entry *entry) {
     const struct member *members = self->analysis->member;
     if (entry->term == FACT_NO_TERM)
@@ -300,12 +317,14 @@ static bool reveals_new_claim(const struct claim_finder *self, const struct entr
     const bool by_term = self->highest_term != FACT_NO_TERM && entry->term != FACT_NO_TERM && !lost;
 
     /* The named member's own log has priority.  If terms decide, it must go on after this line to
-     * have it. */
+     * have it.
+     * Case: etcd, tests/transcripts/logs_story.txt "A leader is named by another". */
     const int64_t logging_us = entry->at.from_us + (by_term ? SAME_CHANGE_US : 0);
     if (own_log_would_show(self, named, logging_us))
         return false;
 
-    /* What a leader had sent may still be read after its death has closed the connection. */
+    /* What a leader had sent may still be read after its death has closed the connection.
+     * Case: RabbitMQ, tests/logs/series/rabbitmq "B ends early". */
     if (writer->follows == named &&
         entry->at.from_us - READ_AFTER_CLOSE_US < writer->disconnected_us)
         return false;
@@ -313,11 +332,13 @@ static bool reveals_new_claim(const struct claim_finder *self, const struct entr
     if (by_term)
         return entry->term > self->highest_term;
 
-    /* Without terms, it is the member's open claim, unless another was elected in between. */
+    /* Without terms, it is the member's open claim, unless another was elected in between.
+     * Case: ZooKeeper, tests/transcripts/logs_story.txt "A follower that names only leaders". */
     if (open_claim_of(self, named) != NULL && (lost || rival || !is_superseded(self, named)))
         return false;
 
-    /* A member may still name a leader that has just stepped down; a watcher does not. */
+    /* A member may still name a leader that has just stepped down; a watcher does not.
+     * Case: Redis with Sentinel, tests/logs/series/redis-clocks "only A". */
     if (entry->at.from_us - STALE_NAME_US < self->history[named].claim_ended_us && !entry->watcher)
         return false;
 
@@ -332,11 +353,13 @@ static bool saw_election(const struct claim_finder *self, const struct entry *en
     if (entry_means(entry, MEANS_LATE))
         return false;
 
-    /* The line has no name, which was taken from the last vote: it must have campaigned. */
+    /* The line has no name, which was taken from the last vote: it must have campaigned.
+     * Case: ZooKeeper, tests/transcripts/logs_story.txt "A follower that names only leaders". */
     if (entry->fact->who[0] == '\0')
         return entry->at.from_us - VOTE_TO_RESULT_US <= writer->campaigned_us;
 
-    /* Where members log their role at a fixed interval, it must not have missed a turn. */
+    /* Where members log their role at a fixed interval, it must not have missed a turn.
+     * Case: Patroni, tests/logs/series/patroni "without A". */
     if (heartbeat_us > 0)
         return entry->at.from_us - heartbeat_us * 3 / 2 <= writer->followed_us;
 
@@ -349,7 +372,8 @@ static void on_hearsay(struct claim_finder *self, const struct entry *entry) {
     struct member_history *writer = &self->history[entry->member];
     struct member_history *named = &self->history[entry->who];
 
-    /* A watcher demotes a second leader.  That ends its claim, if it has no log to say so. */
+    /* A watcher demotes a second leader.  That ends its claim, if it has no log to say so.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
     if (entry_means(entry, MEANS(DEMOTES))) {
         if (!own_log_would_show(self, entry->who, entry->at.from_us))
             end_claim(self, entry->who, entry);
@@ -366,7 +390,8 @@ static void on_hearsay(struct claim_finder *self, const struct entry *entry) {
             backdate(self, claim);
         claim->elected = !entry_means(entry, MEANS(RIVAL));
     } else if (claim != NULL && claim->tenure.hearsay && claim->tenure.led_before) {
-        /* Two members that begin to name it at the same time have both seen its election. */
+        /* Two members that begin to name it at the same time have both seen its election.
+         * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
         const struct entry *first = claim->tenure.began;
         const int64_t apart_us = entry->at.from_us - first->at.to_us;
         witnessed = entry->member != first->member && writer->follows != entry->who &&
@@ -375,7 +400,8 @@ static void on_hearsay(struct claim_finder *self, const struct entry *entry) {
     }
 
     /* If its election was seen, it won shortly before the first line that names it.  Where members
-     * log at a fixed interval, the news takes up to a tenth of that. */
+     * log at a fixed interval, the news takes up to a tenth of that.
+     * Case: Patroni, tests/logs/series/patroni4 "only C". */
     if (witnessed) {
         const int64_t news_us = time_max(system->news_us, system->heartbeat_us / 10);
         struct span from = claim->tenure.began->at;
@@ -417,7 +443,8 @@ static void remember(struct member_history *writer, const struct entry *entry) {
 }
 
 /* If leaders in these logs say when they are `ready`, one that soon steps down without having said
- * so has never led. */
+ * so has never led.
+ * No test case needs this. */
 static void drop_claims_never_ready(struct claims *claims) {
     bool any_ready = false;
     for (size_t i = 0; i < claims->list.count; i++)

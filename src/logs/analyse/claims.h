@@ -8,7 +8,7 @@
 #include "logs/analyse/findings.h"
 #include "logs/read/list.h"
 
-/* How long others may go on naming a former leader. */
+/* How long others may go on naming a former leader.  Case: etcd, tests/logs/cases/etcd-9668. */
 enum { STALE_NAME_US = 60000000 };
 
 struct claim {

@@ -22,25 +22,35 @@
 
 #define UNBOUNDED TIME_NEVER
 enum {
-    /* A message may be sent this long before the line about it is written. */
+    /* A message may be sent this long before the line about it is written.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Two masters, and clocks that differ". */
     LOGGED_LATE_US = 1000,
-    /* Where lines have no term, others may log a new leader this long before it does. */
+    /* Where lines have no term, others may log a new leader this long before it does.
+     * Case: Patroni, tests/logs/series/patroni. */
     NOTICED_EARLY_US = 300000,
-    /* The time from a cause to its effect usually varies by this much. */
+    /* The time from a cause to its effect usually varies by this much.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad-five-json. */
     JITTER_US = 250000,
-    /* Where members poll, an effect may come this long after its cause. */
+    /* Where members poll, an effect may come this long after its cause.
+     * Case: Consul, Nomad or Vault, tests/logs/series/consul "B +37 s". */
     SLOW_EFFECT_US = 12000000,
-    /* Pairs that are closer than this belong to one election, during which no clock jumps. */
+    /* Pairs that are closer than this belong to one election, during which no clock jumps.
+     * Case: etcd, tests/transcripts/logs_story.txt "A log in another zone is". */
     ELECTION_US = 5000000,
-    /* Bounds on an offset that are wider than this are useless for a duration. */
+    /* Bounds on an offset that are wider than this are useless for a duration.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
     VAGUE_US = 4000000,
-    /* Offsets that differ by no more than this are one and the same guess. */
+    /* Offsets that differ by no more than this are one and the same guess.
+     * Case: Patroni, tests/logs/series/patroni-clocks. */
     SAME_OFFSET_US = 1000000,
-    /* A single pair that is found by timing proves an offset of at most this much. */
+    /* A single pair that is found by timing proves an offset of at most this much.
+     * Case: Patroni, tests/logs/series/patroni "B +37 s". */
     SINGLE_PAIR_US = 60000000,
 };
 
-/* No clock is further off than this, not even in another time zone. */
+/* No clock is further off than this, not even in another time zone.
+ * Case: Consul, Nomad or Vault, tests/logs/series/nomad-five-json "B -7200 s". */
 #define OFFSET_MAX_US (15 * HOUR_US)
 
 /* Bounds on the work. */
@@ -114,16 +124,19 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
     if (point.from != NODE_NONE && !analysis->member[point.from].has_log)
         return;
 
-    /* Without a term, a {key} that both sides log tells which lines belong together. */
+    /* Without a term, a {key} that both sides log tells which lines belong together.
+     * Case: ZooKeeper, tests/logs/series/zookeeper "B ends early". */
     if (key[0] != '\0')
         point.tag = hash_of_key(key);
 
-    /* What a writer receives from itself, it has broadcast. */
+    /* What a writer receives from itself, it has broadcast.
+     * Case: ZooKeeper, tests/logs/series/zookeeper-clocks. */
     if (point.from == point.to) {
         if (!point.arrives)
             return;
 
-        /* For a member that is no watcher, it gives its last broadcast the {key} that it lacked. */
+        /* For a member that is no watcher, it gives its last broadcast the {key} that it lacked.
+         * Case: ZooKeeper, tests/logs/series/zookeeper-clocks. */
         if (!entry->watcher) {
             if (broadcast == NULL || key[0] == '\0')
                 return;
@@ -172,7 +185,8 @@ static void find_endpoints(struct aligner *self) {
         const bool repeats = last_naming != NULL && last_naming->who == entry->who &&
                              last_naming->fact->group == entry->fact->group;
 
-        /* Without a term, only the first line that names a leader is an effect of its win. */
+        /* Without a term, only the first line that names a leader is an effect of its win.
+         * Case: Patroni, tests/logs/series/patroni-clocks. */
         if (entry->who != entry->member && (entry->term != FACT_NO_TERM || !repeats))
             add_endpoint(self, entry, last_broadcast, news);
         last_naming = entry;
@@ -227,7 +241,8 @@ static const struct endpoint *cause_with_tag(const struct endpoint *causes,
         if (c->from == effect->from)
             return c;
 
-        /* Only a line that names no sender at all may take any. */
+        /* Only a line that names no sender at all may take any.
+         * Case: MongoDB, tests/logs/series/mongodb "C jumps +90 s". */
         if (effect->from != NODE_NONE || effect->entry->fact->who[0] != '\0')
             continue;
         if (found != NULL && found->from != c->from)
@@ -303,7 +318,8 @@ static bool news_precedes_win(const struct traffic *traffic) {
     for (int r = 0; r < traffic->count; r++) {
         const struct route *route = &traffic->route[r];
         for (size_t i = 0; i < route->effect_count && i < SCORED_MAX; i++) {
-            /* The first leader that it names after a start may have won before the logs. */
+            /* The first leader that it names after a start may have won before the logs.
+             * Case: NATS JetStream, tests/logs/series/nats "all begin late". */
             const bool is_news = route->effects[i].kind == leader_news && !route->effects[i].first;
             if (is_news && cause_before(route, i, 0, TIME_NEVER) == NULL)
                 return true;
@@ -317,11 +333,12 @@ static bool news_precedes_win(const struct traffic *traffic) {
  * guess is convincing.  Each distance from a cause to an effect is tried as the offset, and scored
  * by the number of pairs that it explains. */
 static int64_t likely_offset_us(const struct traffic *traffic) {
-    /* Timings also match by chance.  So a single pair counts only if equal clocks are
-     * impossible. */
+    /* Timings also match by chance.  So a single pair counts only if equal clocks are impossible.
+     * Case: NATS JetStream, tests/logs/series/nats "all begin late". */
     const int64_t single_pair_us = news_precedes_win(traffic) ? SINGLE_PAIR_US : 0;
 
-    /* An offset must explain more than equal clocks with slow effects do. */
+    /* An offset must explain more than equal clocks with slow effects do.
+     * No test case needs this. */
     int best_fits = count_fits(traffic, 0, SLOW_EFFECT_US);
     int64_t best_us = 0;
     bool unique = true;
@@ -352,7 +369,8 @@ static int64_t likely_offset_us(const struct traffic *traffic) {
         }
     }
 
-    /* It must also explain more than any other offset. */
+    /* It must also explain more than any other offset.
+     * Case: Redis with Sentinel, tests/logs/series/valkey "B +37 s". */
     return unique ? best_us : 0;
 }
 
@@ -379,7 +397,8 @@ static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t tagg
         }
     }
 
-    /* How far b's clock is ahead: by the pairs with tags, or else by a guess. */
+    /* How far b's clock is ahead: by the pairs with tags, or else by a guess.
+     * Case: Patroni, tests/logs/series/patroni-clocks. */
     int64_t ahead_us = UNBOUNDED, behind_us = UNBOUNDED;
     for (size_t i = 0; i < tagged_pairs && traffic.count > 0; i++) {
         const struct pair *pair = &self->pairs.at[i];
@@ -521,8 +540,9 @@ static void bound_by_terms(const struct analysis *analysis, struct clock_period 
     for (size_t i = 0; i < count; i++)
         agreeing += llabs(apart_us[i] - apart_us[count / 2]) <= news_us;
 
-    /* One of them may have been cut off.  So most terms must agree, and a single term does not
-     * prove that the clocks differ. */
+    /* One of them may have been cut off.  So most terms must agree (case: Redis with Sentinel,
+     * tests/logs/series/redis-clocks "servers alone"), and a single term does not prove that the
+     * clocks differ (no test case needs this). */
     if (2 * agreeing <= count || (agreeing == 1 && llabs(apart_us[0]) > news_us))
         return;
 
@@ -696,7 +716,8 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
         const int64_t nearest_us = time_max(range.from_us, time_min(range.to_us, ahead_us[next]));
 
         /* A clock that must move goes to the middle of a narrow range, else no further than it
-         * must. */
+         * must.
+         * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
         const bool narrow = time_minus(range.to_us, range.from_us) <= VAGUE_US;
         if (nearest_us != ahead_us[next])
             ahead_us[next] = narrow ? span_middle(range) : nearest_us;
@@ -718,7 +739,8 @@ static void find_offsets(struct aligner *self) {
 
     for (uint8_t a = 0; a < self->clocks && analysis->system->news_us > 0 && last == first; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            /* Where pairs leave an offset unbounded and no clock jumped, terms may bound it. */
+            /* Where pairs leave an offset unbounded and no clock jumped, terms may bound it.
+             * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
             if (last->most_us[a][b] == UNBOUNDED || last->most_us[b][a] == UNBOUNDED)
                 bound_by_terms(analysis, last, b, a);
         }
@@ -777,7 +799,8 @@ static int64_t step_back_us(const struct analyzer *self, size_t index) {
     return log[-1].spans[log[-1].span_count - 1].to_us - log->spans[0].from_us;
 }
 
-/* A clock that was set back counts as right afterwards, so its earlier lines are moved back. */
+/* A clock that was set back counts as right afterwards, so its earlier lines are moved back.
+ * Case: etcd, tests/logs/series/etcd-json "C jumps -90 s". */
 static void undo_steps_back(struct analyzer *self) {
     const struct facts *facts = self->analysis->facts;
     for (size_t i = facts->log_count; i-- > 1;) {
@@ -788,14 +811,16 @@ static void undo_steps_back(struct analyzer *self) {
             continue;
 
         for (size_t k = 1; k < facts->log_count; k++) {
-            /* A member and its watcher share a clock; the busier log shows more of the step. */
+            /* A member and its watcher share a clock; the busier log shows more of the step.
+             * Case: Redis with Sentinel, tests/logs/series/redis-clocks "C jumps -90 s". */
             if (self->logs[k].member == info->member && self->logs[k].watcher != info->watcher &&
                 llabs(facts->logs[k].spans[0].from_us - began_us) < step_back_us(self, k))
                 step_us = time_max(step_us, step_back_us(self, k));
         }
 
         /* A step of 50 to 60 minutes is the end of daylight saving time, less the pause between two
-         * lines. */
+         * lines.
+         * No test case needs this. */
         if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US)
             step_us = HOUR_US;
 
@@ -849,7 +874,8 @@ static void find_activity(struct aligner *self, const struct log *log,
                           const struct log_info *info) {
     const struct entry *entry = info->entries, *end = entry + info->count;
 
-    /* If several members share the log, only the lines that match a rule have a known writer. */
+    /* If several members share the log, only the lines that match a rule have a known writer.
+     * Case: ZooKeeper, tests/logs/cases/zookeeper-83. */
     for (; info->member == NODE_NONE && entry < end; entry++) {
         const struct span span = { entry->at.from_us, time_max(entry->at.to_us, entry->last_us) };
         if (entry->member != NODE_NONE)
@@ -866,8 +892,9 @@ static void find_activity(struct aligner *self, const struct log *log,
             own |= !entry->watcher;
         }
 
-        /* A member and its watcher may share a log, and a span may have only the watcher's
-         * lines. */
+        /* A member and its watcher may share a log, and a span may have only the watcher's lines.
+         * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+         * "In one journal, the lines of". */
         add_activity(self, info->member, span, info->watcher || (watcher && !own));
     }
 }
@@ -925,7 +952,8 @@ void clocks_align(struct analyzer *analyzer) {
     find_pairs(&self);
 
     /* If a clock jumped, find out whose: there are fewest periods when it is not used to sort the
-     * pairs. */
+     * pairs.
+     * No test case needs this. */
     uint8_t jumped = NODE_NONE;
     size_t fewest = find_periods(&self, NODE_NONE);
     const bool any_jump = fewest > 1;

@@ -12,21 +12,24 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* A member's report that it did not run for less than this says nothing about a failure. */
+    /* A member's report that it did not run for less than this says nothing about a failure.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     HICCUP_US = 1000000,
-    /* A leader that writes nothing for longer than this after it was missed is silent. */
+    /* A leader that writes nothing for longer than this after it was missed is silent.
+     * No test case needs this. */
     SILENT_AFTER_US = 1000000,
 };
 
 /* Adds a line that shows a loss of contact to a suspicion, unless that has one of its kind. */
 static void suspect(struct suspicion *self, const struct analysis *analysis,
                     const struct entry *entry) {
-    /* Members need not log that contact is back, so an old suspicion expires.  Watchers do. */
+    /* Members need not log that contact is back, so an old suspicion expires.  Watchers do.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
     const bool is_old = entry->at.from_us - self->last_us > timing_suspicion_lasts_us(analysis);
     if (is_old && !entry->watcher)
         self->count = 0;
 
-    /* A member that is asked to take over was in contact until then. */
+    /* A member that is asked to take over was in contact until then.  No test case needs this. */
     if (entry_means(entry, MEANS(HANDED)))
         self->count = 0;
     self->last_us = time_max(self->last_us, entry->last_us);
@@ -36,7 +39,8 @@ static void suspect(struct suspicion *self, const struct analysis *analysis,
         if (known->fact->rule == entry->fact->rule || entry_means(known, MEANS(HANDED)))
             return;
 
-        /* Only its first attempt at an election is timed by the failure. */
+        /* Only its first attempt at an election is timed by the failure.
+         * Case: Consul, Nomad or Vault, tests/logs/series/consul. */
         if (entry_means(entry, MEANS_CAMPAIGN) && entry_means(known, MEANS_CAMPAIGN))
             return;
     }
@@ -52,12 +56,14 @@ static bool suspects_leader(const struct contact *self, const struct entry *entr
     if (entry_means(entry, MEANS(MISSED)))
         return names_leader || names_nobody;
 
-    /* A closed connection without a name counts if the writer loses its leader with it. */
+    /* A closed connection without a name counts if the writer loses its leader with it.
+     * Case: RabbitMQ, tests/transcripts/logs_story.txt "Several elections in one log: the". */
     if (entry_means(entry, MEANS(GONE)))
         return names_leader || (names_nobody && entry_means(entry, MEANS(LOST)));
 
     /* To follow it no longer is also what an orderly change looks like.  That counts only where the
-     * leader has no log to tell. */
+     * leader has no log to tell.
+     * Case: etcd, tests/logs/series/etcd-prevote-five. */
     if (entry_means(entry, MEANS(LOST)))
         return self->unlogged && (names_leader || names_nobody);
 
@@ -71,7 +77,8 @@ static void on_line_of_other(struct contact *self, const struct analysis *analys
     const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
                          (entry->who == self->leader || entry->fact->who[0] == '\0');
 
-    /* Just after a connection closed, the writer may still follow what the leader had sent. */
+    /* Just after a connection closed, the writer may still follow what the leader had sent.
+     * Case: RabbitMQ, tests/logs/series/rabbitmq "without C". */
     const bool just_closed = suspicion->count > 0 && entry_means(suspicion->line[0], MEANS(GONE)) &&
                              entry->at.from_us - suspicion->line[0]->at.to_us < READ_AFTER_CLOSE_US;
 
@@ -84,7 +91,8 @@ static void on_line_of_other(struct contact *self, const struct analysis *analys
 /* A line of the leader, or of its watcher about another member. */
 static void on_line_of_leader(struct contact *self, const struct analysis *analysis,
                               const struct entry *entry) {
-    /* Where it logs "I lead" at a fixed interval, each such line refutes all suspicions. */
+    /* Where it logs "I lead" at a fixed interval, each such line refutes all suspicions.
+     * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     if (entry_means(entry, MEANS(LEADS)) && analysis->system->heartbeat_us > 0) {
         *self = (struct contact){ .leader = self->leader,
                                   .clock = self->clock,
@@ -102,7 +110,8 @@ static void on_line_of_leader(struct contact *self, const struct analysis *analy
     if (hears)
         self->missed = set_without(self->missed, entry->who);
 
-    /* If it needs a majority, to miss a member is as bad as to be missed by it. */
+    /* If it needs a majority, to miss a member is as bad as to be missed by it.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/nomad-4749. */
     if (leads_alone(analysis))
         return;
     if (misses)
@@ -174,7 +183,8 @@ static bool is_silent_since_suspected(const struct contact *self, const struct a
         next_line_us <= time_max(now_us - SILENT_AFTER_US, suspected_us + SILENT_AFTER_US))
         return false;
 
-    /* If its next line, in due time, is that it has lost that member, the member had failed. */
+    /* If its next line, in due time, is that it has lost that member, the member had failed.
+     * Case: etcd, tests/transcripts/logs_story.txt "A is cut off and campaigns". */
     const struct entry *next = contact_aftermath(analysis, self->leader, suspected_us, NULL).own;
     return !(next != NULL && entry_means(next, MEANS(GONE)) && next->who == member &&
              next->at.from_us - suspected_us <= notices_within_us);
@@ -188,7 +198,8 @@ bool contact_is_lost(const struct contact *self, const struct analysis *analysis
 
         last_suspected_us = time_max(last_suspected_us, self->suspicion[i].last_us);
 
-        /* One suspicion is enough if the leader's own silence confirms it. */
+        /* One suspicion is enough if the leader's own silence confirms it.
+         * Case: Consul, Nomad or Vault, tests/logs/series/consul "without A". */
         if (is_silent_since_suspected(self, analysis, i, now_us))
             return true;
     }

@@ -22,17 +22,24 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* A closed connection, or a request to take over, is logged within this time. */
+    /* A closed connection, or a request to take over, is logged within this time.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     LOGGED_WITHIN_US = 100000,
-    /* A silence whose length a line states may have begun this much before the failure. */
+    /* A silence whose length a line states may have begun this much before the failure.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     STATED_EARLY_US = 100000,
-    /* A member counts its pause from when a timer was due, up to this long after it began. */
+    /* A member counts its pause from when a timer was due, up to this long after it began.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     TIMER_DUE_US = 300000,
-    /* Lines this soon after the onset may still have been written before the failure. */
+    /* Lines this soon after the onset may still have been written before the failure.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     LAST_LINES_US = 100000,
-    /* A member that started less than this before a failure may never have heard the leader. */
+    /* A member that started less than this before a failure may never have heard the leader.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Two masters, and clocks that differ". */
     JUST_STARTED_US = 10000000,
-    /* A watcher that logs within this time of a win was running when the leader changed. */
+    /* A watcher that logs within this time of a win was running when the leader changed.
+     * Case: Redis with Sentinel, tests/logs/series/valkey. */
     WATCHER_NEAR_US = 5000000,
 };
 
@@ -72,7 +79,8 @@ static struct delay delay_of(const struct log_system *system, const struct entry
     if (entry_means(entry, MEANS_WON))
         return system->silence;
 
-    /* The line says how long the silence or the pause has lasted; its rule may correct that. */
+    /* The line says how long the silence or the pause has lasted; its rule may correct that.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
     const int64_t stated_us = entry->fact->long_us;
     if (stated_us >= 0) {
         if (of_rule->given)
@@ -85,7 +93,8 @@ static struct delay delay_of(const struct log_system *system, const struct entry
     if (of_rule->given)
         return *of_rule;
 
-    /* A member may drop its leader at once, or only after the timeout. */
+    /* A member may drop its leader at once, or only after the timeout.
+     * Case: etcd, tests/logs/cases/etcd-9668. */
     if (entry->means == MEANS(LOST))
         return (struct delay){ .given = true, .most = system->silence.most };
 
@@ -124,8 +133,9 @@ static struct clue clue_of(const struct clues *self, const struct entry *entry) 
     if (!others_timeout)
         return clue;
 
-    /* The failure may be any time earlier if the writer's timer began with its own start, or if the
-     * line names a successor that had won some time before. */
+    /* The failure may be any time earlier if the writer's timer began with its own start (case:
+     * NATS JetStream, tests/transcripts/logs_story.txt "Nothing compares the clocks of NATS"), or
+     * if the line names a successor that had won some time before (no test case needs this). */
     if (has_just_started(self->analysis, entry, clue.at.from_us) ||
         (contact->won_before && entry_means(entry, MEANS_WON))) {
         clue.at.from_us = TIME_PAST;
@@ -198,15 +208,18 @@ static int deciding_member(struct clues *self, bool surely_failed, int64_t until
     if (count >= quorum_loss)
         return order[quorum_loss - 1];
 
-    /* Too few suspect it.  If other members with a log do not, those few may have failed. */
+    /* Too few suspect it.  If other members with a log do not, those few may have failed.
+     * Case: etcd, tests/transcripts/logs_story.txt "A is cut off and campaigns". */
     if (!surely_failed && !contact->replaced && count < contact_witnesses(contact, self->analysis))
         return NODE_NONE;
 
-    /* The successor, on whose clock the result is given, is the best witness. */
+    /* The successor, on whose clock the result is given, is the best witness.
+     * Case: Consul, Nomad or Vault, tests/logs/series/vault-json "only B". */
     if (contact->suspicion[contact->clock].count > 0)
         return contact->clock;
 
-    /* Else the last to lose the leader is, if that was recently. */
+    /* Else the last to lose the leader is, if that was recently.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-7145. */
     const int last = order[count - 1];
     const int64_t age_us = until_us - contact->suspicion[last].last_us;
     return age_us < timing_suspicion_lasts_us(self->analysis) ? last : NODE_NONE;
@@ -218,7 +231,9 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
     const struct contact *contact = self->contact;
     const struct span onset = intersect(self->clue, self->count);
 
-    /* Without an earliest time, a line about any older failure would fit. */
+    /* Without an earliest time, a line about any older failure would fit.
+     * Case: NATS JetStream, tests/transcripts/logs_story.txt
+     * "Nothing compares the clocks of NATS". */
     if (onset.from_us == TIME_PAST)
         return;
 
@@ -229,7 +244,9 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
             add_if_it_fits(self, clue_of(self, contact->suspicion[i].line[k]), onset);
     }
 
-    /* The first connection that closes at that time, without a name, was the leader's. */
+    /* The first connection that closes at that time, without a name, was the leader's.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Two masters, and clocks that differ". */
     const struct entry *entry =
         entries_from(self->analysis, time_max(onset.from_us, contact->acted_until_us));
 
@@ -243,7 +260,8 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
 }
 
 /* A leader that logs "I lead" at a fixed interval, last with `beat`, failed before the next such
- * line was due, unless it wrote something else before until_us. */
+ * line was due, unless it wrote something else before until_us.
+ * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
 static void add_missing_beat(struct clues *self, const struct entry *beat, int64_t until_us) {
     const int64_t interval_us = timing_beat_interval_us(self->analysis, beat);
     const int64_t jitter_us = interval_us / 20;
@@ -256,7 +274,8 @@ static void add_missing_beat(struct clues *self, const struct entry *beat, int64
         clocks_convert(self->analyzer, onset, beat->member, self->contact->clock, &clue.assumed);
 
     /* If the other clues put the failure before its last "I lead", they are wrong: it stepped down
-     * without logging it, and no one waited for a timeout. */
+     * without logging it, and no one waited for a timeout.
+     * No test case needs this. */
     if (intersect(self->clue, self->count).to_us < clue.at.from_us)
         self->count = 0;
     add_if_it_fits(self, clue, intersect(self->clue, self->count));
@@ -330,8 +349,9 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     struct clues self = { analyzer, analysis, .contact = contact };
     const bool lost = contact_is_lost(contact, analysis, until_us);
 
-    /* The leader knows best how long it was paused, and when it lost contact unless the others show
-     * that. */
+    /* The leader knows best how long it was paused (case: etcd, tests/logs/series/etcd
+     * "without A"), and when it lost contact unless the others show that (no test case needs
+     * this). */
     const bool leader_knows = own_report != NULL && (entry_means(own_report, MEANS(WOKE)) ||
                                                      (!lost && own_report->at.from_us <= until_us));
 
@@ -356,25 +376,29 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     struct onset onset = combine_clues(&self, fallback, &guessed);
 
     /* If no log saw the next election, the member that missed the leader may itself have been cut
-     * off, and the leader may have acted until its successor shows up. */
+     * off, and the leader may have acted until its successor shows up.
+     * Case: Consul, Nomad or Vault, tests/logs/series/consul "only B". */
     const bool weak_witness = contact->won_before && won != NULL && own_report == NULL && !lost &&
                               !onset.closed && contact->beat == NULL;
     onset.at.to_us = weak_witness ? until_us : time_min(onset.at.to_us, until_us);
 
-    /* The last quarter of a span that rests on a guessed timeout is not to be trusted. */
+    /* The last quarter of a span that rests on a guessed timeout is not to be trusted.
+     * No test case needs this. */
     int64_t latest_us = onset.at.to_us;
 
     if (guessed && onset.at.from_us != TIME_PAST)
         latest_us -= (latest_us - onset.at.from_us) / 4;
 
-    /* If the leader still acted after the onset, the timeout is shorter than we thought. */
+    /* If the leader still acted after the onset, the timeout is shorter than we thought.
+     * Case: Redis with Sentinel, tests/logs/series/redis "C jumps -90 s". */
     if (latest_us < contact->acted_until_us) {
         onset.at.to_us = time_max(until_us, contact->acted_until_us);
         onset.noticed_us = 0;
     }
 
     /* It failed after it last acted.  That time is on its own clock, so the onset now depends on
-     * whether that clock is known. */
+     * whether that clock is known.
+     * Case: RabbitMQ, tests/transcripts/logs_story.txt "A leader that was replaced sooner". */
     if (onset.at.from_us < contact->acted_until_us && analysis->member[contact->leader].has_log)
         (void)clocks_convert(analyzer, onset.at, contact->leader, contact->clock, &onset.assumed);
     onset.at.from_us =
@@ -408,29 +432,35 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
     const struct diagnosis cut_off = until_heard(ENDING_CUT_OFF, after->heard);
     const bool wrote_before_win = after->next_us < won_us;
 
-    /* In this system a leader that is cut off may log nothing.  It ran if it wrote meanwhile, or if
-     * it would have reported a pause. */
+    /* In this system a leader that is cut off may log nothing.  It ran if it wrote meanwhile (case:
+     * RabbitMQ, tests/transcripts/logs_story.txt "Several elections in one log: the"), or if it
+     * would have reported a pause (case: keepalived, tests/logs/cases/keepalived-1686). */
     const int64_t notices_within_us = timing_notices_within_us(analysis);
     if (notices_within_us == TIME_NEVER) {
         const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(WOKE));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }
 
-    /* Lines that mean nothing may be from other programs that write to the same log. */
+    /* Lines that mean nothing may be from other programs that write to the same log.
+     * No test case needs this. */
     if (after->own == NULL)
         return until_heard(ENDING_SILENT, after->heard);
 
-    /* Had it run, it would have complained sooner. */
+    /* Had it run, it would have complained sooner.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     if (after->next_us - after->since_us > notices_within_us)
         return until_running(ENDING_FROZEN, after);
 
-    /* It complains in due time, or writes anything while the others elect. */
+    /* It complains in due time (case: etcd, tests/transcripts/logs_story.txt
+     * "The story of a Raft cluster"), or writes anything while the others elect (case: Consul,
+     * Nomad or Vault, tests/logs/cases/nomad-4749). */
     const uint32_t complaints =
         MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
     if (entry_means(after->own, complaints) || wrote_before_win)
         return cut_off;
 
-    /* If it says "I lead" as though nothing had happened, it was frozen. */
+    /* If it says "I lead" as though nothing had happened, it was frozen.
+     * No test case needs this. */
     const bool unaware = entry_means(after->own, MEANS(LEADS));
     return until_running(unaware ? ENDING_FROZEN : ENDING_SILENT, after);
 }
@@ -444,25 +474,31 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     const struct entry *heard = after->heard;
     const bool log_goes_on = after->next_us != TIME_NEVER;
 
-    /* If the next thing that it does is to start, it had died. */
+    /* If the next thing that it does is to start, it had died.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     if (own != NULL && entry_means(own, MEANS(START)))
         return (struct diagnosis){ ENDING_DIED, own->at, own };
 
-    /* If its log ends, it died only if its connections closed and it is never heard again. */
+    /* If its log ends, it died only if its connections closed and it is never heard again.
+     * Case: Redis with Sentinel, tests/logs/series/redis "only A". */
     const struct diagnosis vanished =
         until_heard(closed && heard == NULL ? ENDING_DIED : ENDING_SILENT, heard);
 
-    /* The watcher on its own machine misses it, so the network is not the cause. */
+    /* The watcher on its own machine misses it, so the network is not the cause.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Two masters, and clocks that differ". */
     if (contact_own_watcher_suspects(contact))
         return log_goes_on ? until_running(ENDING_FROZEN, after) : vanished;
 
-    /* That watcher misses the other members instead, so it is the network. */
+    /* That watcher misses the other members instead, so it is the network.
+     * Case: Redis with Sentinel, tests/logs/series/redis. */
     const int64_t enough =
         time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
     if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
         return until_heard(ENDING_CUT_OFF, heard);
 
-    /* It has no more lines, but is later heard acting as a leader: it was running. */
+    /* It has no more lines, but is later heard acting as a leader: it was running.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (heard != NULL && entry_means(heard, MEANS(RIVAL)) && own == NULL)
         return until_heard(ENDING_CUT_OFF, heard);
 
@@ -475,7 +511,8 @@ static void narrow_by_last_line(const struct member *leader, const struct diagno
     if (how->ending != ENDING_DIED && how->ending != ENDING_FROZEN)
         return;
 
-    /* Lines after its downtime are from the restart, and no sign that it still ran. */
+    /* Lines after its downtime are from the restart, and no sign that it still ran.
+     * Case: etcd, tests/transcripts/logs_story.txt "A is cut off and campaigns". */
     int64_t failed_by_us = onset->at.to_us;
     if (how->ending == ENDING_DIED && how->line != NULL && entry_means(how->line, MEANS(START))) {
         failed_by_us = time_min(failed_by_us, activity_downtime(leader, how->line).to_us);
@@ -514,14 +551,16 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
     if (!only_the_win_is_known || how.ending == ENDING_DIED)
         return how;
 
-    /* No one missed it.  A running watcher would have, so it was replaced on request. */
+    /* No one missed it.  A running watcher would have, so it was replaced on request.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
     if (is_watcher_near(analysis, won)) {
         *onset = (struct onset){ .at = won->at, .evidence = won };
         return until_heard(ENDING_REPLACED, NULL);
     }
 
     /* It may also have handed over, unless it is back within the time of ten elections and its own
-     * log shows that it was away. */
+     * log shows that it was away.
+     * Case: Kubernetes leases, tests/logs/cases/kubernetes-66150. */
     const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
     const bool back_late = how.back.to_us > won_us + 10 * election_us;
     if ((how.ending == ENDING_SILENT && (back_late || how.line != NULL)) ||

@@ -18,20 +18,26 @@
 #include "trace/logged.h"
 
 enum {
-    /* A gap or an overlap that is shorter than this is not worth telling. */
+    /* A gap or an overlap that is shorter than this is not worth telling.
+     * Case: etcd, tests/logs/cases/etcd-13352. */
     NOTICEABLE_US = 100000,
-    /* A failover takes at most this much longer than the wait for the first candidacy. */
+    /* A failover takes at most this much longer than the wait for the first candidacy.
+     * Case: etcd, tests/transcripts/logs_story.txt "A leader whose log ends early". */
     FAILOVER_MARGIN_US = 2000000,
-    /* An overlap that is not certain is told only if it may have lasted this long. */
+    /* An overlap that is not certain is told only if it may have lasted this long.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     POSSIBLE_OVERLAP_US = 1000000,
-    /* Two leaders may hear each other this long before the first line that reveals the newer
-     * one. */
+    /* Two leaders may hear each other this long before the first line that reveals the newer one.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     RIVAL_EARLY_US = 1000000,
-    /* The closed connection of a dead member is logged within this time. */
+    /* The closed connection of a dead member is logged within this time.
+     * Case: etcd, tests/logs/series/etcd35-five "without A". */
     CLOSED_WITHIN_US = 100000,
-    /* What a member logs this soon after its tenure ended is about the failure that ended it. */
+    /* What a member logs this soon after its tenure ended is about the failure that ended it.
+     * Case: etcd, tests/logs/series/etcd-prevote-five. */
     SAME_FAILURE_US = 1000000,
-    /* A follower's pause is a failure if it lasts this long. */
+    /* A follower's pause is a failure if it lasts this long.
+     * Case: etcd, tests/logs/series/etcd. */
     LONG_PAUSE_US = 1000000,
 };
 
@@ -76,13 +82,15 @@ static int count_leaderless(const struct analysis *analysis, const struct gap *g
     const struct entry *entry = entries_from(analysis, gap->from.from_us);
 
     for (; entry < entries_end(analysis) && entry->at.from_us <= gap->until.to_us; entry++) {
-        /* Watchers elect one of themselves only when they agree that there is no leader. */
+        /* Watchers elect one of themselves only when they agree that there is no leader.
+         * No test case needs this. */
         if (entry_means(entry, MEANS(ELECTED)))
             return analysis->members;
         if (entry_means(entry, trouble) && entry->last_us >= gap->until.from_us - within_us)
             leaderless = set_with(leaderless, entry->member);
 
-        /* At the end of the logs, a member that follows again has some leader. */
+        /* At the end of the logs, a member that follows again has some leader.
+         * Case: Consul, Nomad or Vault, tests/logs/series/nomad "without C". */
         if (entry_means(entry, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
             leaderless = set_without(leaderless, entry->member);
     }
@@ -96,15 +104,18 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
         timing_delay(analysis, &analysis->system->silence).to_us + FAILOVER_MARGIN_US;
     const struct tenure *before = gap->before, *after = gap->after;
 
-    /* The next leader's election is in no log, so there may have been others. */
+    /* The next leader's election is in no log, so there may have been others.
+     * Case: ZooKeeper, tests/logs/series/zookeeper-2 "all begin late". */
     if (after != NULL && after->led_before)
         return true;
 
-    /* The gap is no longer than one failover. */
+    /* The gap is no longer than one failover.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
     if (after != NULL && gap->length.least_us <= failover_us)
         return false;
 
-    /* There is no term in between. */
+    /* There is no term in between.
+     * Case: Consul, Nomad or Vault, tests/logs/series/vault-json "only A". */
     if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
         return false;
 
@@ -112,7 +123,8 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
         count_leaderless(analysis, gap, failover_us) < timing_quorum_loss(analysis);
 
     /* Members that only wait for a lock do not log who holds it, and their number is unknown.  So
-     * only their complaints count. */
+     * only their complaints count.
+     * Case: Patroni, tests/logs/series/patroni-clocks "B -7200 s". */
     if (leads_alone(analysis))
         return too_few;
 
@@ -134,7 +146,8 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
                             const struct tenure *after) {
     const struct analysis *analysis = self->analysis;
 
-    /* A leader that yields to a second one leaves no gap. */
+    /* A leader that yields to a second one leaves no gap.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     const bool to_a_rival = before->reason != NULL && entry_means(before->reason, MEANS(RIVAL));
     if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival)
         return;
@@ -144,7 +157,8 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
     if (after != NULL)
         gap.until = after->ready;
 
-    /* If the next election is in no log, the gap ends by the first line that names the winner. */
+    /* If the next election is in no log, the gap ends by the first line that names the winner.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes "all begin late". */
     if (after != NULL && after->led_before)
         gap.until =
             (struct span){ time_max(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
@@ -152,25 +166,30 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
     gap.length = time_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
 
-    /* The successor waited for its timeout, so the gap is at least that long. */
+    /* The successor waited for its timeout, so the gap is at least that long.
+     * Case: etcd, tests/logs/cases/etcd-9668. */
     if (after != NULL && clock == before->clock && !after->resumed && !after->hearsay)
         gap.length.least_us =
             time_min(gap.length.most_us, time_max(gap.length.least_us, before->noticed_us));
 
-    /* What a dead leader had set up, such as an address, may have kept working. */
+    /* What a dead leader had set up, such as an address, may have kept working.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
     const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
                          (before->hearsay || timing_notices_within_us(analysis) == TIME_NEVER);
 
-    /* A leader that needs no majority may have gone on serving those who could reach it. */
+    /* A leader that needs no majority may have gone on serving those who could reach it.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Sentinels alone: what their servers did". */
     gap.one_side = leads_alone(analysis) && after != NULL &&
                    (may_run || before->claimed.to_us > gap.until.to_us);
     gap.unsure = may_hide_a_leader(analysis, &gap);
     add_gap(self, gap);
 }
 
-/* While an isolated leader acts alone, the other members have none until they elect one. */
+/* While an isolated leader acts alone, the other members have none until they elect one.
+ * Case: keepalived, tests/logs/cases/keepalived-1686. */
 static void add_one_sided_gaps(struct analyzer *self) {
     const struct analysis *analysis = self->analysis;
     const struct tenure *after = analysis->tenures.at, *last[NODES_MAX] = { NULL };
@@ -192,7 +211,8 @@ static void add_one_sided_gaps(struct analyzer *self) {
     }
 }
 
-/* The logs may begin in the middle of an election that was not caused by a start. */
+/* The logs may begin in the middle of an election that was not caused by a start.
+ * Case: MongoDB, tests/logs/cases/mongodb-138. */
 static void add_opening_gap(struct analyzer *self) {
     const struct analysis *analysis = self->analysis;
     const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.at : NULL;
@@ -239,7 +259,8 @@ static int64_t surely_claimed_us(const struct analysis *analysis, const struct t
         return claimed_us;
 
     /* Its log ends before the claim does.  If it was cut off, or never seen elected, only its last
-     * line is certain. */
+     * line is certain.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (tenure->isolated.to_us == 0 && !tenure->led_before)
         return claimed_us;
 
@@ -261,14 +282,16 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
                                   end_is_logged ? first_to_end->quit->member : first_to_end->clock);
 
     /* Neither the coarse stamps of a handover nor the uncertain time of a death is an overlap: the
-     * older leader must have gone on claiming. */
+     * older leader must have gone on claiming.
+     * Case: Patroni, tests/logs/series/patroni "without B". */
     const bool lingers = older->claimed.to_us > older->until.to_us ||
                          (older->until.from_us > newer->from.to_us && leads_alone(analysis));
     const bool possible =
         lingers && first_to_end->claimed.to_us - newer->from.to_us >= POSSIBLE_OVERLAP_US;
     const bool certain = overlap.length.least_us >= NOTICEABLE_US;
 
-    /* However short it was, it counts if they heard each other. */
+    /* However short it was, it counts if they heard each other.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (!certain && !possible && !have_met(analysis, &overlap))
         return;
 
@@ -298,7 +321,7 @@ static void on_start(struct analyzer *self, const struct follower *follower,
     if (follower->last == NULL || follower->stops || entry_means(follower->last, MEANS(START)))
         return;
 
-    /* If it died as the leader, that is known already. */
+    /* If it died as the leader, that is known already.  Case: etcd, tests/logs/series/etcd. */
     if (follower->tenure != NULL && follower->tenure->ending == ENDING_DIED &&
         follower->tenure->until.to_us + SAME_FAILURE_US >= follower->last->at.from_us)
         return;
@@ -306,7 +329,8 @@ static void on_start(struct analyzer *self, const struct follower *follower,
     struct span from = activity_downtime(&self->analysis->member[start->member], start);
     const struct entry *line = start;
 
-    /* Another member that missed it tells better when it died. */
+    /* Another member that missed it tells better when it died.
+     * Case: etcd, tests/logs/series/etcd35-five "without A". */
     if (follower->missed != NULL && follower->missed->at.to_us >= from.from_us) {
         line = follower->missed;
         from.to_us = time_min(from.to_us, line->at.to_us);
@@ -324,14 +348,16 @@ static void on_start(struct analyzer *self, const struct follower *follower,
 static void end_campaign(struct analyzer *self, struct follower *follower, int64_t until_us) {
     struct analysis *analysis = self->analysis;
 
-    /* A single candidacy does not show that. */
+    /* A single candidacy does not show that.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad-five-json "only A". */
     const struct entry *first = follower->tries > 1 ? follower->campaign : NULL;
     follower->campaign = NULL;
     follower->tries = 0;
     if (first == NULL)
         return;
 
-    /* If it was cut off as the leader, that is known already. */
+    /* If it was cut off as the leader, that is known already.
+     * Case: etcd, tests/logs/series/etcd-json. */
     if (follower->tenure != NULL && follower->tenure->ending == ENDING_CUT_OFF &&
         first->at.from_us - follower->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
         return;

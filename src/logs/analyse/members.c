@@ -18,7 +18,8 @@
 enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 
 enum {
-    /* A name that others give a leader is that of a member that wins within this time of it. */
+    /* A name that others give a leader is that of a member that wins within this time of it.
+     * Case: keepalived, tests/logs/series/keepalived-2 "without A". */
     NAMED_NEAR_US = 6000000,
 };
 
@@ -73,23 +74,27 @@ enum likeness { UNLIKE, SIMILAR_HOST, SAME_HOST, SAME_FILE_NAME, SAME_NAME };
 /* Compares a name from a line, whose host part is `host`, with one alias. */
 static enum likeness match_score(const struct resolver *self, const struct alias *alias,
                                  const char *name, struct slice host) {
-    /* What members call themselves counts for more than the names of their files. */
+    /* What members call themselves counts for more than the names of their files.
+     * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     if (alias->name == name || strcasecmp(alias->name, name) == 0)
         return alias->of_file ? SAME_FILE_NAME : SAME_NAME;
     if (alias->of_file && set_has(self->named, alias->member))
         return UNLIKE;
 
-    /* A watcher may run on another member's host, so its host is only a last resort. */
+    /* A watcher may run on another member's host, so its host is only a last resort.
+     * No test case needs this. */
     if (alias->watcher && !self->by_watchers)
         return UNLIKE;
 
-    /* A host with several members tells nothing. */
+    /* A host with several members tells nothing.  No test case needs this. */
     for (int i = 0; i < self->shared_count; i++) {
         if (same_host(self->shared[i], host))
             return UNLIKE;
     }
 
-    /* Otherwise the port may differ, or the domain be left out. */
+    /* Otherwise the port may differ (case: Consul, Nomad or Vault, tests/logs/cases/consul-1674),
+     * or the domain be left out (case: Consul, Nomad or Vault,
+     * tests/logs/series/nomad-five-json). */
     if (same_host(alias->host, host))
         return alias->watcher ? SIMILAR_HOST : SAME_HOST;
 
@@ -197,8 +202,8 @@ static const char *writer_name(const struct resolver *self, size_t index) {
     for (size_t i = 0; i < facts->log_count && log->source[0] != '\0'; i++) {
         const struct log *other = &facts->logs[i];
 
-        /* In a pipe, or a file with several writers, it is the host or container before each
-         * line. */
+        /* In a pipe, or a file with several writers, it is the host or container before each line.
+         * Case: Consul, Nomad or Vault, tests/logs/cases/nomad-4749. */
         if (piped || (other->source[0] != '\0' && !text_equal(other->source, log->source) &&
                       text_equal(other->path, log->path)))
             return log->source;
@@ -210,7 +215,8 @@ static const char *writer_name(const struct resolver *self, size_t index) {
         (index + 1 < facts->log_count && log[1].resumes && writers_differ(info, info + 1));
 
     /* In a pipe, or in files of several members that were concatenated, it is what the writer calls
-     * itself. */
+     * itself.
+     * No test case needs this. */
     return me != NULL && (joined || piped) ? me->me : log->stem;
 }
 
@@ -249,7 +255,8 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
     if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0'))
         return;
 
-    /* Among a few logs, one that matches no rule at all is a member that had nothing to say. */
+    /* Among a few logs, one that matches no rule at all is a member that had nothing to say.
+     * No test case needs this. */
     if (self->facts->log_count <= QUIET_MEMBERS_MAX)
         info->member = add_member(self, name, true);
 }
@@ -278,10 +285,12 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
     struct log_info *info = &self->logs[index];
     struct entry *const end = info->entries + info->count;
 
-    /* One file may hold all members' lines without a prefix. */
+    /* One file may hold all members' lines without a prefix.
+     * Case: ZooKeeper, tests/logs/cases/zookeeper-83. */
     const bool mixed = only_log && is_mixed(info);
 
-    /* Where stamps go back within a file, the same member goes on unless its name changes. */
+    /* Where stamps go back within a file, the same member goes on unless its name changes.
+     * No test case needs this. */
     const bool continues = log->resumes && info[-1].count > 0 && !writers_differ(info, info - 1);
     const char *name = mixed ? first_me(info, NULL)->me : writer_name(self, index);
     uint8_t member = continues ? info[-1].member : add_member(self, name, true);
@@ -307,8 +316,8 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
 
         const bool votes = entry->fact->rule->sends[0] != '\0';
 
-        /* The first vote of a watcher that is a candidate is for itself, which gives away its
-         * id. */
+        /* The first vote of a watcher that is a candidate is for itself, which gives away its id.
+         * Case: Redis with Sentinel, tests/logs/cases/redis-7145. */
         if (campaigns && votes)
             (void)add_name(self, entry->fact->who, member, true);
         campaigns =
@@ -418,8 +427,9 @@ static void guess_names(struct resolver *self, enum guess guess) {
             continue;
         const bool leads = entry_means(entry, MEANS_WHO_LEADS);
 
-        /* A name is a member's, not a client's, if it takes part in an election, has a term or is
-         * missed for a stated time. */
+        /* A name is a member's, not a client's, if it takes part in an election, has a term (case:
+         * etcd, tests/logs/cases/etcd-13352) or is missed for a stated time (case: Consul, Nomad or
+         * Vault, tests/logs/cases/nomad-4749). */
         const bool peer = fact->rule->sends[0] != '\0' || fact->rule->receives[0] != '\0' ||
                           (entry_means(entry, MEANS(HEARS)) && entry->term != FACT_NO_TERM) ||
                           (entry_means(entry, MEANS(MISSED)) && fact->long_us >= 0);
@@ -428,7 +438,9 @@ static void guess_names(struct resolver *self, enum guess guess) {
         if (guess < NEW_LEADER && ++tries > TRIES_MAX)
             break;
 
-        /* A member that never logs its own name is recognised by when it led, or by elimination. */
+        /* A member that never logs its own name is recognised by when it led (case: keepalived,
+         * tests/logs/series/keepalived-2 "A ends early"), or by elimination (no test case needs
+         * this). */
         uint8_t member;
         if (guess == BY_TIME)
             member = leader_by_time(self, entry);
@@ -459,7 +471,9 @@ static void resolve_entries(struct resolver *self) {
             voted[entry->member] = entry->fact->as;
 
         /* It follows a leader that it does not name: the candidate of the last vote it received,
-         * unless that has a log to speak for it. */
+         * unless that has a log to speak for it.
+         * Case: ZooKeeper, tests/transcripts/logs_story.txt
+         * "A follower that names only leaders". */
         if (entry_means(entry, MEANS(FOLLOWS)) && entry->fact->who[0] == '\0' &&
             voted[entry->member] != NULL) {
             const uint8_t winner = find_member(self, voted[entry->member]);
@@ -467,16 +481,18 @@ static void resolve_entries(struct resolver *self) {
                 entry->who = winner;
         }
 
-        /* Of two members, an unnamed second leader is the other one. */
+        /* Of two members, an unnamed second leader is the other one.
+         * Case: keepalived, tests/logs/cases/keepalived-1686. */
         if (entry_means(entry, MEANS(RIVAL)) && entry->fact->who[0] == '\0' &&
             analysis->members == 2)
             entry->who = 1 - entry->member;
 
-        /* A member that names itself as the leader leads. */
+        /* A member that names itself as the leader leads.
+         * Case: etcd, tests/logs/cases/etcd-9668. */
         if (entry_is_of(entry, entry->who) && entry_means(entry, MEANS(NAMES)))
             entry->means = MEANS(LEADS);
 
-        /* Nor does it follow itself. */
+        /* Nor does it follow itself.  Case: Patroni, tests/logs/cases/patroni-2167. */
         if (entry_is_of(entry, entry->who))
             entry->means &= ~MEANS(FOLLOWS);
         if (entry_means(entry, MEANS(CANDIDATE)))
@@ -484,7 +500,8 @@ static void resolve_entries(struct resolver *self) {
 
         const struct entry *candidacy = candidacies[entry->member];
 
-        /* A win without a term has that of the candidacy before it. */
+        /* A win without a term has that of the candidacy before it.
+         * Case: Consul, Nomad or Vault, tests/logs/series/consul. */
         if (entry_means(entry, MEANS(LEADER)) && entry->term == FACT_NO_TERM && candidacy != NULL &&
             candidacy->fact->group == entry->fact->group)
             entry->term = candidacy->term;

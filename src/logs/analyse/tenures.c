@@ -26,14 +26,17 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* A leader that is replaced while it is in contact learns of that within this time. */
+    /* A leader that is replaced while it is in contact learns of that within this time.
+     * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     LEARNS_WITHIN_US = 300000,
-    /* A shorter interruption does not end a tenure, and lines this close are about one event. */
+    /* A shorter interruption does not end a tenure, and lines this close are about one event.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
     BREAK_US = 1000000,
-    /* A member that begins to copy from a leader later than this after its win is only catching
-     * up. */
+    /* A member that begins to copy from a leader later than this after its win is only catching up.
+     * Case: MongoDB, tests/logs/series/mongodb. */
     FIRST_WRITE_US = 15000000,
-    /* Members may miss a leader this long before the first line that names it. */
+    /* Members may miss a leader this long before the first line that names it.
+     * Case: Consul, Nomad or Vault, tests/logs/series/consul "only B". */
     MISSED_BEFORE_NAMED_US = 2000000,
 };
 
@@ -72,14 +75,16 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
         if (entry->who != tenure->member || set_has(joined, entry->member))
             continue;
 
-        /* Clients may ask any watcher, so it may take until the last one names the winner. */
+        /* Clients may ask any watcher, so it may take until the last one names the winner.
+         * Case: Redis with Sentinel, tests/logs/series/redis. */
         if (watched && entry->watcher && entry_means(entry, MEANS(NAMES))) {
             ready->to_us = time_max(ready->to_us, entry->at.to_us);
             joined = set_with(joined, entry->member);
             continue;
         }
 
-        /* It can act after the first member copies from it, and surely when a majority does. */
+        /* It can act after the first member copies from it, and surely when a majority does.
+         * Case: MongoDB, tests/logs/series/mongodb. */
         if (entry_means(entry, MEANS(COPIES))) {
             const struct span delay = timing_delay(analysis, &entry->fact->rule->delay);
             if (set_is_empty(joined) && all_logs_cover(analysis, entry->at.from_us))
@@ -92,7 +97,8 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
         }
     }
 
-    /* The members that copied from it have no log here: allow them one election timeout. */
+    /* The members that copied from it have no log here: allow them one election timeout.
+     * Case: MongoDB, tests/logs/series/mongodb "only A". */
     if (rules_have_meaning(analysis->system, MEANS(COPIES)) &&
         !all_logs_cover(analysis, tenure->from.to_us))
         ready->to_us = time_max(ready->to_us, tenure->from.to_us + analysis->timeout.to_us);
@@ -122,7 +128,8 @@ static struct span span_max(struct span a, struct span b) {
 static void finish(struct tracker *self, enum ending ending, struct span until) {
     struct tenure *tenure = &self->tenure;
 
-    /* A leader whose election is not logged may have failed before the first line about it. */
+    /* A leader whose election is not logged may have failed before the first line about it.
+     * Case: etcd, tests/logs/cases/etcd-9668. */
     if (tenure->led_before) {
         const bool from_the_start = led_from_the_start(tenure);
         tenure->from.from_us = time_min(tenure->from.from_us, until.from_us);
@@ -214,7 +221,8 @@ static enum ending explain_quit(struct tracker *self) {
     for (; entry < entries_end(self->analysis) && entry->at.from_us <= until_us; entry++) {
         const bool own = entry_is_of(entry, tenure->member);
 
-        /* Another member says that it was asked to take over. */
+        /* Another member says that it was asked to take over.
+         * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
         if (!own && entry_means(entry, MEANS(HANDED))) {
             tenure->other = entry->member;
             return ending == ENDING_STOPPED ? ending : ENDING_RESIGNED;
@@ -223,11 +231,14 @@ static enum ending explain_quit(struct tracker *self) {
         if (!own || ending != ENDING_GAVE_WAY)
             continue;
 
-        /* The leader gives a reason of its own, for which the rule has words. */
+        /* The leader gives a reason of its own, for which the rule has words.
+         * Case: Patroni, tests/transcripts/logs_story.txt
+         * "What members call themselves counts for". */
         const bool gives_reason = entry_means(entry, MEANS(RESIGNS)) &&
                                   entry->fact->rule->words[0] != '\0' && tenure->other == NODE_NONE;
 
-        /* Just before, it heard a higher term or a second leader. */
+        /* Just before, it heard a higher term or a second leader.
+         * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
         const bool higher_term = tenure->term == FACT_NO_TERM || entry->term > tenure->term;
         const bool hears_other = entry_means(entry, MEANS(RIVAL)) ||
                                  (entry_means(entry, MEANS(HEARS)) && entry->who != NODE_NONE);
@@ -252,7 +263,8 @@ static bool is_long_pause(const struct tracker *self, const struct entry *entry)
         pause_us < BREAK_US)
         return false;
 
-    /* A pause that began before the tenure did is not about it. */
+    /* A pause that began before the tenure did is not about it.
+     * Case: keepalived, tests/logs/series/keepalived. */
     const int64_t paused_us = entry->at.to_us - pause_us;
     return self->tenure.led_before || paused_us + LEARNS_WITHIN_US > self->tenure.from.from_us;
 }
@@ -267,7 +279,8 @@ static void interrupt(struct tracker *self, enum ending ending, struct onset ons
 
 /* For a leader that logs "I lead" at a fixed interval; `previous` and `entry` are two such lines in
  * a row.  If some are missing between them, but too few to cost it the leadership, and it logged
- * nothing else either, it was frozen. */
+ * nothing else either, it was frozen.
+ * No test case needs this. */
 static void check_missing_beats(struct tracker *self, const struct entry *previous,
                                 const struct entry *entry) {
     const int64_t interval_us = timing_beat_interval_us(self->analysis, previous);
@@ -297,7 +310,8 @@ static void on_contact_regained(struct tracker *self, const struct contact *lost
     self->analyzer->measured_timeout = measured_timeout;
 
     /* A running leader that acts alone was not hindered, and one that would have logged the loss of
-     * its majority has not lost it. */
+     * its majority has not lost it.
+     * Case: Redis with Sentinel, tests/logs/series/redis. */
     const bool unhindered =
         leads_alone(analysis) || timing_notices_within_us(analysis) != TIME_NEVER;
     if (back->at.from_us - onset.at.to_us >= BREAK_US && (ending == ENDING_FROZEN || !unhindered))
@@ -317,7 +331,8 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
         const bool leads_on = entry->at.to_us + BREAK_US < end_us || end == entries_end(analysis);
         (void)find_stopping(self, entry, entry + 1);
 
-        /* It logs that it was paused, and still leads afterwards. */
+        /* It logs that it was paused, and still leads afterwards.
+         * Case: keepalived, tests/logs/cases/keepalived-1955. */
         if (is_long_pause(self, entry) && leads_on) {
             const struct onset onset =
                 failure_onset(self->analyzer, contact, entry, NULL, entry->at.to_us);
@@ -328,7 +343,8 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
             entry_means(entry, MEANS(LEADS)))
             check_missing_beats(self, contact->beat, entry);
 
-        /* The others had lost it and hear it again. */
+        /* The others had lost it and hear it again.
+         * Case: ZooKeeper, tests/logs/series/zookeeper-2 "C jumps -90 s". */
         const struct contact before = *contact;
         contact_update(contact, analysis, entry);
         if (leads_on && contact->beat == NULL && contact_suspicions(&before) >= quorum_loss &&
@@ -375,12 +391,14 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     const int64_t last_alive_us =
         step_down != NULL ? quit_us : activity_last_us(self->leader, quit_us - BREAK_US);
 
-    /* Nothing failed: this is a manual failover that it knows nothing about yet. */
+    /* Nothing failed: this is a manual failover that it knows nothing about yet.
+     * Case: Redis with Sentinel, tests/logs/series/redis "only A". */
     if (how.ending == ENDING_REPLACED && onset->at.from_us >= won_us - BREAK_US &&
         step_down != NULL && !tenure->hearsay)
         return false;
 
-    /* It is cut off but alive, and leads on for its side of the network. */
+    /* It is cut off but alive, and leads on for its side of the network.
+     * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (how.ending == ENDING_CUT_OFF &&
         (last_alive_us >= won_us || how.line != NULL || tenure->hearsay)) {
         if (tenure->isolated.to_us == 0)
@@ -389,26 +407,31 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
         return false;
     }
 
-    /* It seemed cut off, but its lines end before the other has won: it may as well be dead. */
+    /* It seemed cut off, but its lines end before the other has won: it may as well be dead.
+     * No test case needs this. */
     if (how.ending == ENDING_CUT_OFF) {
         how.ending = ENDING_SILENT;
         onset->at = (struct span){ time_max(onset->at.from_us, last_alive_us), won_us };
         onset->noticed_us = 0;
     }
 
-    /* If even its own watcher missed it, it did not run. */
+    /* If even its own watcher missed it, it did not run.
+     * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
+     * "Sentinels alone: what their servers did". */
     const bool cause_unknown = how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED;
     const bool did_not_run = how.ending == ENDING_FROZEN || how.ending == ENDING_PAUSED ||
                              (cause_unknown && contact_own_watcher_suspects(&self->contact));
 
-    /* It acts again if it is back for a while before it steps down. */
+    /* It acts again if it is back for a while before it steps down.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     const int64_t learns_us = time_plus(how.back.to_us, step_down != NULL ? LEARNS_WITHIN_US : 0);
     const bool resumes =
         (did_not_run || (cause_unknown && step_down != NULL)) && learns_us <= last_alive_us;
     if (resumes)
         tenure->quit = NULL;
 
-    /* It may have run all along, and then it claimed to lead until it shows up again. */
+    /* It may have run all along, and then it claimed to lead until it shows up again.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
     if (cause_unknown && !did_not_run && step_down != NULL)
         tenure->claimed = (struct span){ onset->at.from_us, resumes ? how.back.from_us : quit_us };
 
@@ -441,8 +464,10 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
     if (onset.evidence == NULL)
         onset.evidence = end;
 
-    /* What it says itself counts for more: that it was asked to stop, that it was paused, or that
-     * it gave up for want of contact. */
+    /* What it says itself counts for more: that it was asked to stop (case: RabbitMQ,
+     * tests/logs/series/rabbitmq), that it was paused (case: keepalived,
+     * tests/logs/series/keepalived), or that it gave up for want of contact (case: Patroni,
+     * tests/logs/cases/patroni-1521). */
     if (self->stopping != NULL)
         how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), NULL };
     else if (own_report != NULL && entry_means(own_report, MEANS(WOKE)))
@@ -457,17 +482,20 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
     if (leads_alone(self->analysis) && won != NULL)
         return finish_leading_alone(self, &onset, how, end_us);
 
-    /* A leader that needs no majority, and is only cut off, still leads when the logs end. */
+    /* A leader that needs no majority, and is only cut off, still leads when the logs end.
+     * No test case needs this. */
     if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_CUT_OFF) {
         finish_open(self);
         return true;
     }
 
-    /* One that was cut off believed that it led until it stepped down. */
+    /* One that was cut off believed that it led until it stepped down.
+     * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     if (step_down != NULL && how.ending == ENDING_CUT_OFF)
         tenure->claimed = step_down->at;
 
-    /* One that fell silent for an unknown reason may have. */
+    /* One that fell silent for an unknown reason may have.
+     * Case: RabbitMQ, tests/transcripts/logs_story.txt "Several elections in one log: the". */
     if (step_down != NULL && (how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED))
         tenure->claimed.to_us = step_down->at.to_us;
     finish_failed(self, how.ending, &onset, how.back.to_us);
@@ -480,11 +508,13 @@ static bool is_lost_at_the_end(const struct tracker *self) {
     if (suspicions == 0)
         return false;
 
-    /* A majority misses it, or the watchers have agreed to replace it. */
+    /* A majority misses it, or the watchers have agreed to replace it.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-7145. */
     if (suspicions >= timing_quorum_loss(self->analysis) || self->contact.replaced)
         return true;
 
-    /* It has no lines of its own, and all members that have a log miss it. */
+    /* It has no lines of its own, and all members that have a log miss it.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
     return suspicions >= contact_witnesses(&self->contact, self->analysis) &&
            self->leader->activity.count == 0;
 }
@@ -494,7 +524,8 @@ static bool is_lost_at_the_end(const struct tracker *self) {
 static void reset_contact(struct tracker *self, const struct entry *won, int64_t end_us) {
     const struct tenure *tenure = &self->tenure;
 
-    /* A leader that the first lines name may have failed before them. */
+    /* A leader that the first lines name may have failed before them.
+     * Case: etcd, tests/logs/cases/etcd-9668. */
     const int64_t acted_us =
         tenure->from.from_us - (led_from_the_start(tenure) ? STALE_NAME_US : 0);
     const bool has_own_lines = activity_next_us(self->leader, end_us - STALE_NAME_US) != TIME_NEVER;
@@ -540,16 +571,19 @@ static bool track_to_successor(struct tracker *self) {
     track_until(self, end != NULL ? end : entries_end(analysis), end_us);
 
     /* The leader may date its failure itself: by the length of a pause, or by giving up after a
-     * delay that its rule states. */
+     * delay that its rule states.
+     * Case: Kubernetes leases, tests/logs/cases/kubernetes-165. */
     const struct entry *own_report = find_pause(self, end_us);
     const bool gives_up =
         quit != NULL && entry_means(quit, MEANS(DOWN)) && quit->fact->rule->delay.given;
 
-    /* Not so one that acts alone and has resumed: that failure is known already. */
+    /* Not so one that acts alone and has resumed: that failure is known already.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     if (own_report == NULL && gives_up && !(tenure->resumed && leads_alone(analysis)))
         own_report = quit;
 
-    /* With coarse stamps, the line that it is asked to stop may come after the other's win. */
+    /* With coarse stamps, the line that it is asked to stop may come after the other's win.
+     * Case: etcd, tests/transcripts/logs_story.txt "With whole seconds a hand-over is". */
     const bool in_time = stepped_down_in_time(self, step_down, won);
     const bool stops_late =
         in_time && self->stopping == NULL && find_stopping(self, self->unread, quit);
@@ -559,7 +593,8 @@ static bool track_to_successor(struct tracker *self) {
         return true;
     }
 
-    /* Stepping down in time is no orderly end if the majority had lost it before. */
+    /* Stepping down in time is no orderly end if the majority had lost it before.
+     * No test case needs this. */
     if (in_time && own_report == NULL &&
         (leads_alone(analysis) || stops_late ||
          !contact_is_lost(&self->contact, analysis, end_us))) {
@@ -601,7 +636,8 @@ static void track_claim(struct analyzer *analyzer, const struct claims *claims,
     const struct claim *end = claims->list.at + claims->list.count;
     for (const struct claim *other = from_the_start ? claims->list.at : claim + 1; other < end;
          other++) {
-        /* A winner of a lower term only seems later, by a wrong clock. */
+        /* A winner of a lower term only seems later, by a wrong clock.
+         * No test case needs this. */
         const bool lower_term = tenure->term != FACT_NO_TERM && other->tenure.term < tenure->term;
         if (other == claim || !other->elected || lower_term || other->tenure.began < self.unread)
             continue;
@@ -633,7 +669,8 @@ void tenures_find(struct analyzer *analyzer) {
     track_claims(analyzer, &claims);
 
     /* Failures whose time is known may have narrowed an assumed election timeout.  Then start over,
-     * for it dates the other failures better. */
+     * for it dates the other failures better.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/nomad-4749. */
     const struct span measured = analyzer->measured_timeout;
     if (analysis->timeout_from == TIMEOUT_ASSUMED && measured.from_us <= measured.to_us &&
         memcmp(&measured, &analysis->timeout, sizeof measured) != 0) {

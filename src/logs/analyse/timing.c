@@ -7,9 +7,11 @@
 #include "logs/read/rules.h"
 
 enum {
-    /* A line that misses the leader stays valid at least this long. */
+    /* A line that misses the leader stays valid at least this long.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
     SUSPICION_LASTS_US = 30000000,
-    /* A leader may log that it gives up this much later than its rule says. */
+    /* A leader may log that it gives up this much later than its rule says.
+     * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     GIVES_UP_LATE_US = 1000000,
 };
 
@@ -25,13 +27,15 @@ int64_t timing_beat_interval_us(const struct analysis *analysis, const struct en
     const int64_t usual_us = analysis->system->heartbeat_us;
 
     /* The interval can be configured, so three lines or more count for more than the rules.  A
-     * burst of lines does not. */
+     * burst of lines does not.
+     * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     const int64_t seen_us = lines > 2 ? (beat->last_us - beat->at.from_us) / (lines - 1) : 0;
     return seen_us >= usual_us / 3 ? seen_us : usual_us;
 }
 
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
-    /* In a slow system it lasts for three elections. */
+    /* In a slow system it lasts for three elections.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
     const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
     return time_max(SUSPICION_LASTS_US, 3 * election_us);
 }
@@ -39,7 +43,8 @@ int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
 int64_t timing_notices_within_us(const struct analysis *analysis) {
     const struct log_system *system = analysis->system;
 
-    /* A leader that logs at a fixed interval may skip one turn while it waits for an answer. */
+    /* A leader that logs at a fixed interval may skip one turn while it waits for an answer.
+     * Case: Patroni, tests/logs/series/patroni4. */
     int64_t within_us = system->heartbeat_us * 5 / 2;
 
     for (int i = 0; i < system->rule_count; i++) {
@@ -55,12 +60,14 @@ int64_t timing_notices_within_us(const struct analysis *analysis) {
 }
 
 int timing_quorum_loss(const struct analysis *analysis) {
-    /* Where watchers choose the leader, a member that is only mentioned need not have a vote. */
+    /* Where watchers choose the leader, a member that is only mentioned need not have a vote.
+     * No test case needs this. */
     const bool watched = analysis->system->leading == LEADS_WATCHED;
     int voters = 0;
     for (uint8_t i = 0; i < analysis->members; i++)
         voters += !watched || analysis->member[i].has_log;
 
-    /* If fewer than three members are known, the logs show only a part of the cluster. */
+    /* If fewer than three members are known, the logs show only a part of the cluster.
+     * Case: NATS JetStream, tests/logs/cases/nats-5065. */
     return voters < 3 ? 2 : (voters + 1) / 2;
 }

@@ -7,7 +7,8 @@
 #include "logs/read/fact.h"
 #include "logs/read/rules.h"
 
-/* What a member had sent may still be read this long after its connection has closed. */
+/* What a member had sent may still be read this long after its connection has closed.
+ * Case: RabbitMQ, tests/logs/series/rabbitmq "B ends early". */
 enum { READ_AFTER_CLOSE_US = 500000 };
 
 /* The shortest and the longest that a delay such as "0.9T..2T" can be, given what is known of T. */

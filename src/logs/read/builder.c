@@ -48,23 +48,33 @@ struct segment {
 };
 
 enum {
-    /* A log that has no line for this long has a pause, which separates two spans. */
+    /* A log that has no line for this long has a pause, which separates two spans.
+     * Case: any system, tests/unit/logs_files.c "shuffled_lines_are_sorted_into_few_logs". */
     PAUSE_US = 500000,
-    /* Pauses this close to a fact are kept however long the log is. */
+    /* Pauses this close to a fact are kept however long the log is.
+     * Case: any system, tests/unit/logs_files.c
+     * "a_long_log_keeps_only_the_pauses_near_an_event_and_the_unusual_ones". */
     NEAR_US = 30000000,
-    /* Equal lines that are further apart than this are never folded into one fact. */
+    /* Equal lines that are further apart than this are never folded into one fact.
+     * Case: any system, tests/unit/logs_files.c
+     * "a_log_with_the_newest_line_first_is_reversed_even_within_a_second". */
     PACE_MAX_US = 60000000,
-    /* Lines at a steady pace may be this much early or late. */
+    /* Lines at a steady pace may be this much early or late.
+     * Case: ZooKeeper, tests/logs/cases/zookeeper-83. */
     JITTER_US = 250000,
     /* The last lines of a log, within this time of its end, may be incomplete where another
-     * overlaps it. */
+     * overlaps it.
+     * Case: any system, tests/unit/logs_files.c "a_clock_that_jumps_back_begins_another_log". */
     OVERLAP_EDGE_US = 1000000,
     /* Stamps that go back by more than this may be a jump of the clock; otherwise they are late
-     * lines. */
+     * lines.
+     * Case: any system, tests/unit/logs_files.c "a_clock_that_jumps_back_begins_another_log". */
     JUMP_US = 2000000,
-    /* No line is written later than this after its stamp. */
+    /* No line is written later than this after its stamp.  No test case needs this. */
     LATE_MAX_US = 60000000,
-    /* A stamp whose precision is no better than this is narrowed by the lines around it. */
+    /* A stamp whose precision is no better than this is narrowed by the lines around it.
+     * Case: any system, tests/unit/logs_files.c
+     * "the_lines_around_it_narrow_a_stamp_of_whole_seconds_or_a_missing_one". */
     COARSE_US = 100000,
 };
 
@@ -253,7 +263,8 @@ static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const st
     const int64_t width_us = newer->at.to_us - newer->at.from_us;
     int64_t slack_us = pace_us / 4 > JITTER_US ? pace_us / 4 : JITTER_US;
 
-    /* Stamps of whole seconds make a steady pace look uneven. */
+    /* Stamps of whole seconds make a steady pace look uneven.
+     * Case: etcd, tests/logs/series/etcd-prevote-five. */
     if (width_us > slack_us && width_us < US_PER_S)
         slack_us = US_PER_S;
     return pace_us >= 0 && gap_us <= PACE_MAX_US && gap_us <= pace_us + slack_us &&
@@ -336,7 +347,9 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
     if (later->spans[0].from_us >= end_us)
         return;
 
-    /* Periodic lines prove no overlap: they also recur after a clock has gone back. */
+    /* Periodic lines prove no overlap: they also recur after a clock has gone back.
+     * Case: any system, tests/unit/logs_files.c
+     * "lines_that_come_twice_count_once_and_are_not_a_jump". */
     bool repeats = later->echoes && later == earlier + 1;
     for (size_t i = 0, from = 0; i < later->fact_count; i++) {
         const struct fact *fact = &later->facts[i];
@@ -423,7 +436,8 @@ static bool jumps(const struct builder *self, size_t index) {
         if (!line->stamped)
             continue;
 
-        /* If the stamps soon go back again, the lines are merely shuffled. */
+        /* If the stamps soon go back again, the lines are merely shuffled.
+         * Case: any system, tests/unit/logs_files.c "shuffled_lines_are_sorted_into_few_logs". */
         if (line->at.to_us < reached.from_us - JUMP_US)
             return following > AHEAD / 4;
 
@@ -531,7 +545,9 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         queued->fact.last_us = line->at.from_us;
         queued->fact.text = queued->text;
 
-        /* A late line may repeat a recent one, where two joined files overlap a little. */
+        /* A late line may repeat a recent one, where two joined files overlap a little.
+         * Case: any system, tests/unit/logs_files.c
+         * "lines_that_come_twice_count_once_and_are_not_a_jump". */
         const size_t count = segment->facts.count;
         bool known = false;
         for (size_t k = count > RECENT_FACTS ? count - RECENT_FACTS : 0; line->late && k < count;
@@ -558,7 +574,8 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
     if (has_time) {
-        /* Some tools export the newest line first. */
+        /* Some tools export the newest line first.
+         * Case: any system, tests/unit/logs_files.c "shuffled_lines_are_sorted_into_few_logs". */
         if (!direction->decided)
             direction->newest_first = direction->back > 1 && direction->back > direction->forward;
         direction->decided = true;

@@ -271,7 +271,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (source == NULL)
         return logs_no_memory(info);
     if (is_file) {
-        /* Some archives date their files to 1970: believe only the years 2001 to 2191. */
+        /* Some archives date their files to 1970: believe only the years 2001 to 2191.
+         * No test case needs this. */
         const bool is_believable =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
         input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;

@@ -25,7 +25,8 @@ enum { FIRST_SAMPLES = 16 };    /* later, only lines whose number is a power of 
 enum { ORIGINS_MAX = 256 };     /* per input; any more share one unnamed origin */
 enum { LINES_IN_ONE_MAX = 64 }; /* run together without line breaks */
 
-/* A stream that seems to be older than this has been dated to an earlier year on purpose. */
+/* A stream that seems to be older than this has been dated to an earlier year on purpose.
+ * No test case needs this. */
 #define STREAM_AGE_MAX_US (300 * US_PER_DAY)
 
 static int64_t now_us(void) {
@@ -58,7 +59,8 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         if (is_origin(last, part, continues ? slice_of(last->source) : source))
             return last;
 
-        /* In a log without prefixes, an apparent one is a table row or a file name. */
+        /* In a log without prefixes, an apparent one is a table row or a file name.
+         * Case: any system, tests/unit/logs_lines.c "each_writer_in_a_file_has_its_own_log". */
         if (line->stamp_count == 0 && count == 1 && last->builder.stamped &&
             last->part_length + last->source_length == 0 && *self->tail_file == '\0')
             return last;
@@ -129,7 +131,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     matcher_begin(reader->matcher, line->text);
     const struct slice *match = matcher_next(reader->matcher);
 
-    /* Another line may begin in the middle of this one, and the match may belong to that. */
+    /* Another line may begin in the middle of this one, and the match may belong to that.
+     * Case: any system, tests/unit/logs_lines.c "a_line_that_is_cut_off_yields_no_wrong_fact". */
     const char *splice = match != NULL ? line_splice(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
@@ -168,7 +171,9 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
         if (too_long)
             bytes.length = LOG_LINE_BYTES;
 
-        /* The last word of a truncated line may be incomplete. */
+        /* The last word of a truncated line may be incomplete.
+         * Case: any system, tests/unit/logs_lines.c
+         * "a_line_that_is_cut_off_yields_no_wrong_fact". */
         const bool truncated = cut || too_long || nul != NULL;
         const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;

@@ -18,7 +18,9 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-/* Two logs cover the same days if they end within this time of each other. */
+/* Two logs cover the same days if they end within this time of each other.
+ * Case: any system, tests/unit/logs_lines.c
+ * "a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_lines". */
 #define SAME_DAYS_US (31 * US_PER_DAY)
 
 /* ---- the reader ------------------------------------------------------------------------------ */
@@ -208,7 +210,9 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
         if (same < count)
             continue;
 
-        /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
+        /* A rotated part may hold nothing but lines that the program repeated within one stamp.
+         * Case: any system, tests/unit/logs_files.c
+         * "names_order_the_parts_of_a_log_where_stamps_cannot". */
         const bool rotated = stems_older_by_name(input->path, other->path) ||
                              stems_older_by_name(other->path, input->path);
         if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us)
@@ -250,7 +254,9 @@ static void cut_overlaps(struct log_reader *self) {
     self->logs.count = kept;
 }
 
-/* If a log was rotated within one second, the facts on both sides narrow each other's times. */
+/* If a log was rotated within one second, the facts on both sides narrow each other's times.
+ * Case: any system, tests/unit/logs_files.c
+ * "a_log_that_is_rotated_within_a_second_keeps_its_order". */
 static void join_parts(struct log *older, struct log *newer) {
     if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
         !stems_same_rotation(older->path, newer->path))
@@ -305,7 +311,9 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
     if (good)
         builder_shift(&copy, better_year_us(self, &origin->dates), &direction);
 
-    /* A rotated part may lack the lines that show the zone.  Take it from another part. */
+    /* A rotated part may lack the lines that show the zone.  Take it from another part.
+     * Case: any system, tests/unit/logs_files.c
+     * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
     const struct date_state *sibling = NULL;
     for (size_t i = 0; !origin->dates.zoned && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];

@@ -17,11 +17,12 @@
 
 enum { RULES_MAX = 1000, TIMEOUTS_MAX = 1000 };
 
-/* The election timeout of a system whose rules do not state one: a range that is meant to hold
- * any. */
+/* The election timeout of a system whose rules do not state one: a range that is meant to hold any.
+ * Case: any system, tests/unit/logs_lines.c "settings_and_delays_are_read_and_have_defaults". */
 #define TIMEOUT_LEAST_US US_PER_S
 
-/* The upper end of the timeout that is assumed if the rules state none. */
+/* The upper end of the timeout that is assumed if the rules state none.
+ * Case: any system, tests/unit/logs_lines.c "settings_and_delays_are_read_and_have_defaults". */
 #define TIMEOUT_MOST_US (30 * US_PER_S)
 
 static const char *const meaning_words[] = {

@@ -289,22 +289,32 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     return after;
 }
 
-/* Time zones differ by multiples of this. */
+/* Time zones differ by multiples of this.
+ * Case: any system, tests/unit/logs_lines.c "a_line_that_is_cut_off_yields_no_wrong_fact". */
 #define QUARTER_US (900 * US_PER_S)
 
-/* A date without a year is in the year that brings it within this of a known time. */
+/* A date without a year is in the year that brings it within this of a known time.
+ * No test case needs this. */
 #define HALF_YEAR_US (183 * US_PER_DAY)
 
-/* No time zone is further from UTC. */
+/* No time zone is further from UTC.
+ * Case: any system, tests/unit/logs_files.c
+ * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
 #define ZONE_MAX_US (14 * HOUR_US)
 
-/* To find a zone, adjacent lines that are this close are taken to be simultaneous. */
+/* To find a zone, adjacent lines that are this close are taken to be simultaneous.
+ * Case: any system, tests/unit/logs_lines.c
+ * "a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_lines". */
 #define NEIGHBOURS_US (5 * US_PER_S)
 
-/* A line's date may be this much after the time when its file was last written. */
+/* A line's date may be this much after the time when its file was last written.
+ * Case: any system, tests/unit/logs_lines.c
+ * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
 #define AFTER_FILE_US (2 * US_PER_DAY)
 
-/* After a longer pause, the year is guessed from the file again, not from the previous line. */
+/* After a longer pause, the year is guessed from the file again, not from the previous line.
+ * Case: any system, tests/unit/logs_lines.c
+ * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
 #define SAME_YEAR_US (14 * US_PER_DAY)
 
 /* ---- dates ----------------------------------------------------------------------------------- */
@@ -373,7 +383,9 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
         wall_us = wall_in(stamp, wall_in(stamp, year) > latest_us ? year - 1 : year);
     }
 
-    /* A 29 February shows that the log is from a leap year. */
+    /* A 29 February shows that the log is from a leap year.
+     * Case: any system, tests/unit/logs_lines.c
+     * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
     if (stamp->month != 2 || stamp->day != 29)
         return wall_us;
 
@@ -416,7 +428,8 @@ static struct moment joined(struct moment outer, struct moment inner) {
         return outer;
 
     /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
-     * different ones. */
+     * different ones.
+     * No test case needs this. */
     if (outer.zoned && !inner.zoned)
         infer_zone(&inner, outer);
     else if (inner.zoned && !outer.zoned)
@@ -426,7 +439,8 @@ static struct moment joined(struct moment outer, struct moment inner) {
 
     const int64_t later_us = time_of(outer) - time_of(inner);
 
-    /* The outer stamp gives the fraction of the second that the inner one lacks. */
+    /* The outer stamp gives the fraction of the second that the inner one lacks.
+     * Case: any system, tests/unit/logs_lines.c "every_format_gives_the_same_moment". */
     const bool refines = inner.grain_us == US_PER_S && later_us >= 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
@@ -448,7 +462,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;
 
-    /* In a log with dates, a time of day alone is part of a message. */
+    /* In a log with dates, a time of day alone is part of a message.  No test case needs this. */
     if (count == 1 && stamps->month == 0 && self->has_days)
         return false;
 

@@ -25,28 +25,38 @@
 enum { LINE_BYTES = 480 };
 
 enum {
-    /* A time that is known to within this is printed with tenths of a second. */
+    /* A time that is known to within this is printed with tenths of a second.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
     TENTHS_WITHIN_US = 200000,
-    /* A time that is less certain than this gets "about". */
+    /* A time that is less certain than this gets "about".
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
     ABOUT_FROM_US = 1000000,
-    /* A time that is less certain than this is printed as a range. */
+    /* A time that is less certain than this is printed as a range.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
     RANGE_FROM_US = 20000000,
     /* A wait for the first write, or a gap that may have had no length, is told from this length
-     * on. */
+     * on.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
     WORTH_TELLING_US = 1000000,
-    /* A member has just come back if that is at most this long ago. */
+    /* A member has just come back if that is at most this long ago.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
     JUST_RETURNED_US = 30000000,
-    /* A warning up to this long before an incident may be its cause. */
+    /* A warning up to this long before an incident may be its cause.
+     * Case: Patroni, tests/logs/cases/patroni-1521. */
     WARNING_BEFORE_US = 60000000,
-    /* In choosing what to tell, the upper bound of a gap counts up to this length. */
+    /* In choosing what to tell, the upper bound of a gap counts up to this length.
+     * Case: etcd, tests/logs/series/etcd-prevote-five "B +37 s". */
     GAP_WEIGHT_MAX_US = 60000000,
-    /* A jump of a clock is told from this size on. */
+    /* A jump of a clock is told from this size on.
+     * Case: ZooKeeper, tests/logs/series/zookeeper-clocks "C jumps +90 s". */
     JUMP_TOLD_US = 100000,
-    /* The offset of a clock is told from this size on. */
+    /* The offset of a clock is told from this size on.  No test case needs this. */
     OFFSET_TOLD_US = 50000,
-    /* No two time zones are closer than this. */
+    /* No two time zones are closer than this.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
     ZONES_APART_US = 900000000,
-    /* An offset that is within this of a multiple of half an hour looks like another zone. */
+    /* An offset that is within this of a multiple of half an hour looks like another zone.
+     * Case: Redis with Sentinel, tests/logs/series/redis-clocks "B -7200 s". */
     ZONE_WITHIN_US = 60000000,
 };
 
@@ -227,7 +237,8 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
     SAY(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
         tenure->resumed ? "led on" : "led");
 
-    /* Of a leader whose election is not logged, a beginning is told only if it says something. */
+    /* Of a leader whose election is not logged, a beginning is told only if it says something.
+     * Case: etcd, tests/logs/cases/etcd-13352. */
     const bool start_unknown =
         tenure->led_before && (tenure->began->at.to_us >= tenure->until.from_us ||
                                tenure->from.from_us <= self->analysis->logs.from_us);
@@ -499,7 +510,8 @@ static void describe_worst_overlap(struct report *self) {
     }
 
     for (const struct overlap *overlap = first; overlap < end; overlap++) {
-        /* A leader that resumes may have led all along: that is the same overlap. */
+        /* A leader that resumes may have led all along: that is the same overlap.
+         * Case: Redis with Sentinel, tests/logs/series/valkey. */
         const bool same = overlap > first && overlap->newer->resumed &&
                           overlap->older == overlap[-1].newer &&
                           overlap->newer->member == overlap[-1].older->member &&
@@ -647,12 +659,14 @@ static void report_open_questions(struct report *self) {
     report_limit(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
                  " stopped running: see the machine's journal or kernel log");
 
-    /* A leader that checks its lock only at an interval takes writes until the next check. */
+    /* A leader that checks its lock only at an interval takes writes until the next check.
+     * Case: Patroni, tests/logs/cases/patroni-1521. */
     if (analysis->system->heartbeat_us > 0)
         report_limit(self, "whether the last writes of ", ended[ENDING_CUT_OFF],
                      ", which was cut off, are lost: see the clients' logs");
 
-    /* What such a leader has set up outlives its process. */
+    /* What such a leader has set up outlives its process.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
     if (analysis->system->leading == LEADS_UNATTENDED)
         report_limit(self, "whether what ", set_or(ended[ENDING_DIED], ended[ENDING_PAUSED]),
                      " had set up kept working alongside the next leader: see the clients' logs");

@@ -28,10 +28,12 @@
 #include "trace/logged.h"
 #include "trace/term.h"
 
-/* Logs that end within this time of each other were cut together. */
+/* Logs that end within this time of each other were cut together.
+ * Case: etcd, tests/logs/cases/etcd-9668. */
 enum { TOGETHER_US = 2000000 };
 
-/* The events begin at most this long before the first line. */
+/* The events begin at most this long before the first line.
+ * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only B". */
 #define BEFORE_LOGS_US HOUR_US
 
 /* Items of the same moment come in this order. */
@@ -163,16 +165,19 @@ static void place_lines(struct log_player *self) {
                    analysis->tenures.at[next].from.from_us <= entry->at.to_us)
                 tenure = &analysis->tenures.at[next++];
 
-            /* With coarse stamps a line stays after the one above it. */
+            /* With coarse stamps a line stays after the one above it.
+             * Case: etcd, tests/logs/cases/etcd-13352. */
             if (last != NULL && last->log == entry->log && last->fact < entry->fact)
                 moved |= place_after(self, entry, last);
 
-            /* It stays after the win of the leader that it follows. */
+            /* It stays after the win of the leader that it follows.
+             * Case: Patroni, tests/logs/cases/patroni-2779. */
             if (tenure != NULL && !tenure->hearsay && entry_means(entry, MEANS(FOLLOWS)) &&
                 entry->who == tenure->member && entry->term == tenure->term)
                 moved |= place_after(self, entry, tenure->began);
 
-            /* It stays after the line that sent its message. */
+            /* It stays after the line that sent its message.
+             * Case: etcd, tests/logs/series/etcd-json. */
             moved |= place_after(self, entry, entry->cause);
             above[entry->member] = entry;
         }
@@ -204,7 +209,8 @@ static void place_end(struct log_player *self, size_t index) {
         while (overlap < end && (overlap->older != tenure || overlap->newer != later))
             overlap++;
 
-        /* Unless both can have acted, the later one acts only when this one no longer does. */
+        /* Unless both can have acted, the later one acts only when this one no longer does.
+         * Case: Patroni, tests/logs/cases/patroni-3314. */
         if (overlap == end || !overlap->can_have_acted) {
             if (next->ready_us < least_us && next->ready_us == next->from_us)
                 next->ready_us = next->from_us =
@@ -612,7 +618,8 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
     if (!entry_means(entry, MEANS_CAMPAIGN | yields))
         return;
 
-    /* A member that is shutting down may still log changes of its role. */
+    /* A member that is shutting down may still log changes of its role.
+     * Case: Consul, Nomad or Vault, tests/logs/series/nomad. */
     if (state->role == MEMBER_STOPPED && !entry_means(entry, MEANS(FOLLOWS)))
         return;
 
@@ -696,7 +703,8 @@ static bool apply_item(struct member_state *state, const struct item *item) {
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
-/* One log under two names: another member has the same line with the same stamp. */
+/* One log under two names: another member has the same line with the same stamp.
+ * No test case needs this. */
 static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
     enum { NEAR = 1000 }; /* entries */
     for (const struct entry *line = entry; line > analysis->entries.at && entry - line < NEAR;) {
