@@ -1,6 +1,10 @@
+/* Collects from the history of events what the space-time diagram shows in one window of time.
+ *
+ * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
+ * one lane to another; a mark is any other event that is drawn.  An event's number is its index in
+ * the history, and `end` is the number of events up to the moment shown.  Acknowledgements of hops
+ * and routine packets, such as a real system's heartbeats, are left out unless `acks` is set. */
 #include "tui/pages/diagram.h"
-
-#include <sys/stat.h>
 
 #include "base/node.h"
 #include "base/require.h"
@@ -17,6 +21,7 @@ enum {
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
+/* Finds the arrow of the message that this event sends, delivers or drops, or returns NULL. */
 struct arrow *diagram_arrow(struct diagram *self, const struct event *event) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
         return NULL;
@@ -26,7 +31,7 @@ struct arrow *diagram_arrow(struct diagram *self, const struct event *event) {
     return count > 0 ? &self->arrow[count - 1] : NULL;
 }
 
-/* If the event is the DELIVER or DROP of an arrow, ends that one. */
+/* If the event delivers or drops the message of an arrow, records when and how that arrow ends. */
 static void end_arrow(struct diagram *self, const struct event *event) {
     struct arrow *arrow = event->kind != EVENT_SEND ? diagram_arrow(self, event) : NULL;
     if (arrow == NULL)
@@ -42,6 +47,7 @@ static void end_arrow(struct diagram *self, const struct event *event) {
     }
 }
 
+/* Adds an arrow for a message that was sent, unless messages of its kind are hidden. */
 static void add_arrow(struct diagram *self, struct state_flight sent) {
     if ((sent.message == MESSAGE_HOPACK || sent.routine) && !self->acks)
         return;
@@ -51,13 +57,15 @@ static void add_arrow(struct diagram *self, struct state_flight sent) {
         self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
-/* Is it drawn across all lanes? */
+/* Is the event drawn as a line across all lanes?  That holds for injected faults and other
+ * commands, for violations and for failed expectations. */
 static bool is_across(const struct event *event) {
     return event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
            (event->kind == EVENT_EXPECT && !event->met);
 }
 
-/* An event that is not a message, with the state before it. */
+/* Adds a mark for event `number`, if it is of a kind that is drawn.  `state` is the cluster just
+ * before it.  Where marks share a cell the heaviest glyph wins; one of weight 0 is not drawn. */
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
     const uint8_t node =
@@ -66,14 +74,15 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
     if (!is_across(event) && glyph.weight == 0)
         return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
-        glyph.weight = 1; /* a renewal */
+        glyph.weight = 1; /* a mere renewal must not hide other marks */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
         self->crowded = true;
     else
         self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, glyph };
 }
 
-/* Rows from `row` on that end by t_us show this state.  Returns the first that does not. */
+/* Records each node's status in `state` for the rows from `row` on that end by t_us, the time of
+ * the next event.  Returns the first row that is not filled yet. */
 static int fill_rows(struct diagram *self, const struct state *state, int row, int64_t t_us) {
     for (; row < self->rows && self->top_us + (row + 1) * self->row_us <= t_us; row++) {
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
@@ -86,6 +95,8 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
     return row;
 }
 
+/* Replays the events of the window from the state at its top, and collects the status of each
+ * lane in each row, the arrows and the marks. */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache) {
     static struct state state;
@@ -114,13 +125,15 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 
     fill_rows(self, &state, row, bottom_us);
 
-    /* messages that have not ended yet end below the window, or are still under way */
+    /* Look below the window for the ends of messages that have not ended in it. */
     bool pending = false;
     for (int i = 0; i < self->arrow_count; i++)
         pending |= self->arrow[i].fate == FATE_UNDER_WAY;
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
         end_arrow(self, history_get(history, at, &event));
 
+    /* A message that is still under way is assumed to take one hop's time, but not to arrive
+     * yet. */
     for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
         if (arrow->fate != FATE_UNDER_WAY)
             continue;
@@ -128,7 +141,8 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     }
 }
 
-/* A message is picked where it is sent, and again where it is dropped. */
+/* Does the cursor stop at this event on the lane of `node`?  It stops at a message where that is
+ * sent, and again where it is dropped: at the receiver if it arrived, else at the sender. */
 static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
         return is_across(event) || (event->node == node && look_of_event(event).weight > 0);
@@ -138,6 +152,8 @@ static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     return node == (arrived ? event->node : event->from);
 }
 
+/* Moves *number to the next (`forward`) or previous event on the node's lane.  Returns false,
+ * and leaves it alone, if there is none within SCAN_MAX events. */
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number) {
     struct event event;

@@ -1,4 +1,4 @@
-/* tui/pages/diagram.h - what the space-time diagram shows, collected from the history.
+/* What the space-time diagram shows, collected from the history.
  *
  * `end` is always the number of events that may be looked at: those up to the playhead. */
 #pragma once
@@ -56,7 +56,8 @@ struct diagram {
     struct diagram_mark mark[DIAGRAM_ITEMS_MAX];
 };
 
-/* Fills in the second half of *self from the first.  `cache` is for history_view(). */
+/* Fills in arrows, marks and cells for the window given by top_us, row_us, now_us, rows and
+ * acks. `cache` is for history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache);
 /* The message that the event sends, delivers or drops; NULL: none in the window. */

@@ -1,4 +1,8 @@
-/* The headline in the middle of the ring: who leads, or why nobody does. */
+/* The headline in the middle of the ring: who leads, or why nobody does.
+ *
+ * The nodes run either the built-in election or foreign "programs", which only report their
+ * roles. In the built-in election a vote is also a promise not to vote for another node for some
+ * time. `need` is the number of votes that make a quorum; 0 means that none are needed. */
 #include "tui/pages/headline.h"
 
 #include <sys/stat.h>
@@ -16,6 +20,8 @@
 #include "why/situation.h"
 #include "why/words.h"
 
+/* Returns the nodes that claim to lead.  Sets *lingers if several programs do, but only because
+ * an old leader has not yet heard of the newer term, which is no violation. */
 struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers) {
     const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
@@ -24,7 +30,8 @@ struct node_set headline_leaders(const struct state *state, int64_t now_us, bool
     return leaders;
 }
 
-/* Programs: all who want to lead.  Returns the style; STYLE_WARN if there is none. */
+/* Adds the lines that name all programs that are candidates.  Returns their style, or STYLE_WARN
+ * if there is no candidate and nothing was added. */
 static enum style describe_candidates(const struct scene *self, struct text *out) {
     struct node_set all = SET_EMPTY;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -44,7 +51,9 @@ static enum style describe_candidates(const struct scene *self, struct text *out
     return STYLE_CANDIDATE;
 }
 
-/* The built-in election: of the candidates that can win, the one with most votes. */
+/* Adds two lines about the candidate or pre-candidate of the built-in election that has most
+ * votes, among those that can reach a quorum.  Returns their style, or STYLE_WARN if there is
+ * none and nothing was added. */
 static enum style describe_best_candidate(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     uint8_t best = NODE_NONE;
@@ -75,7 +84,8 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     return look_of_status[self->status[best]].style;
 }
 
-/* Why the built-in election has no candidate. */
+/* Adds why the built-in election has no candidate: no connected group is a quorum, or all its
+ * nodes are still bound by promises, or a timeout has yet to expire. */
 static void describe_obstacle(const struct scene *self, struct text *out) {
     const struct node_set side = state_connected(self->state);
     const struct state_node *first = NULL; /* whose promise ends first */
@@ -98,6 +108,8 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
     }
 }
 
+/* Adds the lines of the headline and returns the style of the first.  The cases are: no leader,
+ * several leaders, a leader that has lost its quorum but still has its lease, and a healthy one. */
 enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     bool lingers;

@@ -1,4 +1,8 @@
-/* The story of the last incident, and the cursor in it. */
+/* The story of the last incident, and the cursor in it.
+ *
+ * An incident is a disturbance such as a fault and the election after it; its story is the short
+ * list of steps that the main page shows.  A step's `first` is the number of its first event in
+ * the history.  With "two worlds", a second cluster (d->second) runs beside the first. */
 #include "tui/pages/incident.h"
 
 #include "run/history.h"
@@ -9,8 +13,8 @@
 #include "view/story.h"
 #include "view/view.h"
 
-/* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
- * they would be mistaken for those. */
+/* Returns the story of `view` as of now_us.  With two worlds, the steps about refused writes to
+ * the shared resource are left out: they would be mistaken for the clients' writes shown there. */
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
     story_time(&story, view->state, now_us);
@@ -25,7 +29,8 @@ struct story incident_story_of(const struct dashboard *d, const struct view *vie
     return story;
 }
 
-/* The incident of logs that is shown, including its future steps. */
+/* Returns the story of the incident that is shown in log files, including steps after the moment
+ * shown.  It replays later events until another incident begins, and caches the result. */
 static struct story logs_story(const struct dashboard *d) {
     enum { AHEAD_MAX = 2000 }; /* events */
     static struct moment moment;
@@ -54,6 +59,8 @@ static struct story logs_story(const struct dashboard *d) {
     return whole;
 }
 
+/* Returns the story to show.  While the user has picked a step it is the story as it was when
+ * picked, which would otherwise shrink on going back in time. */
 struct story incident_story(const struct dashboard *d) {
     if (d->story_cursor.picked)
         return d->story_cursor.story;
@@ -62,6 +69,9 @@ struct story incident_story(const struct dashboard *d) {
                : incident_story_of(d, d->view, d->now_us);
 }
 
+/* Returns the index of the step to draw in `row` of `rows`.  Row 0 always has the first step.
+ * The others have the newest steps, or begin at step `picked` (-1: none) if that would be
+ * scrolled out. */
 int incident_step_in_row(const struct story *story, int picked, int rows, int row) {
     int first = story->count > rows ? story->count - rows + 1 : 1;
     if (picked > 0 && picked < first)
@@ -69,6 +79,8 @@ int incident_step_in_row(const struct story *story, int picked, int rows, int ro
     return row == 0 ? 0 : first + row - 1;
 }
 
+/* Puts the cursor on step `at` of the story, or on the nearest one; tells the user if it is
+ * empty. */
 void incident_pick(struct dashboard *d, int at) {
     d->story_cursor.story = incident_story(d);
     d->story_cursor.picked = d->story_cursor.story.count > 0;

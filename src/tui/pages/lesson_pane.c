@@ -1,4 +1,9 @@
-/* Below the page, while a lesson plays: its text and its request.  Also the speaker's notes. */
+/* The pane below the page while a lesson plays, and the speaker's notes.
+ *
+ * A lesson is a scenario that talks to its reader, one page at a time.  A page has a few lines
+ * of text, perhaps numbered choices, and a request: what the reader should do to go on.  A
+ * remark is the lesson's reaction to what the reader did.  On a detour the reader has left the
+ * lesson's script. */
 #include "tui/pages/lesson_pane.h"
 
 #include <string.h>
@@ -18,6 +23,8 @@
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 
+/* Writes the text `at` word by word with the pen, which starts a new row when a word does not
+ * fit. */
 static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     for (; *at != '\0'; at += strspn(at, " ")) {
         struct text word = text_local(EVENT_TEXT_BYTES);
@@ -27,7 +34,8 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     }
 }
 
-/* Draws its text and choices, unless cells is NULL.  Returns the rows that they need. */
+/* Draws the text and the choices of a lesson's page, and returns the rows that they need.  With
+ * `cells` NULL it only measures.  The author's line breaks are kept if every line fits. */
 static int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
                        enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
@@ -46,6 +54,7 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
 
     pen_break(&pen);
 
+    /* Each choice gets a row of its own if there are enough; a click on it presses its digit. */
     const bool row_each = pen.row + page->choice_count <= rect.rows;
     for (int i = 0; i < page->choice_count; i++) {
         if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols)
@@ -64,6 +73,8 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
     return pen.row;
 }
 
+/* Returns the height of the pane, or 0 if no lesson is shown.  It has a usual minimum, so that
+ * the screen does not jump from page to page, and two more rows for the title and the request. */
 int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
@@ -80,6 +91,8 @@ int lesson_pane_rows(const struct dashboard *d) {
     return 2 + (needed > usual ? needed : usual);
 }
 
+/* Adds what the reader should do next.  Returns true if the reader has strayed from the lesson,
+ * and the text says how to return to it. */
 bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
                                   struct text *out) {
     if (lesson_off_track(d, out))
@@ -120,8 +133,8 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
     return false;
 }
 
-/* The last row: what to do, and a remark on what was done.  What does not fit goes into the `spare`
- * rows above it. */
+/* Draws the request in the last row of `rect`, and beside it the remark if there is one.  What
+ * does not fit goes into the `spare` empty rows above. */
 static void draw_request(const struct dashboard *d, const struct player_page *page,
                          struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
@@ -150,6 +163,8 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     }
 }
 
+/* Draws the pane: a title, the lesson's text and the request.  If the text does not fit, its
+ * last row asks for a larger window instead. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->lesson;
     struct player_page page;
@@ -182,7 +197,7 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }
 
-/* For rehearsing: it covers the top of the page, and all keys keep working. */
+/* Draws the speaker's notes over the top of the page while rehearsing.  All keys keep working. */
 void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct text notes = text_local(NOTES_BYTES);
     if (!d->rehearsal)

@@ -1,4 +1,7 @@
-/* What all pages of logs draw with. */
+/* Drawing that is shared by the pages for log files, in which the election of a real cluster is
+ * reconstructed from its logs.  The nodes of such a cluster are called members.  The weight of a
+ * logged event is its importance: WEIGHT_STORY is a step of the story, WEIGHT_MARK also a mark
+ * on the timeline. */
 #include "tui/pages/logs_draw.h"
 
 #include "base/text.h"
@@ -13,6 +16,7 @@
 
 enum { WORDS_BYTES = 400 };
 
+/* Returns the members' names, shortened to about a fifth of the screen's width. */
 struct names logs_names(const struct dashboard *d) {
     enum { LEAST = 8, MOST = 26 };
 
@@ -31,6 +35,7 @@ const struct member_look logs_member_looks[MEMBER_COUNT] = {
     [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },      [MEMBER_SILENT] = { STYLE_WARN, "┊" },
 };
 
+/* Draws the event's time of day; `rect` cuts off the digits that do not fit. */
 void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
                     struct cells *cells) {
     struct text time = text_local(LOGGED_TIME_COLS + 1);
@@ -38,6 +43,8 @@ void logs_draw_time(const struct dashboard *d, const struct event *event, struct
     (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.data);
 }
 
+/* Draws the event's glyph and description in one row, in the brief form if the full one is too
+ * long.  `ahead` says that it lies after the moment shown, which dims it. */
 void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
                      struct rect rect, struct cells *cells) {
     const struct names names = logs_names(d);
@@ -66,6 +73,8 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
     draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.data);
 }
 
+/* Finds the last event before number `end` that comes from a log line, and copies it to *out.
+ * Returns its number, or the history's count if there is none. */
 size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
     const struct history *history = &d->playhead->history;
     do {

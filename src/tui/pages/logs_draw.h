@@ -25,7 +25,8 @@ struct names logs_names(const struct dashboard *d);
 /* The time of an event in so many columns, with fewer digits if need be. */
 void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
                     struct cells *cells);
-/* Its glyph and its text, shortened if need be.  ahead: it lies in the future. */
+/* Draws the event's glyph and text, shortened if need be; dim if it is `ahead` of the moment
+ * shown. */
 void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
                      struct rect rect, struct cells *cells);
 /* The number of the last log event before number `end`, which goes into *out; the history's count

@@ -14,14 +14,15 @@
 #include "tui/pages/page_events.h"
 #include "view/view.h"
 
-/* With whole names, so that a filter finds them. */
+/* Adds the event's description with the members' whole names, so that a filter can find them. */
 void logs_add_line(const struct view *view, const struct event *event, struct text *out) {
     struct names names;
     names_fit(&names, &view->header, NAME_BYTES);
     logged_describe(&view->header, &names, event, false, out);
 }
 
-/* With the time of day, and a cursor that stays in the middle if it can. */
+/* Draws one event a row with its time of day, the newest (index 0 of the list) at the bottom.
+ * The line of index `cursor` is highlighted, and kept in the middle if possible. */
 void logs_draw_list(const struct dashboard *d, const struct event_list *list, int cursor,
                     struct rect rect, struct cells *cells) {
     enum { WIDE_COLS = 60, SECONDS_COLS = 9 };

@@ -1,5 +1,10 @@
-/* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
- * far apart they are: a row of its own says how long nothing happened. */
+/* The space-time page for log files.  Each member of the cluster has a vertical lane, and time
+ * runs downwards.  Each event takes one row, however far apart they are; a row of its own (a
+ * gap) says how long nothing happened.
+ *
+ * Events are known by their number in the history, and the history's count stands for "none".
+ * An event's weight is its importance.  It is `caused` if the logs show the message behind it,
+ * which is drawn as an arrow.  The functions in `keys` handle the key in d->key. */
 #include "tui/pages/logs_lanes.h"
 
 #include <sys/stat.h>
@@ -29,11 +34,11 @@
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 
 static struct {
-    int zoom; /* -1, 0 or 1 */
-    bool picked;
+    int zoom;    /* -1, 0 or 1: see is_shown() */
+    bool picked; /* the user has put the cursor on d->picked_in_lanes */
 } shown;
 
-/* Where things are. */
+/* Where the parts of a row are: the time, the lanes from first_col on, and the event's words. */
 struct lanes {
     const struct dashboard *d;
     struct cells *cells;
@@ -43,7 +48,8 @@ struct lanes {
 
 /* ---- which events ---------------------------------------------------------------------------- */
 
-/* Zoom 0 shows the story's steps and messages with both ends; 1 shows all, -1 only the marks. */
+/* Does the event get a row at the current zoom?  Zoom 0 shows the story's steps and the messages
+ * with both ends known; 1 shows all lines, -1 only the most important. */
 static bool is_shown(const struct event *event) {
     if (event->kind != EVENT_LOG)
         return false; /* a violation only repeats its cause */
@@ -51,7 +57,8 @@ static bool is_shown(const struct event *event) {
     return arrow || (int)logged_weight(event) >= WEIGHT_STORY - shown.zoom;
 }
 
-/* The one before or after event `number`; the history's count: there is none. */
+/* Finds the shown event after (`forward`) or before event `number`, and copies it to *out.
+ * Returns its number, or the history's count if there is none. */
 static size_t neighbour(const struct dashboard *d, size_t number, bool forward, struct event *out) {
     const struct history *history = &d->playhead->history;
     do {
@@ -60,6 +67,8 @@ static size_t neighbour(const struct dashboard *d, size_t number, bool forward, 
     return number;
 }
 
+/* Returns the number of the event under the cursor: the picked one, or else the last one up to
+ * the moment shown, or else the very first. */
 static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
@@ -69,13 +78,17 @@ static size_t cursor_of(const struct dashboard *d) {
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
 
-/* SIZE_MAX: the list is empty. */
+/* Returns the number of the event under the cursor of the event list, or SIZE_MAX if that list
+ * is empty.  An event's `seq` is its number plus one. */
 static size_t picked_in_list(const struct dashboard *d) {
     const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     return at->top < list->count ? (size_t)list->line[at->top]->event.seq - 1 : SIZE_MAX;
 }
 
+/* Returns the number of the event that the user points at: in the event list, in this diagram or
+ * in the story, and by default the last one so far.  Returns the history's count if there is
+ * none. */
 size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
@@ -90,24 +103,27 @@ size_t logs_pointed_at(const struct dashboard *d) {
     return history_has(history, number) ? number : history->count;
 }
 
+/* Do two events at these times get a gap row between them?  They do after a long pause, and when
+ * the date changes. */
 static bool is_gap(const struct dashboard *d, int64_t from_us, int64_t to_us) {
     return to_us - from_us >= PAUSE_US || !logs_same_day(&d->view->header.logs, from_us, to_us);
 }
 
-/* Moves *number by at most so many rows; returns how many it went. */
+/* Moves *number over shown events, forward or back, by at most `rows` rows; gaps count as rows.
+ * Returns how many rows it moved. */
 static int walk(const struct dashboard *d, size_t *number, bool forward, int rows) {
     static struct event event;
     int64_t t_us = history_get(&d->playhead->history, *number, &event)->t_us;
-    for (int gone = 0;; t_us = event.t_us) {
+    for (int moved = 0;; t_us = event.t_us) {
         const size_t next = neighbour(d, *number, forward, &event);
         if (next == d->playhead->history.count)
-            return gone;
+            return moved;
 
         const int step = 1 + (forward ? is_gap(d, t_us, event.t_us) : is_gap(d, event.t_us, t_us));
-        if (gone + step > rows)
-            return gone;
+        if (moved + step > rows)
+            return moved;
 
-        gone += step;
+        moved += step;
         *number = next;
     }
 }
@@ -118,6 +134,8 @@ static int col_of(const struct lanes *lanes, int node) {
     return lanes->first_col + node * lanes->spacing;
 }
 
+/* Draws one row of every lane in the look of its member's status.  A '?' marks what is only
+ * inferred from the logs. */
 static void draw_lanes(const struct lanes *lanes, const struct state *state, int row) {
     for (int node = 0; node < state->elect.nodes; node++) {
         const struct logged_member *member = &state->logs.member[node];
@@ -130,6 +148,8 @@ static void draw_lanes(const struct lanes *lanes, const struct state *state, int
     }
 }
 
+/* Draws the message that caused the event as an arrow from sender to receiver, behind the lanes
+ * in between, and labels it if the lanes are far enough apart. */
 static void draw_arrow(const struct lanes *lanes, const struct event *event, int row) {
     const int from = col_of(lanes, event->from), to = col_of(lanes, event->node);
     const int step = to > from ? 1 : -1;
@@ -150,7 +170,8 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
                      STYLE_PRE_VOTE, word.data);
 }
 
-/* A coarser "10:43.6" below "10:43.687" would look earlier.  above: the last time drawn. */
+/* Draws the event's time.  *above is the last time that was drawn, and is updated.  A coarser
+ * "10:43.6" below "10:43.687" would look earlier, so it is replaced by "~approximate". */
 static void draw_time(const struct lanes *lanes, const struct event *event, int row,
                       struct text *above) {
     struct text time = text_local(LOGGED_TIME_COLS + 1);
@@ -166,6 +187,8 @@ static void draw_time(const struct lanes *lanes, const struct event *event, int 
     text_add(above, time.data);
 }
 
+/* Draws the row of event `number`: its time, the lanes in the state `after` it, its glyph or
+ * arrow, and its description.  *above is as for draw_time(). */
 static void draw_event(const struct lanes *lanes, const struct state *after,
                        const struct event *event, size_t number, int row, struct text *above) {
     const struct rect rect = lanes->rect;
@@ -173,6 +196,9 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     cells_begin(lanes->cells, CLICK_EVENT, (uint32_t)number);
     draw_time(lanes, event, row, above);
     draw_lanes(lanes, after, row);
+
+    /* The glyph goes on the lane of the member whose status changes.  The event "two say that
+     * they lead" concerns the other of the two. */
     const bool of_other = event->logged.what == LOGGED_TWO_SAY;
     const uint8_t node = of_other ? event->other_member : event->node;
     const bool changes =
@@ -192,7 +218,8 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     cells_end(lanes->cells);
 }
 
-/* The cursor is a third of the way down, unless the events end before the rows do. */
+/* Draws the events around event number `cursor`, with gap rows between them.  The cursor is a
+ * third of the way down, unless the events end before the rows do. */
 static void draw_rows(const struct lanes *lanes, size_t cursor) {
     static struct moment moment;
     static struct event event;
@@ -201,6 +228,9 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
     const int rows = lanes->rect.rows;
     struct text above = text_local(LOGGED_TIME_COLS + 1);
     size_t number = cursor, last = cursor;
+
+    /* Count the rows below the cursor, then go up by the remaining ones to the first event to
+     * draw. */
     (void)walk(d, &number, false, rows - 1 - walk(d, &last, true, rows - 1 - rows / 3));
     history_get(history, number, &event);
 
@@ -239,6 +269,8 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
+/* Chooses the columns of the time, the lanes and the words.  Lanes are far enough apart for
+ * names and for labelled arrows if possible, but together take at most two fifths of the width. */
 static void place_lanes(struct lanes *lanes) {
     enum { WIDE_COLS = 100, SPACING_MIN = 2, SPACING_OF_ARROWS = 9, SECONDS_COLS = 9 };
     const int cols = lanes->rect.cols, nodes = lanes->d->view->nodes;
@@ -254,8 +286,10 @@ static void place_lanes(struct lanes *lanes) {
     lanes->words_col = col_of(lanes, nodes - 1) + (lanes->spacing > 2 ? 3 : 2);
 }
 
+/* Draws the page: the members' names, the rows of events and, if the screen is tall enough, a
+ * legend and the log line of the event under the cursor. */
 static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    enum { ROOMY_ROWS = 14, SOURCE_ROWS = 2 };
+    enum { TALL_ROWS = 14, SOURCE_ROWS = 2 };
     static const char *const shows[] = { "who leads", "the story and its votes", "every line" };
     static struct event event;
     const size_t cursor = cursor_of(d);
@@ -268,7 +302,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
         draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
-    const int words_rows = rect.rows >= ROOMY_ROWS ? SOURCE_ROWS + 1 : 0;
+    const int words_rows = rect.rows >= TALL_ROWS ? SOURCE_ROWS + 1 : 0;
     struct lanes lanes = { .d = d,
                            .cells = cells,
                            .rect = { rect.row + 1, rect.col, rect.rows - 1 - words_rows,
@@ -313,6 +347,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
+/* Moves the cursor by as many shown events as the key scrolls, and picks the event there. */
 static void key_lanes_move(struct dashboard *d) {
     static struct event event;
     const int lines = key_lines(d);
@@ -332,6 +367,7 @@ static void key_lanes_move(struct dashboard *d) {
     d->picked_in_lanes = at;
 }
 
+/* Shows fewer events (key X) or more (the other keys). */
 static void key_lanes_zoom(struct dashboard *d) {
     const int zoom = shown.zoom + (d->key == 'X' ? -1 : 1);
     if (zoom >= -1 && zoom <= 1)
@@ -340,6 +376,7 @@ static void key_lanes_zoom(struct dashboard *d) {
         answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
 }
 
+/* Picks the event that was clicked.  Returns false if the click was on something else. */
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT)
         return false;
@@ -357,6 +394,7 @@ static void key_follow(struct dashboard *d) {
     shown.picked = false;
 }
 
+/* Shows the main page at the time of the picked event. */
 static void key_go_there(struct dashboard *d) {
     static struct event event;
     if (!is_picked(d))

@@ -1,7 +1,12 @@
-/* Logs: the main page, the table of members, and the rows around every page.
+/* The pages for log files of a real cluster, whose nodes are called members: the main page, the
+ * table of members, and the title, status line and message row around every page.
  *
- * Names are long and the story is what matters: the panels go on the ring only if that leaves room
- * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
+ * Names are long and the story (the steps of the last incident) is what matters.  So the
+ * members' panels go on a ring only if that leaves space for whole sentences.  Otherwise they go
+ * side by side above the story, or one to a line.
+ *
+ * A claimant says that it leads; an actor can also act as leader.  A strip is a row of items,
+ * each with a weight; a narrow screen leaves out the lightest. */
 #include "tui/pages/logs_main.h"
 
 #include "base/node.h"
@@ -59,8 +64,8 @@ struct show {
 
 /* ---- a member -------------------------------------------------------------------------------- */
 
-/* "▸name ★ leader", the glyph in column `glyph_col` or behind the name.  Returns the column behind
- * it; 0: there was no room for the word. */
+/* Draws "▸name ★ leader", with the glyph in column `glyph_col` or behind the name if that is
+ * longer.  Returns the column after it, or 0 if the word for the status did not fit. */
 static int draw_head(const struct show *show, uint8_t node, struct rect rect, int glyph_col) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const bool selected = show->d->selected == node;
@@ -85,6 +90,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     return fits ? end : 0;
 }
 
+/* Appends the member's term, if it is known, under the name that its system has for terms. */
 static void add_term(const struct show *show, uint8_t node, struct text *out) {
     const uint32_t term = logs_term(show->view->state, node);
     if (term == TERM_NONE)
@@ -93,13 +99,15 @@ static void add_term(const struct show *show, uint8_t node, struct text *out) {
     text_add(out, words_term(term).data);
 }
 
+/* Draws in `row` the one remark that the logs allow about the member's state. */
 static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {
     struct text words = text_local(WORDS_BYTES);
     logs_remark(show->view, &show->names, node, &words);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.data);
 }
 
-/* When the member last logged.  If the text is too long for one member, it is shortened for all. */
+/* Draws when the member last logged.  If that text is too long for any member, all of them lose
+ * the leading "last ", so that they look alike. */
 static void draw_last_seen(const struct show *show, uint8_t node, struct rect rect, int row) {
     static const char last[] = "last ";
     struct text words = text_local(WORDS_BYTES);
@@ -117,7 +125,9 @@ static void draw_last_seen(const struct show *show, uint8_t node, struct rect re
                   words.data + (shorter ? sizeof last - 1 : 0));
 }
 
-/* A member whose status is inferred gets a dashed frame. */
+/* Draws a member as a box: name and status on the frame, and inside its term, a remark and when
+ * it last logged.  The frame is dashed if the status is only inferred, and red if the member is
+ * one of two that can act as leader. */
 static void draw_panel(const struct show *show, uint8_t node, struct rect outer) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const struct logs_state *logs = &show->view->state->logs;
@@ -154,7 +164,8 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     cells_end(show->cells);
 }
 
-/* The same in one line, with as much of term, remark and last log line as fits. */
+/* Draws a member in one row: name and status, then as much of term, remark and time of its last
+ * log line as fits. */
 static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
     enum { TERM_COLS = 12, REMARK_COLS = 19, SEEN_COLS = 20 };
     const int name_cols = names_cols(&show->names);
@@ -186,7 +197,7 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
     cells_end(show->cells);
 }
 
-/* Returns the rows that they take. */
+/* Draws one row for each member, as far as `rect` goes.  Returns the rows that all would take. */
 static int draw_lines_of_members(const struct show *show, struct rect rect) {
     for (uint8_t node = 0; node < show->view->nodes && node < rect.rows; node++) {
         draw_line(show, node, (struct rect){ rect.row + node, rect.col, 1, rect.cols });
@@ -194,13 +205,14 @@ static int draw_lines_of_members(const struct show *show, struct rect rect) {
     return show->view->nodes;
 }
 
-/* ---- headline and story ---- ------------------------------------------------------------------
- */
+/* ---- headline and story ---------------------------------------------------------------------- */
 
+/* Returns `rect` without its top `rows` rows. */
 static struct rect below(struct rect rect, int rows) {
     return (struct rect){ rect.row + rows, rect.col, rect.rows - rows, rect.cols };
 }
 
+/* Draws the lines that sum up who leads, centred; the first has the colour of their severity. */
 static void draw_headline(const struct show *show, struct rect rect) {
     struct situation situation;
     logs_situation(show->view, &show->names, show->d->now_us, &situation);
@@ -211,7 +223,8 @@ static void draw_headline(const struct show *show, struct rect rect) {
     }
 }
 
-/* Steps that lie in the future are dim, and an arrow marks the current one. */
+/* Draws the steps of the incident, under its date if that is not the day shown.  Steps after the
+ * moment shown are dim, and an arrow marks the last one that has happened. */
 static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
@@ -225,6 +238,7 @@ static void draw_story(const struct show *show, struct rect rect) {
         rect = below(rect, 1);
     }
 
+    /* Scroll so that the last step that has happened is about two thirds of the way down. */
     int reached = 0;
     while (reached < story.count && story.step[reached].first < dashboard_shown_events(d))
         reached++;
@@ -253,7 +267,8 @@ static void draw_story(const struct show *show, struct rect rect) {
 
 /* ---- the page -------------------------------------------------------------------------------- */
 
-/* False: there is no room for it. */
+/* Draws the panels on a ring around headline and story.  Returns false, and draws nothing, if
+ * the screen is too small for that or the names are too long. */
 static bool draw_on_ring(const struct show *show, struct rect rect) {
     enum { STORY_COLS = 42, STORY_ROWS = 6, PANEL_ROWS = 5 };
     static struct scene scene;
@@ -276,7 +291,8 @@ static bool draw_on_ring(const struct show *show, struct rect rect) {
     return true;
 }
 
-/* Returns the rows that they take; 0: they would leave too few. */
+/* Draws the panels side by side, in as many tiers as it takes.  Returns the rows used, or 0 if
+ * it drew nothing because too few would be left for the story. */
 static int draw_side_by_side(const struct show *show, struct rect rect) {
     enum { ROWS = 5, COLS_MIN = 22, COLS_MAX = 38, STORY_ROWS_MIN = 7 };
     const int nodes = show->view->nodes, name_cols = names_cols(&show->names) + 6;
@@ -298,6 +314,7 @@ static int draw_side_by_side(const struct show *show, struct rect rect) {
     return tiers * ROWS;
 }
 
+/* Draws the main page in the best layout that fits: a ring, panels side by side, or a list. */
 static void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { STORY_COLS = 78, AIRY_ROWS = 16 };
     const struct show show = { d, d->view, logs_names(d), cells };
@@ -319,7 +336,8 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
 
 /* ---- the table of members -------------------------------------------------------------------- */
 
-/* One line a member; below, details of the selected one and of the clocks. */
+/* Draws the page of members: one line for each, and below them what the logs say of the selected
+ * one and how the members' clocks differ. */
 static void logs_members_draw(struct dashboard *d, const struct layout *layout,
                               struct cells *cells) {
     static struct why why;
@@ -366,7 +384,9 @@ const struct page logs_members_page = {
 
 /* ---- the title ------------------------------------------------------------------------------- */
 
-/* The time of day is dropped last. */
+/* Adds to the right of the strip whether the past or the present is shown, the speed unless it
+ * is real time (1000 permille), and the moment shown.  The date is left out if it is too wide,
+ * and in the status line, which passes STYLE_DIM. */
 static void add_clock_items(const struct dashboard *d, struct strip *strip, enum style style) {
     const struct logs_header *logs = &d->view->header.logs;
     struct text words;
@@ -395,6 +415,8 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
 
 /* ---- the status line ------------------------------------------------------------------------- */
 
+/* Draws the status line: who leads, the longest outage unless the headline is about that very
+ * one, and the violations found.  It also takes the clock if the screen has no title row. */
 static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     const struct logs_state *logs = &d->view->state->logs;
@@ -445,7 +467,8 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     strip_draw(&strip, cells, layout->status);
 }
 
-/* The answer to a key; else what is wrong with logs that are followed; else what happened last. */
+/* Draws the row below the page: the answer to the last key; or else what is wrong with log files
+ * that are followed live; or else the last event. */
 static void draw_message(const struct dashboard *d, struct rect rect, struct cells *cells) {
     static struct event event;
     const struct engine *engine = &d->session->engine;
@@ -481,6 +504,7 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
     draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.data);
 }
 
+/* Draws the title row, if the layout has one, the status line and the message row. */
 void logs_status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     if (layout->title.rows > 0) {
         const char *system = d->view->header.logs.system; /* --follow may not know it yet */

@@ -1,4 +1,6 @@
-/* Logs: the line that an event comes from, and what the logs say of its member. */
+/* The "why?" sheet for log files: the log line that an event comes from, and what the logs say
+ * of its member (node).  The answers are worked out when a key asks, and kept in `state` for
+ * drawing. Events are known by their number in the history. */
 #include <inttypes.h>
 
 #include "base/node.h"
@@ -31,14 +33,17 @@ static struct {
 
 static const char none_yet[] = "nothing has happened to this node yet";
 
-/* About this event, if the history has it, and this member, if it is one. */
+/* Works out the answers about event `number`, if the history has it, and about `node`, if that
+ * is a member, which it also selects.  Scrolls the sheet to its top. */
 static void ask(struct dashboard *d, size_t number, uint8_t node) {
     const struct logs_header *logs = &d->view->header.logs;
     struct text heading = text_in(state.member_heading, sizeof state.member_heading);
     text_add(&heading, "at ");
     logs_add_time(logs, d->now_us, 1, &heading);
     text_add(&heading, ", when you asked");
-    page_sheet_state(d, &logs_why_page)->top = state.of_member.count = state.of_event.count = 0;
+    page_sheet_state(d, &logs_why_page)->top = 0;
+    state.of_member.count = 0;
+    state.of_event.count = 0;
 
     if (node < d->view->nodes) {
         d->selected = node;
@@ -58,6 +63,8 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     logs_add_moment(logs, event.t_us, &heading);
 }
 
+/* Asks about the event that the user points at and its member, or about the selected member if
+ * there is no event.  Returns true: the sheet always opens. */
 static bool open_why(struct dashboard *d) {
     const size_t number = logs_pointed_at(d);
     ask(d, number,
@@ -65,6 +72,7 @@ static bool open_why(struct dashboard *d) {
     return true;
 }
 
+/* Adds the stored answers to the sheet: first about the event, then about the member. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = "what do the logs say?";
     why_add_to_sheet(d, sheet, NULL, &state.of_event);
@@ -76,7 +84,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     why_add_to_sheet(d, sheet, state.member_heading, &state.of_member);
 }
 
-/* Enter goes to the event; the other keys ask about the one before or after it. */
+/* Handles the keys that move.  Enter goes to the time of the event.  Left and Right ask about
+ * the notable event before or after it, comma and full stop about the very next one. */
 static void move(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const bool forward = d->key == CODE_RIGHT || d->key == '.';
@@ -97,7 +106,7 @@ static void move(struct dashboard *d) {
     }
 }
 
-/* With the last thing that happened to it. */
+/* Asks about the member that the key names, and about the last thing that happened to it. */
 static void other_member(struct dashboard *d) {
     const size_t end = dashboard_shown_events(d);
     uint8_t node = d->selected;

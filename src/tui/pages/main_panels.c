@@ -1,4 +1,12 @@
-/* Main page: the panel of each node, for the built-in election and for programs alike. */
+/* The panel of each node on the main page: a frame with its name and role, and up to four lines.
+ *
+ * The nodes run either the built-in election or foreign "programs", which only report about
+ * themselves.  In the built-in election a leader holds a lease, and a vote is a promise to vote
+ * for nobody else for some time.  `need` is the size of a quorum, 0 if no votes are needed.  A
+ * side is a group of nodes that the cut links leave connected.  When two clusters ("worlds") are
+ * shown, keys act on the first, and in_first[] maps a node to its partner there.
+ *
+ * The put_ functions draw into the current row, panel->line. */
 #include "tui/pages/main_panels.h"
 
 #include <string.h>
@@ -52,6 +60,7 @@ struct panel {
     struct rect line;                 /* from the row that is being drawn down to the frame */
 };
 
+/* Gathers what is needed to draw a node; the caller sets `line`. */
 static struct panel panel_of(const struct scene *scene, uint8_t node) {
     const enum node_status status = scene->status[node];
     return (struct panel){
@@ -68,7 +77,7 @@ static void put_text(const struct panel *panel, enum style style, const char *te
     draw_text_cut(panel->scene->cells, panel->line, 0, 0, panel->line.cols, style, text);
 }
 
-/* A label, and at the right end a figure if it fits. */
+/* Draws a label, and at the right end a figure in `style` if both fit. */
 static void put_pair(const struct panel *panel, const char *label, enum style style,
                      const char *figure) {
     put_text(panel, STYLE_PLAIN, label);
@@ -76,8 +85,8 @@ static void put_pair(const struct panel *panel, const char *label, enum style st
         draw_text_right(panel->scene->cells, panel->line, 0, panel->line.cols, style, figure);
 }
 
-/* A label, a bar and the time that is left.  A narrow panel has no bar; in a browser, which cannot
- * be made wider, it has no time instead. */
+/* Draws a label, a bar that shows left_us of whole_us, and the time left.  A narrow panel has no
+ * bar; in a browser, which cannot be made wider, it has no time instead. */
 static void put_timer(const struct panel *panel, const char *label, enum style style,
                       int64_t left_us, int64_t whole_us) {
     struct short_text figure = figure_time(left_us);
@@ -94,7 +103,9 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
     draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
 }
 
-/* "term 3   ♥ 0.2 s": when it last heard from its leader, or for how long it has been as it is. */
+/* Draws a line such as "term 3   ♥ 0.2 s".  On the left is the term, or for a program without
+ * terms what it does.  On the right is the age of the last heartbeat if the node `listens` for
+ * them, as a warning when overdue, or else for how long it has been in its state. */
 static void put_term(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct elect_config *elect = &scene->view->header.elect;
@@ -136,7 +147,8 @@ static void put_term(const struct panel *panel) {
              since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).data));
 }
 
-/* Its lease, its promise, or the votes that it has. */
+/* Draws the line about voting: a leader's lease (as a warning in its last quarter), a follower's
+ * promise, a candidate's votes, or else a few words for the status. */
 static void put_vote(const struct panel *panel) {
     static const char *const otherwise[STATUS_COUNT] = {
         [STATUS_FOLLOWER] = "free to vote", [STATUS_CANDIDATE] = "tells the others",
@@ -164,7 +176,8 @@ static void put_vote(const struct panel *panel) {
     }
 }
 
-/* What a node of the built-in election would answer if asked; it may take two rows. */
+/* Draws what a node of the built-in election would answer if asked who leads; it may take two
+ * rows. */
 static void put_quote(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
@@ -186,7 +199,8 @@ static void put_quote(const struct panel *panel) {
                leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, text_temp("\"%s\"", quote));
 }
 
-/* The same for a program that gives no reason of its own, in one row. */
+/* Returns what a program would answer if asked who leads, short enough for one row; the text may
+ * be in `buffer`.  A polled system is one whose roles we learn by asking its nodes. */
 static const char *quote_of_program(const struct panel *panel, char buffer[32]) {
     const bool brief = panel->line.cols < SHORT_QUOTE_COLS;
     const bool is_polled = subject_info[panel->scene->view->header.subject].is_polled;
@@ -206,7 +220,8 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
                        node_name(leader));
 }
 
-/* The end of an error message, which is the part that a panel does not show anyway. */
+/* Returns the informative end of a node's error message: what follows a known lead-in, or else
+ * all but a leading node letter such as "A:", which the panel shows anyway. */
 static const char *gist_of(const char *error) {
     static const char *const leads[] = { "last words: ", "by itself " };
     for (size_t i = 0; i < COUNT_OF(leads); i++) {
@@ -218,7 +233,8 @@ static const char *gist_of(const char *error) {
     return error[1] == ':' ? error + 2 : error;
 }
 
-/* What is wrong with a program, or else what it says. */
+/* Draws what is wrong with a program; or else the reason that it gives for its role; or else a
+ * quote made up from that role. */
 static void put_report(const struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
@@ -241,7 +257,8 @@ static void put_report(const struct panel *panel) {
                  quote_of_program(panel, (char[32]){ 0 }));
 }
 
-/* A program's last line on stderr, or else what it has stored. */
+/* Draws a program's last line on stderr, which is known only for the present of the first world,
+ * or else what it has stored. */
 static void put_output(const struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
     const bool present = !d->playhead->past && panel->scene->view == d->view;
@@ -252,6 +269,7 @@ static void put_output(const struct panel *panel) {
         put_text(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
 }
 
+/* Draws which nodes a running node cannot exchange messages with, if there are any. */
 static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct node_set away =
@@ -262,7 +280,8 @@ static void put_reach(const struct panel *panel) {
         put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).data));
 }
 
-/* Draws one of the PANEL_LINES, which are in the order of their importance. */
+/* Draws line number `line` of the panel.  The lines are in the order of their importance, and
+ * depend on what kind of node it is. */
 static void put_line(const struct panel *panel, int line) {
     static void (*const lines[][PANEL_LINES])(const struct panel *) = {
         { put_term, put_vote, put_quote, put_reach },    /* the built-in election */
@@ -276,7 +295,8 @@ static void put_line(const struct panel *panel, int line) {
 
 /* ---- the frame ---- */
 
-/* "▸A ★ leader ", or "▸A n0 ★ leader " if programs have names of their own. */
+/* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if programs
+ * have names of their own.  `frame` is the style of the blanks between the words. */
 static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
@@ -310,14 +330,16 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
         cells_mark(cells, outer, 0, 2, 1, true);
 }
 
-/* The nodes of a side that can vote and pass tokens on; in the partition dialog, all of them. */
+/* Returns the nodes of a side that are awake, and so can vote and pass messages on.  While the
+ * partition dialog is open, it returns all of them. */
 static struct node_set members_of(const struct scene *self, int side) {
     if (page_on_top(self->d) == &partition_page)
         return self->side[side];
     return set_and(self->side[side], state_awake(self->state));
 }
 
-/* " CDE · 3 of 5 " or " CDE 3/5 ": the votes of a side.  The dialog adds the key of its group. */
+/* Formats the label " CDE · 3 of 5 ", or if `brief` " CDE 3/5 ": the nodes of a side and how
+ * many of all votes they have.  In the partition dialog the digit of its group comes first. */
 static struct short_text side_label(const struct scene *self, int side, bool brief) {
     const struct node_set members = members_of(self, side), voters = state_voters(self->state);
     const char *key = page_on_top(self->d) != &partition_page
@@ -328,7 +350,8 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
                         set_count(voters));
 }
 
-/* Red if several lead; else the colour of its side. */
+/* Chooses the style of the frame: red for one of several leaders (once a real system has started
+ * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->availability.leaders;
@@ -343,6 +366,8 @@ static enum style frame_style(const struct panel *panel, int side) {
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
+/* Draws a node's panel at its place on the ring: the frame (dashed if it is down), the heading,
+ * the label of its side in a partition, and as many lines as fit. */
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
@@ -382,6 +407,8 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     cells_end(self->cells);
 }
 
+/* Draws a node in a single row: its heading and then, side by side, as many of the panel's lines
+ * as fit.  A real system shows its bar of writes in place of the second. */
 void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
     struct panel panel = panel_of(self, node);

@@ -1,7 +1,13 @@
-/* Main page: the links of the ring, and the messages that travel or die on the way.
+/* The links of the ring on the main page, and the messages that travel or die on them.
  *
- * Tokens of the built-in election follow the ring.  Messages of programs do that only between
- * neighbours; the others go across the middle, behind the texts. */
+ * Messages of the built-in election follow the ring.  Messages of foreign "programs" do that
+ * only between neighbours; the others go across the middle, behind the texts.
+ *
+ * The stage is the geometry: `path` lists the ring's cells clockwise, and the link from the node
+ * at a place to the next has the cells first[place] to first[place + 1].  A cell's edge is 0 to
+ * 3 for top, right, bottom, left.  A flight is a message between sending and arrival; a route is
+ * the cells that it passes.  Routine messages are those that recur all the time.  Speeds are in
+ * permille of real time. */
 #include "tui/pages/main_ring.h"
 
 #include <stdlib.h>
@@ -37,7 +43,9 @@ static void put(const struct scene *self, struct stage_cell at, uint32_t rune, e
 
 /* ---- links ---- */
 
-/* Scissors in a gap.  If only one direction is cut, an arrow points that way. */
+/* Draws scissors in a gap of the link that begins at `place`.  forward_ok and back_ok say
+ * whether it still works clockwise and anticlockwise; if one does, an arrow shows the blocked
+ * direction. */
 static void draw_cut(const struct scene *self, int place, bool forward_ok, bool back_ok) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     const struct stage *stage = &self->stage;
@@ -60,6 +68,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
               U"→↓←↑"[blocked], STYLE_CUT);
 }
 
+/* Draws the line from each node to the next one in the ring, with scissors where it is cut. */
 void main_ring_draw_links(const struct scene *self) {
     const struct stage *stage = &self->stage;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -87,7 +96,8 @@ struct ring_message {
     struct stage_route route;
 };
 
-/* A token takes the way round without a cut, else the shorter one, else goes clockwise. */
+/* Chooses the cells along which a message is drawn.  One of the built-in election goes round the
+ * ring in the direction without a cut, else in the shorter one, else clockwise. */
 static void choose_route(const struct scene *self, const struct state_flight *flight,
                          struct stage_route *out) {
     const struct stage *stage = &self->stage;
@@ -118,11 +128,13 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
         *out = back;
 }
 
-/* reason: why it was dropped, or DROP_COUNT while it is under way.  False: it is not shown. */
+/* Works out where the message is now, whether it has died, and its style.  `reason` is why it
+ * was dropped, or DROP_COUNT if it was not; out->routine must be set.  Returns false if it is
+ * not shown. */
 static bool place_message(const struct scene *self, const struct state_flight *flight,
                           enum drop_reason reason, struct ring_message *out) {
     const int64_t whole_us = flight->due_us - flight->sent_us;
-    const int64_t gone_us = self->now_us - flight->sent_us;
+    const int64_t elapsed_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
@@ -130,7 +142,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
         return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;
-    if (gone_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000)
+    if (elapsed_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000)
         return false;
     if (out->routine && too_fast)
         return false;
@@ -146,8 +158,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (cut_off && route->first_cut > 0)
         stop = route->first_cut - 1;
 
-    const bool held = self->state->node[flight->to].stalled && gone_us >= whole_us;
-    out->at = (int)(time_min(gone_us, whole_us) * end / whole_us);
+    const bool held = self->state->node[flight->to].stalled && elapsed_us >= whole_us;
+    out->at = (int)(time_min(elapsed_us, whole_us) * end / whole_us);
     out->dead = out->at >= stop && (stop < end || reason != DROP_COUNT || held);
     if (out->routine)
         out->style = STYLE_DIM;
@@ -164,6 +176,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
                out->at > route->last_cut;
     }
 
+    /* A dead message stays where it stopped for a while, measured in real time. */
     if (out->routine && reason == DROP_DOWN)
         return false; /* the panel says enough */
     out->at = stop;
@@ -171,13 +184,13 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (self->programs && !too_fast)
         linger_us = time_min(linger_us, 2 * hop_us);
 
-    return gone_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
+    return elapsed_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
 }
 
 /* ---- how it looks ---- */
 
-/* Are there only blanks, lines and trails in these cells, and in one more on each side?  Two texts
- * that touch would be read as one. */
+/* Are there only blanks, lines (Unicode box drawing) and trails in `cols` cells from `col`, and
+ * in one more on each side?  Two texts that touch would be read as one. */
 static bool is_clear(const struct scene *self, int row, int col, int cols) {
     for (int i = col - 1; i <= col + cols; i++) {
         const uint32_t rune = cells_at(self->cells, self->rect, row, i);
@@ -187,7 +200,8 @@ static bool is_clear(const struct scene *self, int row, int col, int cols) {
     return true;
 }
 
-/* On the ring a short heavy line; across the middle, dots back to the sender. */
+/* Draws the trail behind a message: on the ring a short heavy line; across the middle, spaced
+ * dots back to the sender.  It never covers text. */
 static void draw_trail(const struct scene *self, const struct ring_message *message) {
     struct stage_cell last = message->route.cell[message->at];
     for (int i = message->at - 1; i >= 0; i--) {
@@ -205,8 +219,9 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
     }
 }
 
-/* Draws it as near to the message as there is room; false: there is none.  A dead one must not slip
- * past the scissors.  `large` makes it a solid block of up to three rows, for a projector. */
+/* Draws the label in the nearest free place, trying left and right in turn; returns false if
+ * there is none.  A dead message's label moves less, so that it cannot slip past the scissors.
+ * `large` makes it a solid block of up to three rows, for a projector. */
 static bool draw_label(const struct scene *self, const struct ring_message *message,
                        const char *label, bool large) {
     const struct stage_cell at = message->route.cell[message->at];
@@ -236,7 +251,9 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
     return false;
 }
 
-/* A heartbeat was sent by a leader, even if that has died since; a request for votes stays one. */
+/* Is this message of the built-in election drawn as a heartbeat?  The same kind of message also
+ * asks for votes.  It is a heartbeat if its origin leads, or had its lease when the message
+ * left. */
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
     if (self->programs || flight->message != MESSAGE_HEARTBEAT)
         return false;
@@ -246,8 +263,9 @@ static bool is_heartbeat(const struct scene *self, const struct state_flight *fl
             flight->left_us >= origin->leased_us);
 }
 
-/* A token, "◉ B ●●○", or the type of a program's message; without room for that, only its glyph.
- * Nothing is drawn unless it is as `routine` as asked for. */
+/* Draws a message with the longest label that fits: "◉ B ●●○" (origin and votes) or the type of
+ * a program's message, and at least its glyph.  `reason` is as for place_message().  It is
+ * skipped unless its being routine equals `routine`, so that the caller can draw in two passes. */
 static void draw_message(const struct scene *self, const struct state_flight *flight,
                          enum drop_reason reason, bool routine) {
     static struct ring_message message;
@@ -283,8 +301,8 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
         draw_label(self, &message, glyph, false);
 }
 
-/* Who gets the room where labels meet: news before routine; then the oldest that still travels,
- * then the last that died. */
+/* Draws all messages.  Where labels meet, the one drawn first keeps its place: news before
+ * routine, and then the oldest that still travels before the last that died. */
 void main_ring_draw_messages(const struct scene *self) {
     const struct view *view = self->view;
     for (int routine = 0; routine <= 1; routine++) {

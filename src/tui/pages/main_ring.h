@@ -5,5 +5,5 @@
 
 /* Draws the ring with its cuts. */
 void main_ring_draw_links(const struct scene *self);
-/* Call it after the texts are drawn, which messages avoid, and before the panels. */
+/* Draws the messages.  Call it after the texts, which they avoid, and before the panels. */
 void main_ring_draw_messages(const struct scene *self);

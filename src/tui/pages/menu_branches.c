@@ -1,4 +1,5 @@
-/* The menu of branches. */
+/* The menu of branches.  When the user goes back in time and injects a fault there, the run
+ * forks; each branch is one such alternative history, and branch 0 is the original. */
 #include "tui/pages/menu_branches.h"
 
 #include <sys/stat.h>
@@ -18,7 +19,8 @@
 #include "tui/pages/page_menu.h"
 #include "why/words.h"
 
-/* "2 from 1 at 3.1 s", "kill A; up to 5.2 s: B leads term 2, nothing broken" */
+/* Adds the row of branch i: where it forked, such as "2 from 1 at 3.1 s", and what came of it,
+ * such as "kill A; up to 5.2 s: B leads term 2, nothing broken". */
 static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     const struct branch *branch = &d->branches.branch[i];
     const struct playhead *playhead = &branch->playhead;
@@ -51,6 +53,8 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     branches_choose(d, menu->at);
 }
 
+/* Opens the menu with the cursor on the current branch.  It refuses while the reader of a lesson
+ * is trying something outside its script (a detour). */
 void menu_branches(struct dashboard *d) {
     const struct branches *branches = &d->branches;
     if (d->session->player.detour) {

@@ -1,4 +1,6 @@
-/* The menus of scenarios and of elections. */
+/* Two menus: the library of scenarios (built-in lessons and failures, and the user's own files),
+ * and the elections, which are the built-in one and the gallery of other algorithms.  A choice
+ * in either starts a new run in place of this one. */
 #include "tui/pages/menu_library.h"
 
 #include <glob.h>
@@ -24,24 +26,27 @@ static void open_scenario(struct dashboard *d, const struct menu *menu) {
     next_open(d, sources[menu->at]);
 }
 
-/* Adds it if it matches, under a heading unless *section is its own.  False: the menu is full. */
-static bool add_row(struct menu *menu, const char *search, const struct builtin *it,
+/* Adds a row for a scenario, with `mark` before its name, if it matches `search`.  *section is
+ * the heading of the previous row; a new heading is added when it changes.  Returns false only
+ * if the menu is full: a heading, the row and a closing note must fit. */
+static bool add_row(struct menu *menu, const char *search, const struct builtin *scenario,
                     const char *mark, const char **section) {
-    const char *text = text_temp("%s\n%s\n%s", it->name, it->title, it->section);
+    const char *text = text_temp("%s\n%s\n%s", scenario->name, scenario->title, scenario->section);
     if (*search != '\0' && text_find(text, strlen(text), search) < 0)
         return true;
     if (menu->count + 3 > MENU_ROWS_MAX)
         return false;
-    if (!text_equal(*section, it->section))
-        menu_add(menu, it->section, "")->kind = MENU_HEADING;
+    if (!text_equal(*section, scenario->section))
+        menu_add(menu, scenario->section, "")->kind = MENU_HEADING;
 
-    *section = it->section;
-    text_copy(sources[menu->count], TYPED_BYTES, it->name);
-    menu_add(menu, text_temp("%s %s", mark, it->name), it->title);
+    *section = scenario->section;
+    text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
+    menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
     return true;
 }
 
-/* The scenarios in this folder; a comment in the first line is the title. */
+/* Adds the *.ring files of the working directory that match `search`.  A comment in a file's
+ * first line is its title. */
 static void add_own_files(struct menu *menu, const char *search) {
     const char *section = "";
     glob_t files;
@@ -58,9 +63,9 @@ static void add_own_files(struct menu *menu, const char *search) {
             continue;
 
         line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
-        const struct builtin it = { path, text_temp("%s", line + strspn(line, "# ")),
-                                    .section = "your files" };
-        if (add_row(menu, search, &it, " ", &section))
+        const struct builtin scenario = { path, text_temp("%s", line + strspn(line, "# ")),
+                                          .section = "your files" };
+        if (add_row(menu, search, &scenario, " ", &section))
             continue;
 
         menu_add(menu, "  and more: / finds them", "")->kind = MENU_NOTE;
@@ -70,7 +75,8 @@ static void add_own_files(struct menu *menu, const char *search) {
     globfree(&files);
 }
 
-/* The cursor starts on the first scenario that is not done. */
+/* Fills the library with the scenarios that match `search`.  The cursor starts on the first that
+ * is not done, or else on the first row below the heading. */
 static void fill(struct menu *menu, const char *search) {
     const char *section = "";
     const int next = progress_next_lesson();
@@ -80,7 +86,7 @@ static void fill(struct menu *menu, const char *search) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
         if (IN_BROWSER && text_equal(builtins[i].section, "exercises"))
-            continue; /* grade */
+            continue; /* they need `ringleader grade`, which a browser lacks */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         if (at == 0 && !done && *search == '\0')
             at = menu->count - 1;
@@ -96,6 +102,7 @@ void menu_library(struct dashboard *d) {
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
+/* Restarts the run with the chosen election.  Row 0 is the built-in one, which needs no program. */
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
@@ -105,6 +112,7 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     next_again(d, &over);
 }
 
+/* Opens the menu of elections: the built-in one, then the listed algorithms of the gallery. */
 void menu_elections(struct dashboard *d) {
     struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
                                   choose_election, NULL);

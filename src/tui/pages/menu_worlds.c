@@ -1,4 +1,5 @@
-/* The menu that chooses the second world. */
+/* The menu that chooses the second world: another cluster that runs beside the first and gets
+ * the same faults, for comparison. */
 #include "tui/pages/menu_worlds.h"
 
 #include <sys/stat.h>
@@ -16,7 +17,8 @@
 #include "tui/pages/page_menu.h"
 #include "tui/pages/page_prompt.h"
 
-/* A row's name is an argument of `:beside`; the last row opens that prompt. */
+/* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
+ * instead opens the prompt, for the user to type one. */
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
@@ -26,6 +28,8 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         worlds_choose(d, &over);
 }
 
+/* Opens the menu.  Beside a real system it offers the other real systems; else the quorum rules
+ * of the built-in election and the gallery's algorithms. */
 void menu_worlds(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);

@@ -1,4 +1,10 @@
-/* Who believes what: a row for each node, a column for each link, and what it amounts to. */
+/* The page "who believes what": a table with a row for each node and a column for each link from
+ * it, more columns (fields) about its state, and below it what all that amounts to.
+ *
+ * A node acknowledges the node that it takes for the leader.  In the built-in election a leader
+ * holds a lease, which has lapsed if it ran out, and a vote is a promise to vote for nobody else
+ * for some time.  Foreign programs (`reports_roles`) only report their role, term and leader.
+ * The functions in `keys` handle the key in d->key. */
 #include "tui/pages/page_beliefs.h"
 
 #include <sys/stat.h>
@@ -39,7 +45,7 @@ enum {
 
 uint8_t beliefs_cursor;
 
-/* Right of the links. */
+/* The columns to the right of the links, from the most to the least important. */
 enum field { LEADER, HEARD, PROMISE, LEASE, VOTE, FIELDS };
 
 struct columns {
@@ -49,16 +55,18 @@ struct columns {
     int col[FIELDS]; /* 0: not shown */
 };
 
-/* What matters least gives way first: words, votes, leases, promises. */
+/* Chooses the table's columns for the width of `rect`.  What matters least is left out first:
+ * the status words, then votes, leases and promises. */
 static struct columns fit_table(const struct view *view, struct rect rect) {
     enum { EXTRA_COLS = WORD_COLS + 4 * FIELD_COLS };
     const struct subject_info *subject = &subject_info[view->header.subject];
-    struct columns t = { rect, .link_cols = (rect.cols - NAME_COLS - EXTRA_COLS) / view->nodes };
-    t.link_cols = clamp(t.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
-    t.has_words = NAME_COLS + view->nodes * t.link_cols + 1 + EXTRA_COLS <= rect.cols;
-    t.link_col = NAME_COLS + (t.has_words ? WORD_COLS : 0);
+    struct columns table = { rect,
+                             .link_cols = (rect.cols - NAME_COLS - EXTRA_COLS) / view->nodes };
+    table.link_cols = clamp(table.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
+    table.has_words = NAME_COLS + view->nodes * table.link_cols + 1 + EXTRA_COLS <= rect.cols;
+    table.link_col = NAME_COLS + (table.has_words ? WORD_COLS : 0);
 
-    int used = t.link_col + view->nodes * t.link_cols + 1;
+    int used = table.link_col + view->nodes * table.link_cols + 1;
 
     /* programs make no promises, do not report their votes, and may have no leases */
     bool wanted[FIELDS] = {
@@ -74,59 +82,65 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     for (int field = 0; field < FIELDS; field++) {
         if (!wanted[field] || used + FIELD_COLS > rect.cols)
             continue;
-        t.col[field] = used;
+        table.col[field] = used;
         used += FIELD_COLS;
     }
 
-    return t;
+    return table;
 }
 
+/* Adds whom the node takes for the leader, and in which term: "B t3", "me t3", "(me) t3" if its
+ * own lease has lapsed, or a dash for nobody.  Returns the style of that text. */
 static enum style add_leader(const struct dashboard *d, uint8_t node, struct text *out) {
-    const struct state_node *n = &d->view->state->node[node];
+    const struct state_node *member = &d->view->state->node[node];
     const uint8_t leader = state_acknowledged(d->view->state, node, d->now_us);
     const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
-    const bool lapsed = !reports_roles && n->live && n->role == ROLE_LEADER && leader != node;
-    uint32_t term = leader == NODE_NONE ? TERM_NONE : n->follows_term;
+    const bool lapsed =
+        !reports_roles && member->live && member->role == ROLE_LEADER && leader != node;
+    uint32_t term = leader == NODE_NONE ? TERM_NONE : member->follows_term;
     if (leader == node)
-        term = n->lease_term;
+        term = member->lease_term;
     if (reports_roles || lapsed)
-        term = n->term;
+        term = member->term;
+
     if (leader == node || lapsed)
         text_add(out, lapsed ? "(me)" : "me");
     else
         text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
     if (term != TERM_NONE)
         text_addf(out, " t%s", short_term(term).data);
+
     if (leader == node || lapsed)
         return lapsed ? STYLE_WARN : STYLE_LEADER;
 
     return leader == NODE_NONE ? STYLE_DIM : STYLE_PLAIN;
 }
 
-/* Returns its style.  A field that stays empty is drawn as a dash. */
+/* Adds the text of one field of the node's row and returns its style: its leader, the age of the
+ * last heartbeat, what is left of its promise or lease, or its vote.  The text may stay empty. */
 static enum style add_field(const struct dashboard *d, uint8_t node, enum field field,
                             struct text *out) {
     const struct state *state = d->view->state;
-    const struct state_node *n = &state->node[node];
+    const struct state_node *member = &state->node[node];
     if (field == LEADER)
         return add_leader(d, node, out);
     if (field == HEARD) {
-        if (n->live && n->follows != NODE_NONE && n->follows != node &&
-            n->heartbeat_us != TIME_PAST)
-            text_add(out, words_duration(time_minus(d->now_us, n->heartbeat_us)).data);
+        if (member->live && member->follows != NODE_NONE && member->follows != node &&
+            member->heartbeat_us != TIME_PAST)
+            text_add(out, words_duration(time_minus(d->now_us, member->heartbeat_us)).data);
         return STYLE_PLAIN;
     }
 
-    if (field == PROMISE && n->live) {
-        if (d->now_us < n->promise_us)
-            text_add(out, words_duration(time_minus(n->promise_us, d->now_us)).data);
+    if (field == PROMISE && member->live) {
+        if (d->now_us < member->promise_us)
+            text_add(out, words_duration(time_minus(member->promise_us, d->now_us)).data);
         else
             text_add(out, "free");
-        return d->now_us < n->promise_us ? STYLE_PLAIN : STYLE_GOOD;
+        return d->now_us < member->promise_us ? STYLE_PLAIN : STYLE_GOOD;
     }
 
     if (field == LEASE && state_leads(state, node, d->now_us)) {
-        text_add(out, words_duration(time_minus(n->lease_us, d->now_us)).data);
+        text_add(out, words_duration(time_minus(member->lease_us, d->now_us)).data);
         return STYLE_LEADER;
     }
 
@@ -135,13 +149,14 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
         return STYLE_WARN;
     }
 
-    if (field == VOTE && n->voted != NODE_NONE)
-        text_addf(out, "%s t%s", n->voted == node ? "me" : node_name(n->voted),
-                  short_term(n->term).data);
+    if (field == VOTE && member->voted != NODE_NONE)
+        text_addf(out, "%s t%s", member->voted == node ? "me" : node_name(member->voted),
+                  short_term(member->term).data);
     return STYLE_DIM;
 }
 
-/* Two characters: does `from` reach `to`, and does it believe in it? */
+/* Draws the two characters for a link.  The first says whether `from` reaches `to`: cut, one way
+ * only, slow or open.  The second says whether it acknowledges `to` as leader, or voted for it. */
 static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struct rect rect,
                       struct cells *cells) {
     const struct state *state = d->view->state;
@@ -162,9 +177,10 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
         cells_put(cells, rect, 0, 1, 'v', STYLE_DIM);
 }
 
-static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t node,
+/* Draws the node's row of the table: its name and status, its links, and its fields. */
+static void draw_row(const struct dashboard *d, const struct columns *table, uint8_t node,
                      struct cells *cells) {
-    const struct rect rect = { t->rect.row + 1 + node, t->rect.col, 1, t->rect.cols };
+    const struct rect rect = { table->rect.row + 1 + node, table->rect.col, 1, table->rect.cols };
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const struct look look = look_of_status[status];
     const bool here = node == d->selected;
@@ -173,11 +189,11 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
 
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
     cells_text(cells, rect, 0, 3, look.style, look.glyph);
-    if (t->has_words)
+    if (table->has_words)
         cells_text(cells, rect, 0, NAME_COLS, look.style, status_word(status));
 
     for (uint8_t to = 0; to < d->view->nodes; to++) {
-        const int col = t->link_col + to * t->link_cols;
+        const int col = table->link_col + to * table->link_cols;
         if (to == node)
             cells_text(cells, rect, 0, col, look.style, look.glyph);
         else
@@ -188,17 +204,19 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
 
     for (int field = 0; field < FIELDS; field++) {
         struct text text = text_local(32);
-        if (t->col[field] == 0)
+        if (table->col[field] == 0)
             continue;
         const enum style style = add_field(d, node, (enum field)field, &text);
-        cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.data : "–");
+        cells_text(cells, rect, 0, table->col[field], style, text.length > 0 ? text.data : "–");
     }
 
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
 
-/* ---- below the table, as far as there is room ------------------------------------------------ */
+/* ---- below the table, as far as there is space ----------------------------------------------- */
 
+/* Draws the text below the table, as much as fits: whether the nodes agree, the connected
+ * groups, the link under the cursor, a legend, and for each node why it leads or does not. */
 static void draw_explanation(const struct dashboard *d, struct rect rect, struct cells *cells) {
     static const enum style styles[BELIEFS_CASES] = {
         [BELIEFS_VIOLATED] = STYLE_BAD,  [BELIEFS_OLD_LEADER] = STYLE_WARN,
@@ -249,6 +267,8 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     }
 }
 
+/* Draws the page: the table and below it the explanation, or only that if the table does not
+ * fit. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const char *const headings[FIELDS] = { "leader", "heard", "promise", "lease", "vote" };
     const int table_rows = d->view->nodes + 1;
@@ -262,17 +282,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           "who believes what", "");
 
-    const struct columns t = fit_table(d->view, rect);
-    cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
+    const struct columns table = fit_table(d->view, rect);
+    cells_text(cells, rect, 0, 1, STYLE_DIM, table.has_words ? "from    to" : "to");
     for (int field = 0; field < FIELDS; field++) {
-        if (t.col[field] > 0)
-            cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
+        if (table.col[field] > 0)
+            cells_text(cells, rect, 0, table.col[field], STYLE_DIM, headings[field]);
     }
 
     for (uint8_t i = 0; i < d->view->nodes; i++) {
-        cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
+        cells_text(cells, rect, 0, table.link_col + i * table.link_cols,
                    i == beliefs_cursor ? STYLE_KEY : STYLE_TITLE, node_name(i));
-        draw_row(d, &t, i, cells);
+        draw_row(d, &table, i, cells);
     }
 
     rect.row += table_rows;
@@ -280,10 +300,12 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_explanation(d, rect, cells);
 }
 
+/* Moves the cursor over the links: Up and Down choose the row, Left and Right the column. */
 static void move(struct dashboard *d) {
     key_to_node(d, d->key == CODE_UP || d->key == CODE_DOWN ? &d->selected : &beliefs_cursor);
 }
 
+/* Cuts the link under the cursor in that one direction, or restores it. */
 static void toggle_link(struct dashboard *d) {
     if (d->selected != beliefs_cursor)
         links_toggle(d, d->selected, beliefs_cursor);

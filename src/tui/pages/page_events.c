@@ -1,4 +1,8 @@
-/* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
+/* The list of events, newest at the bottom: a sheet, and on large screens part of the main page.
+ *
+ * A view keeps a log of lines, each a notable event with a count of its repetitions; index 0 is
+ * the newest.  An event's `seq` is its number in the history plus one.  The picked step is the
+ * step of the last incident's story that the user has put the cursor on. */
 #include "tui/pages/page_events.h"
 
 #include <string.h>
@@ -32,6 +36,8 @@ enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
 static uint64_t seen; /* the view's count of lines at the last frame */
 
+/* Adds the description of a line.  A message is described once for all its receivers.  The
+ * built-in election's messages are listed only when a node bypasses the ring. */
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
     if (subject_info[view->header.subject].has_log_events) {
@@ -51,7 +57,8 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     }
 }
 
-/* A filter matches any part of a line, in any case; but a single capital names a node. */
+/* Does the line match the filter?  A filter matches any part of a line, in any case; but a
+ * single capital names a node, and so matches only that capital. */
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
@@ -60,6 +67,7 @@ static bool matches(const struct view *view, const struct view_line *line, const
     return text_find(text.data, text.length, filter) >= 0;
 }
 
+/* Collects the lines that match the filter ("" matches all) in a static list, newest first. */
 const struct event_list *events_matching(const struct view *view, const char *filter) {
     static struct event_list list;
     list.view = view;
@@ -74,6 +82,7 @@ const struct event_list *events_matching(const struct view *view, const char *fi
     return &list;
 }
 
+/* Is this line's event one of those that make up the picked step of the story? */
 static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
     if (!d->story_cursor.picked || line->event.seq == 0)
         return false;
@@ -81,7 +90,7 @@ static bool is_in_picked_step(const struct dashboard *d, const struct view_line 
     return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
 
-/* "12.345", or "2:46:40" where that would be too long. */
+/* Formats a time in seconds, "12.345", or from 10000 s on, where that is too long, "2:46:40". */
 static struct short_text time_of(int64_t t_us) {
     const int64_t ms = time_max(t_us, 0) / US_PER_MS;
     if (ms >= 10000000)
@@ -89,7 +98,8 @@ static struct short_text time_of(int64_t t_us) {
     return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
-/* Returns the rows it takes.  With cells NULL it only counts them. */
+/* Draws a line from `row` on: time, glyph and wrapped description.  Returns the rows that it
+ * takes; with `cells` NULL it only counts them. */
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
     const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
@@ -112,7 +122,8 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
     return draw_wrapped_rows(text.data, words.cols - 2);
 }
 
-/* All but the `back` newest lines, from the bottom up; if there are few, they start at the top. */
+/* Draws the list without its `back` newest lines, from the bottom up; if there are few, they
+ * start at the top.  The times of the picked step's events are highlighted. */
 static void draw_list(const struct dashboard *d, const struct event_list *list, int back,
                       struct rect rect, struct cells *cells) {
     int row = 0;
@@ -134,8 +145,8 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
     draw_list(d, events_matching(view, ""), 0, rect, cells);
 }
 
-/* This sheet counts its `top` from the end: the lines that are scrolled out below.  For logs it is
- * a cursor. */
+/* Draws the sheet.  Unlike other sheets it counts its `top` from the end: that is the number of
+ * lines scrolled out below.  For log files it is the index of the line under the cursor. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
@@ -179,7 +190,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
 }
 
-/* The lowest line. */
+/* Adds what a screen reader says: the lowest line that is shown. */
 static void speak(const struct dashboard *d, struct text *out) {
     const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
@@ -189,7 +200,7 @@ static void speak(const struct dashboard *d, struct text *out) {
     add_line(d->view, list->line[at->top], out);
 }
 
-/* It opens at the events of the picked step, if there is one. */
+/* Scrolls the sheet to the newest event of the picked step, if any.  Returns true: it opens. */
 static bool open_events(struct dashboard *d) {
     seen = d->view->notable_count;
     for (int i = view_log_count(d->view); i-- > 0;) {
@@ -199,6 +210,7 @@ static bool open_events(struct dashboard *d) {
     return true;
 }
 
+/* Scrolls by the lines of the key; the sign is reversed because `top` counts from the end. */
 static void scroll(struct dashboard *d) {
     struct sheet_state *at = page_sheet_state(d, &events_page);
     at->top = clamp(at->top - key_lines(d), 0, INT16_MAX);

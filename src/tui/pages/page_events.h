@@ -13,6 +13,6 @@ struct event_list {
 
 /* The lines of a view's log that match the filter, newest first; valid until the next call. */
 const struct event_list *events_matching(const struct view *view, const char *filter);
-/* The newest events, one a line. */
+/* Draws the view's newest events, as many as fit, the newest at the bottom. */
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells);

@@ -23,6 +23,7 @@ static struct {
     char title[48];
 } state;
 
+/* Adds the command's output so far to the sheet, above its exit status or a note that it runs. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
@@ -35,6 +36,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                                      : text_temp("exit status %d", state.status));
 }
 
+/* Ends the command, if it still runs, when the sheet is closed. */
 static void stop(void) {
     exec_job_close(state.job);
 }
@@ -47,14 +49,18 @@ static const struct page exec_page = {
     .close = stop,
 };
 
+/* Parses "NODE COMMAND", starts the command in that node's sandbox and opens the sheet for its
+ * output.  Returns false only if the line is malformed, so that the prompt offers it for
+ * correction; other failures are just reported. */
 bool exec_command(struct dashboard *d, const char *line) {
-    const uint8_t node = (uint8_t)((line[0] & ~32) - 'A');
+    const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
     const char *command = line + strcspn(line, " "), *why_not = dashboard_why_not_act(d);
     const bool named = command == line + 1 && node < d->view->nodes;
     struct err_info info;
     command += strspn(command, " ");
     if (text_starts(command, "-- "))
         command += 3;
+
     if (IN_BROWSER)
         why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!subject_info[d->view->header.subject].has_sandbox)

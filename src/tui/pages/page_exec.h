@@ -5,5 +5,6 @@
 
 #include "tui/model/dashboard.h"
 
-/* `:exec NODE COMMAND`.  False: the answer says what is wrong with the line. */
+/* Carries out `:exec NODE COMMAND`, given the line after "exec".  Returns false if that is
+ * malformed; the answer says how. */
 bool exec_command(struct dashboard *d, const char *line);

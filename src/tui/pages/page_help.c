@@ -1,5 +1,9 @@
 /* The help: one screen with what matters most, sections with the rest, and a search.
- * Its prose is in assets/dashboard-help.txt; keys and statements come from their tables. */
+ *
+ * Keys and statements come from their tables.  The prose is in assets/dashboard-help.txt, which
+ * is compiled in as `dashboard_help`.  There a section begins with "[name: kind of run]" and
+ * ends with an empty line; each line is "STYLE label | text{more}", where narrow screens omit
+ * `more`.  During a search, sheet->highlight is the text searched for, and else NULL. */
 #include "tui/pages/page_help.h"
 
 #include <string.h>
@@ -37,6 +41,7 @@
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };
 
+/* Returns the first line of the prose section `name` for d's kind of run, which must exist. */
 const char *help_section(const struct dashboard *d, const char *name) {
     const char *run = subject_info[d->view->header.subject].help_word;
     const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
@@ -44,7 +49,8 @@ const char *help_section(const struct dashboard *d, const char *name) {
     return strchr(at, '\n') + 1;
 }
 
-/* Copies what comes before one of the `ends`, without blanks at its end, and passes that end. */
+/* Copies the text from *at up to one of the characters `ends` to `out`, without trailing blanks.
+ * Moves *at past that character, unless it is the newline. */
 static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
     struct text text = text_in(out, HELP_TEXT_BYTES);
     text_add_n(&text, *at, strcspn(*at, ends));
@@ -53,15 +59,18 @@ static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYT
         out[--text.length] = '\0';
 }
 
+/* Parses the line of prose at *at and moves to the next.  Returns false at the section's end. */
 bool help_next_line(const char **at, struct help_line *out) {
 #define X(symbol, ...) #symbol,
     static const char *const styles[] = { STYLES(X) };
 #undef X
     if (strcspn(*at, "\n") == 0)
         return false;
+
     take_until(at, " \n", out->label);
     for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
+
     *at += strspn(*at, " ");
     take_until(at, "|\n", out->label);
     *at += strspn(*at, " ");
@@ -73,13 +82,15 @@ bool help_next_line(const char **at, struct help_line *out) {
 
 /* ---- the sections ---- */
 
+/* A help sheet that is being filled: how many entries were offered, and how many of them match. */
 struct help {
     struct sheet *sheet;
     const char *heading; /* written with the first entry below it that matches */
     int entries, found;
 };
 
-/* The search also finds it by `keyword`. */
+/* Adds an entry, a label in `style` and its text, unless it does not match the search, which
+ * also looks at `keyword`.  A pending heading is written first. */
 static void add(struct help *help, const char *label, enum style style, const char *text,
                 const char *keyword) {
     const char *all = text_temp("%s  %s  %s", label, text, keyword);
@@ -96,12 +107,14 @@ static void add(struct help *help, const char *label, enum style style, const ch
     sheet_add(help->sheet, style, label, STYLE_PLAIN, text);
 }
 
-/* "SYNTAX: what it does", with the syntax only if it says more than the word. */
+/* Adds an entry for a word of the `:` line as "SYNTAX: text", with the syntax only if it says
+ * more than the word. */
 static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
     add(help, word, STYLE_KEY, text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text),
         "");
 }
 
+/* Adds an entry for each key of a page, under that page's title. */
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
     const struct key *keys[KEYS_MAX];
     help->heading = page->title;
@@ -109,6 +122,8 @@ static void add_keys_of(const struct dashboard *d, struct help *help, const stru
         add(help, keys[i]->label, STYLE_KEY, keys[i]->help, keys[i]->word ? keys[i]->word : "");
 }
 
+/* Adds the prose section `name`.  Its title lines become headings.  A browser omits the key q,
+ * as it cannot quit. */
 static void add_prose(const struct dashboard *d, struct help *help, const char *name) {
     const bool narrow = help->sheet->outer.cols - help->sheet->label_cols - 5 < NARROW_COLS;
     struct help_line line;
@@ -125,7 +140,8 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
     help->heading = NULL;
 }
 
-/* Which properties apply to these programs, and whether they hold. */
+/* Adds an entry for each safety or liveness property that concerns this run: how it was
+ * violated, why it cannot be judged, or that it holds so far. */
 static void add_properties(const struct dashboard *d, struct help *help) {
     const struct trace_header *header = &d->view->header;
     const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
@@ -146,6 +162,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     }
 }
 
+/* Adds the scenario language: the commands, the forms of `expect`, and the conditions. */
 static void add_statements(struct help *help) {
     help->heading = "After : and in scenarios";
     for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
@@ -164,11 +181,14 @@ static void add_statements(struct help *help) {
 #undef X
 }
 
-/* Logs have no statements. */
+/* Returns how many sections this run has.  One that takes no faults, such as log files, lacks
+ * the last, which lists the statements. */
 static int section_count(const struct dashboard *d) {
     return !subject_info[d->view->header.subject].takes_faults ? STATEMENTS : SECTIONS;
 }
 
+/* Adds the entries of section `which`, an enum section.  Where we do not know the election's
+ * rules, the list of judged properties replaces the glossary. */
 static void add_section(const struct dashboard *d, struct help *help, int which) {
     const struct trace_header *header = &d->view->header;
     if (which == FIRST_SCREEN) {
@@ -207,7 +227,8 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
     }
 }
 
-/* A search leaves out the first screen, which says nothing that the others do not. */
+/* Fills the sheet with the current section or, during a search, with the matches in all sections
+ * but the first screen, which says nothing that the others do not. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const int section = page_sheet_state(d, &help_page)->section;
     struct help help = { .sheet = sheet };
@@ -226,7 +247,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
 /* ---- the page ---- */
 
-/* It covers everything but the footer. */
+/* Draws the help over everything but the footer.  Its title shows the section or the search. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct line *search = &page_sheet_state(d, &help_page)->search;
     const int section = page_sheet_state(d, &help_page)->section;
@@ -253,7 +274,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                       d->answer_bad ? STYLE_ERROR : STYLE_KEY, text_temp(" %s ", d->answer));
 }
 
-/* Shows it from its top. */
+/* Sets the text that the help is searched for ("" for none), and scrolls to the top. */
 static void search_for(struct dashboard *d, const char *text) {
     line_set(&page_sheet_state(d, &help_page)->search, text);
     page_sheet_state(d, &help_page)->top = 0;
@@ -265,13 +286,14 @@ bool help_open(struct dashboard *d, const char *search) {
     return true;
 }
 
+/* Turns to the next or previous section, wrapping around, and ends any search. */
 static void turn_section(struct dashboard *d) {
     struct sheet_state *at = page_sheet_state(d, &help_page);
     at->section = (at->section + section_count(d) + key_lines(d)) % section_count(d);
     search_for(d, "");
 }
 
-/* Esc ends the search first. */
+/* Closes the help; but if a search is active, Esc only ends that. */
 static void leave(struct dashboard *d) {
     if (page_sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER)
         page_close(d);
@@ -290,7 +312,7 @@ static const struct key keys[] = {
 const struct page help_page = {
     .title = "This help",
     .kind = PAGE_SHEET,
-    .key = { .label = "?" }, /* it works on every page, so its row is in keys.c */
+    .key = { .label = "?" }, /* it works on every page, so its row is in shared_keys.c */
     .keys = keys,
     .fill = fill,
     .draw = draw,

@@ -1,5 +1,8 @@
-/* The two dialogs that cut links: a partition into groups (p), and a single link (c).
- * The page below previews what they would do; see links_commands(). */
+/* The two dialogs that cut links: a partition into groups (key p), and a single link (key c).
+ *
+ * A link can be cut in each direction separately.  While a dialog is open, the page below
+ * previews what it would do; see links_commands().  links_group[] holds the group of each node
+ * in the partition dialog.  The functions in the tables of keys handle the key in d->key. */
 #include "tui/pages/page_links.h"
 
 #include <sys/stat.h>
@@ -34,8 +37,9 @@ static struct {
     enum { BOTH_WAYS, TO_OTHER, FROM_OTHER, DIRECTIONS } direction;
 } cut;
 
-/* A link that is cut already is restored instead.  `heal` restores both ways, so the way back is
- * cut again if it was. */
+/* Writes the commands that cut the link from x to y (both directions unless `one_way`), or
+ * restore it if it is cut already.  Returns their number.  `heal` restores both directions, so a
+ * second command cuts the opposite one again if it is to stay cut. */
 static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool one_way,
                            struct command out[LINK_COMMANDS_MAX]) {
     const bool there = state_reaches(state, x, y), back = state_reaches(state, y, x);
@@ -52,6 +56,8 @@ void links_toggle(struct dashboard *d, uint8_t x, uint8_t y) {
     act_on_ring(d, commands, toggle_commands(d->view->state, x, y, true, commands));
 }
 
+/* Writes the commands that the open dialog would carry out, and returns their number: 0 if none
+ * is open, or nothing would change.  A partition into a single group heals all links. */
 int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]) {
     const struct state *state = d->view->state;
     if (page_on_top(d) == &cut_page && cut.direction == FROM_OTHER)
@@ -78,6 +84,7 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
     return cuts_any(&state->cuts) ? 1 : 0;
 }
 
+/* Closes the dialog and carries out its commands. */
 static void apply(struct dashboard *d) {
     struct command commands[LINK_COMMANDS_MAX];
     const int count = links_commands(d, commands);
@@ -88,7 +95,8 @@ static void apply(struct dashboard *d) {
         act_on_ring(d, commands, count);
 }
 
-/* The statement and what it means, in the row of answers unless a refusal is shown there. */
+/* Draws the dialog's statement and what it means in the message row, unless an error is shown
+ * there or another page lies on top. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->message;
     struct command commands[LINK_COMMANDS_MAX];
@@ -126,8 +134,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* ---- a partition ----------------------------------------------------------------------------- */
 
-/* Proposes what a lesson asks for, or the groups that exist already.  Otherwise it cuts the leader
- * (or the selected node) off with a minority, but leaves enough nodes to elect another. */
+/* Chooses the groups that the partition dialog starts with: what a lesson asks for, or the
+ * groups that exist already.  Otherwise it cuts the leader (or the selected node) off with a
+ * minority, but leaves enough nodes to elect another.  Returns true: the dialog always opens. */
 static bool open_partition(struct dashboard *d) {
     const struct state *state = d->view->state;
     const struct elect_config *elect = &state->elect;
@@ -163,6 +172,8 @@ static bool open_partition(struct dashboard *d) {
     return true;
 }
 
+/* Puts the selected node into the group of the digit that was pressed.  Groups are numbered like
+ * nodes, as there are at most as many. */
 static void to_group(struct dashboard *d) {
     uint8_t number = 0;
     if (key_to_node(d, &number))
@@ -171,7 +182,8 @@ static void to_group(struct dashboard *d) {
         answer_refuse(d, "there cannot be more groups than nodes");
 }
 
-/* Cycles through the groups that exist, at least two. */
+/* Moves a node to the next group, cycling through those that exist, at least two.  Space moves
+ * the selected node; a letter first selects its node. */
 static void to_next_group(struct dashboard *d) {
     uint8_t last = 1;
     if (d->key != ' ' && !key_to_node(d, &d->selected))
@@ -206,6 +218,8 @@ const struct page partition_page = {
 
 /* ---- one link -------------------------------------------------------------------------------- */
 
+/* Starts the dialog for a link of the selected node.  The other end is the one under the cursor
+ * of the page of beliefs, or else the next in the ring.  Returns true: it always opens. */
 static bool open_cut(struct dashboard *d) {
     cut.direction = BOTH_WAYS;
     cut.other =
@@ -215,11 +229,14 @@ static bool open_cut(struct dashboard *d) {
     return true;
 }
 
-static void turn(struct dashboard *d) {
+/* Cycles through the directions to cut: both, towards the other end, and from it. */
+static void next_direction(struct dashboard *d) {
     (void)d;
     cut.direction = (cut.direction + 1) % DIRECTIONS;
 }
 
+/* Sets the link's other end to the node that the key names or steps to; it cannot be the
+ * selected node.  Digits and letters name a node, while Tab and the arrows step. */
 static void choose_other(struct dashboard *d) {
     const bool is_step = d->key < '0' || d->key > 'j'; /* these pass over the selected node */
     uint8_t other = cut.other;
@@ -233,6 +250,7 @@ static void choose_other(struct dashboard *d) {
         answer_refuse(d, "a link has two ends: choose another node");
 }
 
+/* Makes the clicked node the link's other end.  Returns false if no node was clicked. */
 static bool click_other(struct dashboard *d, struct click click) {
     d->key = 'a' + (int)click.number; /* the node's letter does the same */
     if (click.on == CLICK_NODE)
@@ -242,7 +260,7 @@ static bool click_other(struct dashboard *d, struct click click) {
 
 static const struct key cut_keys[] = {
     { "Enter", apply, "do it", "do it", .flags = KEY_PINNED },
-    { "Space", turn, "direction", .help = "both ways, or one of them" },
+    { "Space", next_direction, "direction", .help = "both ways, or one of them" },
     { "Tab a-j", choose_other, "other end", "choose the other end of the link",
       .also = "0-9 S-Tab Up Down Left Right" },
     { 0 },

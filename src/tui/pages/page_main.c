@@ -1,4 +1,9 @@
-/* The main page: the ring, and in its middle a headline and the story of the last incident. */
+/* The main page: the ring, and in its middle a headline and the story of the last incident.
+ *
+ * A scene is all that is needed to draw one cluster, and its stage is the geometry of the ring.
+ * The story is a short list of steps, from a fault to the next leader; the user can pick a step
+ * and go back to its time.  With two worlds, a second cluster with other settings gets the same
+ * faults and is drawn beside the first.  The key_ functions handle the key in d->key. */
 #include "tui/pages/page_main.h"
 
 #include <string.h>
@@ -40,6 +45,8 @@
 
 /* ---- the story ---- */
 
+/* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
+ * are needed. */
 static enum style step_style(const struct story_step *step) {
 #define X(symbol, glyph, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
@@ -47,6 +54,8 @@ static enum style step_style(const struct story_step *step) {
     return step->kind == STORY_ASK && step->need == 0 ? STYLE_CANDIDATE : styles[step->kind];
 }
 
+/* Draws the story, one step a row: the seconds since the incident began, a glyph and the text.
+ * Steps after the moment shown are dim, and the picked one is highlighted. */
 static void draw_story(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
@@ -81,7 +90,8 @@ static void draw_story(const struct scene *self, struct rect rect) {
     }
 }
 
-/* Keys to try, in place of the story, until a key is pressed.  False: they are not shown. */
+/* Draws some keys to try in place of the story, from the first election until a key is pressed.
+ * Returns whether it drew them. */
 static bool draw_first_steps(const struct scene *self, struct rect rect) {
     static const char *const lines[][2] = { { "K", "kill the leader" },
                                             { "p", "cut the ring in two" },
@@ -103,7 +113,9 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
 
 /* ---- one ring ---- */
 
-/* Without room for the stage: the headline in one row, a row for each node, then the story. */
+/* Draws the scene on a screen too small for the ring: the headline in one row, a row for each
+ * node, then the story.  `headline` has one line after another, and is split in place; `style`
+ * is that of its first line. */
 static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->nodes;
@@ -123,7 +135,8 @@ static void draw_list(const struct scene *self, char *headline, enum style style
         draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
-/* `rect` is the one that the scene was computed for. */
+/* Draws one cluster: links, headline, story, events, messages and panels, and below them the
+ * writes of a real system's clients.  `rect` is the one that the scene was computed for. */
 static void draw_scene(const struct scene *self, struct rect rect) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
@@ -150,6 +163,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
         draw_story(self, story);
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
+    /* Moving messages are left out if the browser's user has asked for reduced motion. */
     if (!IN_BROWSER || !display_is_calm() || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
     for (uint8_t node = 0; node < self->view->nodes; node++)
@@ -162,6 +176,8 @@ static void draw_scene(const struct scene *self, struct rect rect) {
 
 /* ---- two worlds ---- */
 
+/* Draws in `row` what became of the write of the imagined client on one side of a partition, in
+ * brief if the sentence is too long.  Draws nothing if there is no such client. */
 static void draw_client(const struct side_client *client, struct rect rect, int row,
                         struct cells *cells) {
     static const struct {
@@ -187,7 +203,8 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
                   text_columns(full) <= rect.cols ? full : brief);
 }
 
-/* What a world's clients were told, and for how long nobody could act or two did harm. */
+/* Draws below a world what the faults have cost: what became of its clients' writes, and in the
+ * last row for how long no leader could act and for how long two did harm. */
 static void draw_costs(const struct scene *self, struct rect rect) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
     if (self->view->header.has_clients)
@@ -197,6 +214,7 @@ static void draw_costs(const struct scene *self, struct rect rect) {
 
     for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
+
     const struct short_text outage = figure_time(self->availability.unable_us);
     const struct short_text harm = figure_time(self->availability.harm_us);
     const char *const texts[] = {
@@ -213,8 +231,8 @@ static void draw_costs(const struct scene *self, struct rect rect) {
                   self->availability.harm_us > 0 ? STYLE_BAD : STYLE_PLAIN, texts[i]);
 }
 
-/* Side by side, or one above the other on a narrow, tall screen.  Each has a row of status above
- * and its costs below. */
+/* Draws two worlds side by side, or one above the other on a narrow, tall screen.  Each has a
+ * row of status above it and its costs below; they also take over the screen's status line. */
 static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     enum { SIDE_BY_SIDE_COLS = 70 };
@@ -249,6 +267,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
 
 /* ---- the page and its keys ---- */
 
+/* Draws the page, with one world or two, after bringing the cursor in the story up to date. */
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
     struct story_cursor *cursor = &d->story_cursor;
@@ -272,11 +291,13 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     draw_scene(&scene, rect);
 }
 
+/* Moves the cursor in the story up or down; without a cursor, it picks the last step. */
 static void key_move(struct dashboard *d) {
     const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
     incident_pick(d, from + (d->key == CODE_UP ? -1 : 1));
 }
 
+/* Goes to the time of the picked step; if none is picked, it continues the lesson. */
 static void key_go(struct dashboard *d) {
     if (d->story_cursor.picked)
         past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
@@ -284,7 +305,8 @@ static void key_go(struct dashboard *d) {
         key_read_on(d);
 }
 
-/* Leaves what was begun last. */
+/* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
+ * scenario. */
 static void key_leave(struct dashboard *d) {
     if (d->playhead->past && d->live)
         past_leave(d);
@@ -296,6 +318,7 @@ static void key_leave(struct dashboard *d) {
         answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
 
+/* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
 bool main_click(struct dashboard *d, struct click click) {
     if (click.on != CLICK_STEP)
         return false;

@@ -1,4 +1,7 @@
-/* A list to choose from. */
+/* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
+ * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
+ * time. A menu with a `fill` function can be searched, and is filled again as the search
+ * changes. */
 #include "tui/pages/page_menu.h"
 
 #include "base/require.h"
@@ -18,7 +21,7 @@
 
 enum {
     MENU_COLS = 116,
-    HELP_COLS_MIN = 24, /* with less room beside the names, only names are listed */
+    HELP_COLS_MIN = 24, /* with less space beside the names, only names are listed */
     LIST_ROWS_MIN = 2,
 };
 
@@ -31,6 +34,7 @@ static struct {
 } state;
 static struct menu *const menu = &state.rows;
 
+/* Empties the menu and, if it is searchable, adds the rows that match the current search. */
 static void refill(struct dashboard *d) {
     (void)d;
     menu->count = menu->at = 0;
@@ -38,6 +42,7 @@ static void refill(struct dashboard *d) {
         state.fill(menu, state.search.text);
 }
 
+/* Opens a new menu and returns it, so that the caller can add rows unless `fill` does. */
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
                        void (*fill)(struct menu *menu, const char *search)) {
     state.title = title;
@@ -49,6 +54,7 @@ struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_c
     return menu;
 }
 
+/* Appends a choice, copying both texts, and returns it so that the caller can change its kind. */
 struct menu_row *menu_add(struct menu *self, const char *name, const char *help) {
     REQUIRE(self->count < MENU_ROWS_MAX);
     struct menu_row *row = &self->row[self->count++];
@@ -60,10 +66,12 @@ struct menu_row *menu_add(struct menu *self, const char *name, const char *help)
 
 struct menu_layout {
     struct rect outer;
-    int name_cols, help_cols;   /* help_cols 0: no room beside the names */
+    int name_cols, help_cols;   /* help_cols 0: no space beside the names */
     int list_rows, detail_rows; /* detail: a line, and the whole help of the row under the cursor */
 };
 
+/* Works out the size and place of the menu, its two columns, and the rows of the list and of the
+ * detail below it.  A menu that is not searchable is only as high as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
     struct menu_layout out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
     const int cols = out.outer.cols - 2;
@@ -106,6 +114,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
     return out;
 }
 
+/* Draws the menu: the rows around the cursor, and below them the whole help of the cursor's row. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const enum style styles[] = {
         [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
@@ -145,6 +154,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                menu->row[menu->at].help);
 }
 
+/* Adds what a screen reader says: the row under the cursor. */
 static void speak(const struct dashboard *d, struct text *out) {
     const struct menu_row *row = &menu->row[menu->at];
     (void)d;
@@ -152,7 +162,8 @@ static void speak(const struct dashboard *d, struct text *out) {
         text_addf(out, "%s: %s", row->name, row->help);
 }
 
-/* To the first choice that is far enough, or else to the last one in that direction. */
+/* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
+ * far away, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
     const int rows = key_lines(d), step = rows < 0 ? -1 : 1, from = menu->at;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
@@ -164,6 +175,7 @@ static void move(struct dashboard *d) {
     }
 }
 
+/* Closes the menu and calls its callback, if the cursor is on a choice. */
 static void choose_row(struct dashboard *d) {
     if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE)
         return;
@@ -171,6 +183,7 @@ static void choose_row(struct dashboard *d) {
     state.on_choice(d, menu);
 }
 
+/* Chooses the row that was clicked.  Returns false if the click was on something else. */
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_ROW)
         return false;
@@ -184,6 +197,7 @@ static bool is_searchable(const struct dashboard *d) {
     return state.fill != NULL;
 }
 
+/* Opens the search dialog on the menu, if that is searchable. */
 static void search(struct dashboard *d) {
     if (is_searchable(d))
         input_open(d, &search_page, &state.search, refill);

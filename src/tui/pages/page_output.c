@@ -1,4 +1,5 @@
-/* The end of what the selected node's program has written to stderr. */
+/* The end of what a node's program has written to stderr, or for a real system (one that has a
+ * sandbox) to its log: as a sheet for the selected node, and the last line for the panels. */
 #include "tui/pages/page_output.h"
 
 #include <stdio.h>
@@ -32,6 +33,8 @@ static struct {
     int64_t read_us; /* real time; 0: never */
 } last_lines[NODES_MAX];
 
+/* Returns the last line of the node's output from a cache.  It is asked for every frame, so the
+ * file is read again only every REREAD_US. */
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
     const bool runs = d->live && subject_info[d->view->header.subject].runs_command;
@@ -50,7 +53,8 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
     return last_lines[node].text;
 }
 
-/* The end of the file, from the start of a line; "" if it cannot be read. */
+/* Returns the last TAIL_BYTES of the file in a static buffer, from the start of a line and
+ * without trailing newlines; "" if it cannot be read. */
 static const char *read_tail(const char *path) {
     static char tail[TAIL_BYTES + 1];
     FILE *file = fopen(path, "re");
@@ -70,6 +74,9 @@ static const char *read_tail(const char *path) {
     return cut && newline != NULL ? newline + 1 : tail;
 }
 
+/* Adds the end of the file to the sheet, and keeps the last row for `status`, drawn in `style`.
+ * A sheet is filled twice: first without cells, only to count its rows.  Returns false if the
+ * file is empty or cannot be read. */
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     static char line[TAIL_BYTES];
     const char *const tail = read_tail(path);
@@ -91,6 +98,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     return *tail != '\0';
 }
 
+/* Fills the sheet with the selected node's output, above the path of its file. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     static char title[16];
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
@@ -105,6 +113,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         sheet_line(sheet, STYLE_DIM, "it has written nothing there");
 }
 
+/* Returns whether the sheet may open; if the nodes are no programs, it tells the user so. */
 static bool open_output(struct dashboard *d) {
     return subject_info[d->view->header.subject].runs_command ||
            answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");

@@ -10,5 +10,6 @@
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
-/* Fills a sheet with the end of a file, above a row of status.  False: the file is empty. */
+/* Fills a sheet with the end of a file, above a row of status.  Returns false if the file is
+ * empty or cannot be read. */
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status);

@@ -1,4 +1,10 @@
-/* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
+/* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
+ *
+ * A statement injects a fault or states an expectation.  Settings restart the run; `over` holds
+ * those that override the present ones.  The own words are in prompt_words[]; each run_ function
+ * gets the `rest` of the line after its word.  The answer is the message shown to the user.  A
+ * function that returns false has put the mistake there (answer_refuse() returns false), and the
+ * line comes back for correction with a caret at prompt.error_at. */
 #include "tui/pages/page_prompt.h"
 
 #include <string.h>
@@ -62,18 +68,22 @@ static struct {
 
 /* ---- the dashboard's own words --------------------------------------------------------------- */
 
-/* Moves the caret from the start of the parsed text to the mistake.  Returns false. */
+/* Reports a parse error, and moves the caret from the start of the parsed text to the mistake.
+ * Returns false. */
 static bool refuse(struct dashboard *d, const struct statement_error *error) {
     prompt.error_at += (int)error->column - 1;
     return answer_refuse(d, "%s", error->message);
 }
 
+/* Carries out `restart [SETTINGS]`: starts the run again with these settings changed. */
 static bool run_restart(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
     return settings_parse(&over, rest, &error) ? next_again(d, &over) : refuse(d, &error);
 }
 
+/* Carries out `beside`: "off" closes the second cluster that runs beside this one for
+ * comparison, nothing opens a menu of such worlds, and anything else describes the one to start. */
 static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
@@ -89,6 +99,7 @@ static bool run_beside(struct dashboard *d, const char *rest) {
     return true;
 }
 
+/* Carries out `until`, which sets or clears the condition on which the clock stops. */
 static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
     return breakpoint_command(d, rest, &error) || refuse(d, &error);
@@ -98,7 +109,8 @@ static const char *theme_name(int i) {
     return theme_names[i];
 }
 
-/* `speed` and `theme`: the whole line is parsed as one of the config file. */
+/* Carries out `speed` or `theme`, by parsing the whole line as one of the config file.  If the
+ * speed is still UINT32_MAX afterwards, the line has set the theme. */
 static bool run_choice(struct dashboard *d, const char *rest) {
     struct choices choices = { d->theme, UINT32_MAX };
     struct statement_error error;
@@ -115,6 +127,7 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     return true;
 }
 
+/* Switches the look for a lecture hall on or off, which also changes the automatic speed. */
 static void toggle_projector(struct dashboard *d) {
     d->projector = !d->projector;
     speed_apply(d);
@@ -156,11 +169,12 @@ const struct prompt_word prompt_words[] = {
     { 0 },
 };
 
+/* Is `word` the whole first word of the text? */
 static bool begins_with_word(const char *text, const char *word) {
     return strcspn(text, " ") == strlen(word) && text_starts(text, word);
 }
 
-/* The word that the text begins with; NULL: none of ours. */
+/* Returns the own word that the text begins with, or NULL. */
 static const struct prompt_word *find_word(const char *text) {
     const struct prompt_word *own = prompt_words;
     while (own->word != NULL && !begins_with_word(text, own->word))
@@ -170,7 +184,9 @@ static const struct prompt_word *find_word(const char *text) {
 
 /* ---- completion ------------------------------------------------------------------------------ */
 
-/* Behind one of our words; `rest` is what follows it. */
+/* Finds the completions for the argument of the own word `own`, of which the first `typed` bytes
+ * of `rest` are before the cursor.  out->start becomes the offset in `rest` of the word to
+ * complete. `nodes` is the size of the cluster. */
 static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
                           uint8_t nodes, struct completion_words *out) {
     if (own->run == run_until) {
@@ -192,7 +208,9 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
         completion_offer(out, own->name(i), rest, typed);
 }
 
-/* What could be typed at the cursor. */
+/* Finds the words that could be typed at the cursor; out->start becomes the offset in the line
+ * of the word that they complete.  With log files, only the own words that work on them are
+ * offered. */
 static void find_candidates(const struct dashboard *d, struct completion_words *out) {
     const struct line *line = &prompt.line;
     const bool logs = d->view->header.subject == SUBJECT_LOGS;
@@ -233,12 +251,14 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
     }
 }
 
-static void changed(struct dashboard *d) {
+/* Clears the error when the line is edited. */
+static void clear_error(struct dashboard *d) {
     (void)d;
     prompt.error[0] = '\0';
 }
 
-/* As far as all candidates agree. */
+/* Completes the word at the cursor as far as all candidates agree, and adds a blank if there is
+ * only one. */
 static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
     struct completion_words candidates;
@@ -256,11 +276,13 @@ static void complete(struct dashboard *d) {
         line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
         line_replace(line, line->cursor, " ", 1);
-    changed(d);
+    clear_error(d);
 }
 
 /* ---- history --------------------------------------------------------------------------------- */
 
+/* Appends the line to the history, unless it repeats the last one.  If that is full, the oldest
+ * line is dropped. */
 static void add_to_history(void) {
     const int last = prompt.history_count - 1;
     if (last >= 0 && text_equal(prompt.history[last], prompt.line.text))
@@ -272,6 +294,8 @@ static void add_to_history(void) {
     prompt.history_at = prompt.history_count;
 }
 
+/* Replaces the line by the previous or next one of the history.  The unfinished line is saved
+ * behind the last, so that the user can come back to it. */
 static void recall(struct dashboard *d) {
     const int at = prompt.history_at + (d->key == CODE_UP || d->key == CONTROL('P') ? -1 : 1);
     if (at < 0 || at > prompt.history_count)
@@ -281,18 +305,21 @@ static void recall(struct dashboard *d) {
 
     prompt.history_at = at;
     line_set(&prompt.line, prompt.history[at]);
-    changed(d);
+    clear_error(d);
 }
 
 /* ---- running the line ------------------------------------------------------------------------ */
 
+/* Opens the `:` line with this text already typed. */
 void prompt_begin(struct dashboard *d, const char *text) {
     line_set(&prompt.line, text);
     prompt.history_at = prompt.history_count;
-    changed(d);
-    input_open(d, &prompt_page, &prompt.line, changed);
+    clear_error(d);
+    input_open(d, &prompt_page, &prompt.line, clear_error);
 }
 
+/* Opens the empty `:` line for its key.  Returns false, so that the caller does not open it
+ * again. */
 static bool open_prompt(struct dashboard *d) {
     prompt_begin(d, "");
     return false; /* it is open already */
@@ -302,7 +329,8 @@ const char *prompt_error(void) {
     return prompt.error;
 }
 
-/* The verdict comes later, as an event. */
+/* Starts to watch an `expect` statement, whose verdict comes later as an event, and notes it so
+ * that a link to this moment repeats it.  Returns false, with an answer, if that is impossible. */
 bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     struct text printed = text_local(ACTION_BYTES);
     struct err_info why;
@@ -319,6 +347,8 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     return true;
 }
 
+/* Carries out a parsed statement at once.  It refuses those that only make sense in a scenario,
+ * and those that name no node at the moment; then it returns false. */
 static bool run_statement(struct dashboard *d, const struct statement *statement) {
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
@@ -352,7 +382,8 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     return true;
 }
 
-/* A line that is no statement may be settings, which restart the run. */
+/* Is this line, which is no valid statement, meant as settings?  It is if it begins with the
+ * word of a setting; if a command has that word too, it must also parse as settings. */
 static bool is_settings(const char *text) {
     struct settings over;
     struct statement_error error;
@@ -367,7 +398,8 @@ static bool is_settings(const char *text) {
     return false;
 }
 
-/* False: the answer says what is wrong at prompt.error_at. */
+/* Runs the typed line: as one of the own words, else as a statement, else as settings.  Returns
+ * false if it has a mistake; then the answer says what is wrong at prompt.error_at. */
 static bool run_line(struct dashboard *d) {
     char line[TYPED_BYTES];
     struct statement statement;
@@ -416,7 +448,8 @@ static bool run_line(struct dashboard *d) {
     return run_restart(d, text);
 }
 
-/* A line with a mistake comes back to be corrected. */
+/* Handles Enter: closes the prompt and runs the line.  A line with a mistake comes back to be
+ * corrected, with the error moved from the answer to the prompt. */
 static void accept(struct dashboard *d) {
     page_close(d);
     if (run_line(d))
@@ -426,7 +459,8 @@ static void accept(struct dashboard *d) {
     page_open(d, &prompt_page);
 }
 
-/* Over the footer: a caret with the mistake on whichever side has room, or what could follow. */
+/* Draws the line in the message row.  Over the footer it draws a caret with the mistake on
+ * whichever side has space, or else the words that could follow. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);

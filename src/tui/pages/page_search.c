@@ -16,6 +16,7 @@ static void scroll_to_top(struct dashboard *d) {
     searched->top = 0;
 }
 
+/* Opens the dialog on the sheet on top; each change of the search scrolls that to its top. */
 void search_open(struct dashboard *d) {
     searched = page_sheet_state(d, page_on_top(d));
     input_open(d, &search_page, &searched->search, scroll_to_top);
@@ -29,7 +30,8 @@ static bool is_on_menu(const struct dashboard *d) {
     return search_lies_on(d, &menu_page);
 }
 
-/* The key goes to the sheet below.  But Enter goes only to a menu; elsewhere it ends the typing. */
+/* Passes the key to the sheet below, by closing the dialog for a moment; it stays closed if the
+ * key has closed that sheet.  Enter is passed only to a menu; elsewhere it just ends the typing. */
 static void pass_down(struct dashboard *d) {
     const bool ends = d->key == CODE_ENTER && !is_on_menu(d);
     page_close(d);

@@ -1,5 +1,12 @@
-/* The space-time diagram: one lane a node, time downwards; messages are lines, leases are bars.
- * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
+/* The space-time diagram: each node has a vertical lane and time runs downwards, row_us a row.
+ * Messages are lines (arrows) between lanes, leases are bars, and other events are marks.  The
+ * first lane is repeated on the right, so that messages go left to right all round the ring.
+ *
+ * The window is the span of time on the screen.  It follows the moment shown, unless the user
+ * has held it by scrolling or by picking an event; events are known by their number in the
+ * history.  A hop is one message between neighbours.  The built-in election's messages have a
+ * kind and an origin, those of programs a type (`word`), and a real system sends packets, which
+ * are routine if they recur all the time.  The functions in `keys` handle the key in d->key. */
 #include <inttypes.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -77,7 +84,9 @@ static const int64_t scales_us[] = { 100,   200,   500,   1000,   2000,  5000,
                                      10000, 20000, 50000, 100000, 200000 };
 enum { SCALES = COUNT_OF(scales_us) };
 
-/* One and a half rounds should fit, and a heartbeat; but a hop is at least two rows high. */
+/* Returns the index in scales_us of the time that a row stands for before any zooming.  One and
+ * a half rounds of the ring should fit into `rows`, and a heartbeat period; but a hop is at
+ * least two rows high. */
 static int default_scale(const struct view *view, int rows) {
     const struct timers *timers = &view->header.elect.timers;
     const int64_t span_us =
@@ -94,10 +103,11 @@ static int default_scale(const struct view *view, int rows) {
     return at;
 }
 
-/* The time of the last row when following.  A steady leader is dull, so its election stays in
- * view; and while all wait for a promise to end, the last thing that happened does. */
-static int64_t last_row_us(const struct canvas *c) {
-    const struct dashboard *d = c->d;
+/* Returns the time of the last row while the window follows.  A steady leader is dull, so its
+ * election stays in view; and while all wait for a promise to end, the last thing that happened
+ * does. */
+static int64_t last_row_us(const struct canvas *canvas) {
+    const struct dashboard *d = canvas->d;
     const struct story *story = &d->view->story;
     const struct state *ring = d->view->state;
     const uint8_t leader = state_leader(ring, d->now_us);
@@ -106,19 +116,21 @@ static int64_t last_row_us(const struct canvas *c) {
     if (state.newest || is_snapshot || story->count == 0)
         return us;
     if (subject_info[ring->subject].is_polled)
-        us = system_election_us(d, c->rect.rows, c->row_us);
+        us = system_election_us(d, canvas->rect.rows, canvas->row_us);
     else if (story->over && leader != NODE_NONE)
-        us = ring->node[leader].changed_us + c->row_us;
+        us = ring->node[leader].changed_us + canvas->row_us;
     else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
-        us = story->step[story->count - 1].last_us + c->rect.rows / 2 * c->row_us;
+        us = story->step[story->count - 1].last_us + canvas->rect.rows / 2 * canvas->row_us;
 
     return time_min(us, d->now_us);
 }
 
-/* Also lets go of what belonged to another branch, or is forgotten. */
+/* Works out where the parts of the page are and which time the window shows; `cells` stays NULL.
+ * It also forgets a held window or a picked event that belongs to another branch of the run or
+ * has dropped out of the history. */
 static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
-    struct canvas c = { .d = d };
+    struct canvas canvas = { .d = d };
     struct layout layout;
     if (state.run != history->run)
         state.held = state.picked = false;
@@ -135,52 +147,57 @@ static struct canvas lay_out(const struct dashboard *d) {
 
     if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->nodes + 1)) {
         cols -= DETAIL_COLS;
-        c.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
+        canvas.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
         const int words = rows >= 14 ? 4 : 2 * (rows >= 9);
         rows -= words;
-        c.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
+        canvas.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
     }
 
-    c.head = (struct rect){ in.row, in.col, 1, cols };
-    c.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
-    c.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
+    canvas.head = (struct rect){ in.row, in.col, 1, cols };
+    canvas.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
+    canvas.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
 
-    c.scale = default_scale(d->view, rows);
-    c.row_us = scales_us[clamp(c.scale - state.zoom, 0, SCALES - 1)];
-    const int64_t last_us = last_row_us(&c);
-    c.stays = last_us < d->now_us;
-    c.top_us = state.held ? state.top_us : last_us - (rows - 1) * c.row_us;
+    canvas.scale = default_scale(d->view, rows);
+    canvas.row_us = scales_us[clamp(canvas.scale - state.zoom, 0, SCALES - 1)];
+    const int64_t last_us = last_row_us(&canvas);
+    canvas.stays = last_us < d->now_us;
+    canvas.top_us = state.held ? state.top_us : last_us - (rows - 1) * canvas.row_us;
 
     /* a young run grows downwards, and what is forgotten is not shown */
-    c.top_us = time_max(c.top_us, history_from_us(history)) / c.row_us * c.row_us;
-    return c;
+    canvas.top_us =
+        time_max(canvas.top_us, history_from_us(history)) / canvas.row_us * canvas.row_us;
+    return canvas;
 }
 
-static int row_at(const struct canvas *c, int64_t t_us) {
-    return (int)(t_us / c->row_us - c->top_us / c->row_us);
+/* Returns the row of a time, which may lie outside the window. */
+static int row_at(const struct canvas *canvas, int64_t t_us) {
+    return (int)(t_us / canvas->row_us - canvas->top_us / canvas->row_us);
 }
 
-static int lane_col(const struct canvas *c, int lane) {
-    return GUTTER + lane * c->spacing;
+static int lane_col(const struct canvas *canvas, int lane) {
+    return GUTTER + lane * canvas->spacing;
 }
 
-static bool is_lane(const struct canvas *c, int col) {
-    return col >= GUTTER && (col - GUTTER) % c->spacing == 0 &&
-           col <= lane_col(c, c->d->view->nodes);
+/* Is this the column of a lane, including the repeated one on the right? */
+static bool is_lane(const struct canvas *canvas, int col) {
+    return col >= GUTTER && (col - GUTTER) % canvas->spacing == 0 &&
+           col <= lane_col(canvas, canvas->d->view->nodes);
 }
 
-static void put(const struct canvas *c, int row, int col, uint32_t rune, enum style style) {
-    cells_put(c->cells, c->rect, row, col, rune, style);
+static void put(const struct canvas *canvas, int row, int col, uint32_t rune, enum style style) {
+    cells_put(canvas->cells, canvas->rect, row, col, rune, style);
 }
 
 /* ---- lanes ----------------------------------------------------------------------------------- */
 
-static void draw_times(const struct canvas *c) {
-    const bool fine = c->row_us < US_PER_MS;
-    for (int row = 0; row < c->rect.rows; row++) {
-        const int64_t t_us = c->top_us + row * c->row_us, seconds = t_us / US_PER_S;
-        if (row > 0 && t_us % (2 * c->row_us) != 0)
+/* Draws the time in seconds left of the first and of every second row, with a fourth decimal if
+ * a row is shorter than a millisecond. */
+static void draw_times(const struct canvas *canvas) {
+    const bool fine = canvas->row_us < US_PER_MS;
+    for (int row = 0; row < canvas->rect.rows; row++) {
+        const int64_t t_us = canvas->top_us + row * canvas->row_us, seconds = t_us / US_PER_S;
+        if (row > 0 && t_us % (2 * canvas->row_us) != 0)
             continue;
 
         struct text text = text_local(32);
@@ -189,35 +206,40 @@ static void draw_times(const struct canvas *c) {
         else
             text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
         text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
-        draw_text_right(c->cells, c->rect, row, GUTTER - 2, STYLE_DIM, text.data);
+        draw_text_right(canvas->cells, canvas->rect, row, GUTTER - 2, STYLE_DIM, text.data);
     }
 }
 
-static void draw_lane(const struct canvas *c, int lane) {
-    const struct dashboard *d = c->d;
+/* Draws a lane: the node's name and present status above it, then in each row the line for its
+ * status, with a dotted bar beside it while its vote is promised.  The repeated lane gets only
+ * the name. */
+static void draw_lane(const struct canvas *canvas, int lane) {
+    const struct dashboard *d = canvas->d;
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
     const enum node_status status = state_status(d->view->state, node, d->now_us);
-    const int col = lane_col(c, lane);
-    cells_begin(c->cells, CLICK_NODE, node);
+    const int col = lane_col(canvas, lane);
+    cells_begin(canvas->cells, CLICK_NODE, node);
 
     if (lane == d->view->nodes) {
-        cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
+        cells_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
-        const char *word = c->spacing >= 11 ? status_word(status) : "";
+        const char *word = canvas->spacing >= 11 ? status_word(status) : "";
         if (selected)
-            cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
+            cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
 
-        cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE, node_name(node));
-        cells_text(c->cells, c->head, 0, col + 1, look_of_status[status].style,
+        cells_text(canvas->cells, canvas->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
+                   node_name(node));
+        cells_text(canvas->cells, canvas->head, 0, col + 1, look_of_status[status].style,
                    text_temp("%s%s", look_of_status[status].glyph, word));
     }
 
-    for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
+    for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
-        put(c, row, col, look_of_status[cell->status].line, look_of_status[cell->status].style);
+        put(canvas, row, col, look_of_status[cell->status].line,
+            look_of_status[cell->status].style);
         if (cell->promised)
-            put(c, row, col + 1, U'┊', STYLE_BAR);
+            put(canvas, row, col + 1, U'┊', STYLE_BAR);
     }
 }
 
@@ -231,8 +253,9 @@ struct stroke {
     struct look look;   /* a dotted line has no corners */
 };
 
-static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow) {
-    const struct view *view = c->d->view;
+/* Works out between which columns a message runs, how far it has come, and what it looks like. */
+static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *arrow) {
+    const struct view *view = canvas->d->view;
     const struct state_flight *sent = &arrow->sent;
     int from = view->place[sent->from], to = view->place[sent->to];
 
@@ -242,55 +265,62 @@ static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow
     else if (from == 0 && view->nodes - to < to)
         from = view->nodes;
 
-    struct stroke s = { arrow, lane_col(c, from), lane_col(c, to), .step = to >= from ? 1 : -1 };
-    s.until_us = arrow->fate == FATE_UNDER_WAY ? c->d->now_us : arrow->end_us;
-    s.look = look_of_token[sent->message];
+    struct stroke stroke = { arrow, lane_col(canvas, from), lane_col(canvas, to),
+                             .step = to >= from ? 1 : -1 };
+    stroke.until_us = arrow->fate == FATE_UNDER_WAY ? canvas->d->now_us : arrow->end_us;
+    stroke.look = look_of_token[sent->message];
     if (sent->word[0] == '\0')
-        return s;
+        return stroke;
 
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
-    s.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
-    return s;
+    stroke.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
+    return stroke;
 }
 
-static int col_at(const struct stroke *s, int64_t t_us) {
-    const int64_t sent_us = s->arrow->sent.sent_us;
-    const int64_t whole_us = time_max(s->arrow->end_us - sent_us, 1);
-    return s->from + (int)((s->to - s->from) * (t_us - sent_us) / whole_us);
+/* Returns the column that the message has reached at t_us, moving evenly from lane to lane. */
+static int col_at(const struct stroke *stroke, int64_t t_us) {
+    const int64_t sent_us = stroke->arrow->sent.sent_us;
+    const int64_t whole_us = time_max(stroke->arrow->end_us - sent_us, 1);
+    return stroke->from + (int)((stroke->to - stroke->from) * (t_us - sent_us) / whole_us);
 }
 
-/* Where the line changes rows: never on a lane in between, which would hide the corner. */
-static int corner_col(const struct canvas *c, const struct stroke *s, int row) {
-    const int col = col_at(s, c->top_us + row * c->row_us);
-    return is_lane(c, col) && col != s->from && col != s->to ? col - s->step : col;
+/* Returns the column where the line enters `row`: never on a lane in between, which would hide
+ * the corner. */
+static int corner_col(const struct canvas *canvas, const struct stroke *stroke, int row) {
+    const int col = col_at(stroke, canvas->top_us + row * canvas->row_us);
+    return is_lane(canvas, col) && col != stroke->from && col != stroke->to ? col - stroke->step
+                                                                            : col;
 }
 
-/* A line crosses a plain lane, and passes behind a bar. */
-static void put_line(const struct canvas *c, const struct stroke *s, int row, int col,
+/* Draws one cell of a message's line.  It crosses a plain lane, but passes behind a bar. */
+static void put_line(const struct canvas *canvas, const struct stroke *stroke, int row, int col,
                      uint32_t rune) {
-    const uint32_t lane = is_lane(c, col) ? cells_at(c->cells, c->rect, row, col) : ' ';
+    const uint32_t lane =
+        is_lane(canvas, col) ? cells_at(canvas->cells, canvas->rect, row, col) : ' ';
     if (lane == ' ' || lane == U'·')
-        put(c, row, col, rune, s->look.style);
+        put(canvas, row, col, rune, stroke->look.style);
     else if (rune != U'·' && (lane == U'│' || lane == U'┼'))
-        put(c, row, col, rune == U'═' ? U'╪' : U'┼', s->look.style);
+        put(canvas, row, col, rune == U'═' ? U'╪' : U'┼', stroke->look.style);
 }
 
-/* One row of the line, from the column where it enters to the one where it leaves. */
-static void draw_line_row(const struct canvas *c, const struct stroke *s, int row) {
-    const uint32_t *corners = c->d->ascii ? U"'.`." : U"╯╭╰╮"; /* entering, leaving; left, right */
-    const uint32_t *corner = &corners[s->step > 0 ? 2 : 0];
-    const bool first = row <= row_at(c, s->arrow->sent.sent_us);
-    const bool last = row >= row_at(c, s->until_us);
-    int enter = first ? s->from : corner_col(c, s, row);
-    int leave = last ? col_at(s, s->until_us) : corner_col(c, s, row + 1);
-    if (enter == s->from)
-        enter += s->step;
-    if (leave == s->to)
-        leave -= s->step;
+/* Draws one row of the line, from the column where it enters to the one where it leaves, with a
+ * corner where it comes from the row above or goes on below.  It never covers its own two lanes. */
+static void draw_line_row(const struct canvas *canvas, const struct stroke *stroke, int row) {
+    const uint32_t *corners =
+        canvas->d->ascii ? U"'.`." : U"╯╭╰╮"; /* entering, leaving; left, right */
+    const uint32_t *corner = &corners[stroke->step > 0 ? 2 : 0];
+    const bool first = row <= row_at(canvas, stroke->arrow->sent.sent_us);
+    const bool last = row >= row_at(canvas, stroke->until_us);
+    int enter = first ? stroke->from : corner_col(canvas, stroke, row);
+    int leave = last ? col_at(stroke, stroke->until_us) : corner_col(canvas, stroke, row + 1);
+    if (enter == stroke->from)
+        enter += stroke->step;
+    if (leave == stroke->to)
+        leave -= stroke->step;
 
-    for (int col = enter; (leave - col) * s->step >= 0; col += s->step) {
-        uint32_t rune = s->look.line;
-        if (s->look.line == U'·') {
+    for (int col = enter; (leave - col) * stroke->step >= 0; col += stroke->step) {
+        uint32_t rune = stroke->look.line;
+        if (stroke->look.line == U'·') {
             if (col % 2 != 0)
                 continue;
         } else if (!first && col == enter) {
@@ -299,80 +329,88 @@ static void draw_line_row(const struct canvas *c, const struct stroke *s, int ro
             rune = corner[1];
         }
 
-        put_line(c, s, row, col, rune);
+        put_line(canvas, stroke, row, col, rune);
     }
 }
 
-/* An arrowhead, a cross, or the token where it is now. */
-static void draw_head(const struct canvas *c, const struct stroke *s) {
-    const int row = row_at(c, s->until_us), end = s->to - s->step;
-    int col = col_at(s, s->until_us);
-    switch (s->arrow->fate) {
+/* Draws the end of the line: an arrowhead, a cross if the message was lost or discarded, or its
+ * glyph at the place it has reached. */
+static void draw_head(const struct canvas *canvas, const struct stroke *stroke) {
+    const int row = row_at(canvas, stroke->until_us), end = stroke->to - stroke->step;
+    int col = col_at(stroke, stroke->until_us);
+    switch (stroke->arrow->fate) {
     case FATE_LOST:
-        put(c, row, end, U'✗', STYLE_BAD);
+        put(canvas, row, end, U'✗', STYLE_BAD);
         break;
     case FATE_DISCARDED:
-        put(c, row, end, U'×', STYLE_WARN);
+        put(canvas, row, end, U'×', STYLE_WARN);
         break;
     case FATE_ARRIVED:
-        if (s->look.line == U'·')
-            put(c, row, end, U'·', s->look.style);
+        if (stroke->look.line == U'·')
+            put(canvas, row, end, U'·', stroke->look.style);
         else
-            put(c, row, end, s->step > 0 ? U'▸' : U'◂', s->look.style);
+            put(canvas, row, end, stroke->step > 0 ? U'▸' : U'◂', stroke->look.style);
         break;
     case FATE_UNDER_WAY:
-        if (col == s->from)
-            col += s->step;
-        cells_text(c->cells, c->rect, row, col == s->to ? end : col, s->look.style, s->look.glyph);
+        if (col == stroke->from)
+            col += stroke->step;
+        cells_text(canvas->cells, canvas->rect, row, col == stroke->to ? end : col,
+                   stroke->look.style, stroke->look.glyph);
     }
 }
 
-/* At the start of the line: whose token it is, or the type of a program's message. */
-static void draw_label(const struct canvas *c, const struct stroke *s) {
-    const struct state_flight *sent = &s->arrow->sent;
-    const int row = row_at(c, sent->sent_us);
+/* Draws a label at the start of the line, if it fits: the letter of the message's origin, or the
+ * type of a program's message. */
+static void draw_label(const struct canvas *canvas, const struct stroke *stroke) {
+    const struct state_flight *sent = &stroke->arrow->sent;
+    const int row = row_at(canvas, sent->sent_us);
     if (sent->word[0] == '\0') {
-        if (sent->message != MESSAGE_HOPACK && c->spacing >= 5)
-            put(c, row, s->from + 2 * s->step, (uint32_t)node_letter(sent->origin), s->look.style);
+        if (sent->message != MESSAGE_HOPACK && canvas->spacing >= 5)
+            put(canvas, row, stroke->from + 2 * stroke->step, (uint32_t)node_letter(sent->origin),
+                stroke->look.style);
         return;
     }
 
     const char *word = text_temp("%s", sent->word);
-    const int cols = text_columns(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
-    for (int i = -1; i <= cols && subject_info[c->d->view->header.subject].sends_packets; i++) {
-        const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
+    const int cols = text_columns(word), col = stroke->from + (stroke->step > 0 ? 2 : -1 - cols);
+    for (int i = -1; i <= cols && subject_info[canvas->d->view->header.subject].sends_packets;
+         i++) {
+        const uint32_t rune = cells_at(canvas->cells, canvas->rect, row, col + i);
         if (rune >= '0' && rune <= 'z')
             return; /* another label */
     }
 
-    if (cols <= c->spacing - 4)
-        cells_text(c->cells, c->rect, row, col, s->look.style, word);
+    if (cols <= canvas->spacing - 4)
+        cells_text(canvas->cells, canvas->rect, row, col, stroke->look.style, word);
 }
 
-static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool picked) {
-    const struct view *view = c->d->view;
+/* Draws a message as a clickable line with head and label, doubled if it is the `picked` one.
+ * Packets get their labels later, in draw_arrows(). */
+static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool picked) {
+    const struct view *view = canvas->d->view;
     if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes)
         return;
 
-    struct stroke s = stroke_of(c, arrow);
-    if (s.from == s.to)
+    struct stroke stroke = stroke_of(canvas, arrow);
+    if (stroke.from == stroke.to)
         return;
     if (picked)
-        s.look.style = STYLE_SELECTED;
-    if (picked && s.look.line != U'·')
-        s.look.line = U'═';
+        stroke.look.style = STYLE_SELECTED;
+    if (picked && stroke.look.line != U'·')
+        stroke.look.line = U'═';
 
-    cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
-    const int first = row_at(c, arrow->sent.sent_us), last = row_at(c, s.until_us);
-    for (int row = first > 0 ? first : 0; row <= last && row < c->rect.rows; row++)
-        draw_line_row(c, &s, row);
-    draw_head(c, &s);
+    cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+    const int first = row_at(canvas, arrow->sent.sent_us), last = row_at(canvas, stroke.until_us);
+    for (int row = first > 0 ? first : 0; row <= last && row < canvas->rect.rows; row++)
+        draw_line_row(canvas, &stroke, row);
+    draw_head(canvas, &stroke);
     if (!subject_info[view->header.subject].sends_packets)
-        draw_label(c, &s);
+        draw_label(canvas, &stroke);
 }
 
-/* What matters more is drawn later, on top.  picked: may be NULL. */
-static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
+/* Draws all messages, the more important kinds later and so on top.  `picked` comes last, and
+ * may be NULL. */
+static void draw_arrows(const struct canvas *canvas, const struct arrow *picked) {
     static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_PRE_VOTE,
                                                MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
@@ -380,33 +418,35 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
     for (size_t i = 0; i < COUNT_OF(order); i++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             if (arrow->sent.message == order[i])
-                draw_arrow(c, arrow, false);
+                draw_arrow(canvas, arrow, false);
         }
     }
 
     if (picked != NULL)
-        draw_arrow(c, picked, true);
+        draw_arrow(canvas, picked, true);
 
     /* Many packets of a real system share a row: votes get their labels first, routine last. */
-    for (int rank = 0; rank < 3 && subject_info[c->d->view->header.subject].sends_packets; rank++) {
+    for (int rank = 0; rank < 3 && subject_info[canvas->d->view->header.subject].sends_packets;
+         rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
             if (rank != (arrow->sent.routine ? 2 : !vote))
                 continue;
 
-            const struct stroke s = stroke_of(c, arrow);
-            cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+            const struct stroke stroke = stroke_of(canvas, arrow);
+            cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
             if (arrow->fate != FATE_UNDER_WAY)
-                draw_head(c, &s);
-            draw_label(c, &s);
+                draw_head(canvas, &stroke);
+            draw_label(canvas, &stroke);
         }
     }
 }
 
-/* Across all lanes: what was done to the ring, or what broke. */
-static void draw_across(const struct canvas *c, const struct diagram_mark *mark) {
-    const int row = row_at(c, mark->t_us), end = lane_col(c, c->d->view->nodes);
-    const struct event event = dashboard_event(c->d, mark->number);
+/* Draws a labelled line across all lanes for a command, such as a fault, or for a violation or
+ * failed expectation. */
+static void draw_across(const struct canvas *canvas, const struct diagram_mark *mark) {
+    const int row = row_at(canvas, mark->t_us), end = lane_col(canvas, canvas->d->view->nodes);
+    const struct event event = dashboard_event(canvas->d, mark->number);
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
@@ -418,58 +458,65 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
                   event.expected ? "broken, as expected" : "BROKEN");
 
     for (int col = GUTTER - 1; col <= end; col++) {
-        if (!is_lane(c, col) && cells_at(c->cells, c->rect, row, col) == ' ')
-            put(c, row, col, bad ? U'═' : U'╌', style);
+        if (!is_lane(canvas, col) && cells_at(canvas->cells, canvas->rect, row, col) == ' ')
+            put(canvas, row, col, bad ? U'═' : U'╌', style);
     }
 
-    draw_text_cut(c->cells, c->rect, row, GUTTER + 1, end - GUTTER - 1, style,
+    draw_text_cut(canvas->cells, canvas->rect, row, GUTTER + 1, end - GUTTER - 1, style,
                   text_temp(" %s ", text.data));
 }
 
-/* First the words beside the lanes, over them the lines across, then the glyphs by weight. */
-static void draw_marks(const struct canvas *c) {
+/* Draws the marks in passes, so that what matters more covers the rest: the words beside the
+ * lanes (pass -1), the lines across (pass 0), then the glyphs in the order of their weights. */
+static void draw_marks(const struct canvas *canvas) {
     for (int pass = -1; pass <= GLYPH_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
-            cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
+            cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)mark->number);
             if (mark->node == NODE_NONE) {
                 if (pass == 0)
-                    draw_across(c, mark);
+                    draw_across(canvas, mark);
                 continue;
             }
 
             const struct glyph glyph = mark->glyph;
-            const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
-            if (pass < 0 && glyph.word != NULL && text_columns(glyph.word) <= c->spacing - 2)
-                cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, glyph.style, glyph.word);
+            const int row = row_at(canvas, mark->t_us), lane = canvas->d->view->place[mark->node];
+            if (pass < 0 && glyph.word != NULL && text_columns(glyph.word) <= canvas->spacing - 2)
+                cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
+                           glyph.style, glyph.word);
             if (pass <= 0 || pass != glyph.weight)
                 continue;
 
-            for (int at = lane; at <= c->d->view->nodes; at += c->d->view->nodes) /* lane 0 twice */
-                cells_text(c->cells, c->rect, row, lane_col(c, at), glyph.style, glyph.symbol);
+            for (int at = lane; at <= canvas->d->view->nodes;
+                 at += canvas->d->view->nodes) /* lane 0 twice */
+                cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, at), glyph.style,
+                           glyph.symbol);
         }
     }
 }
 
 /* ---- the detail: a legend, or words about the picked event ----------------------------------- */
 
-static void draw_legend(const struct canvas *c) {
-    const bool routine = state.acks && subject_info[c->d->view->header.subject].sends_packets;
-    const char *at = help_section(c->d, routine ? "space-time with routine packets" : "space-time");
-    struct pen pen = { c->cells, draw_narrowed(c->detail, c->detail.cols - 2), 0, 0 };
+/* Draws the legend for this kind of run, which comes from the help, and a hint on how to pick. */
+static void draw_legend(const struct canvas *canvas) {
+    const bool routine = state.acks && subject_info[canvas->d->view->header.subject].sends_packets;
+    const char *at =
+        help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
+    struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
+                       0 };
     for (struct help_line line; help_next_line(&at, &line);)
         pen_write(&pen, line.style, line.label, 2);
 
-    draw_lines(c->cells, c->detail, pen.row + 1, STYLE_DIM,
+    draw_lines(canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
                "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
-/* "A > B heartbeat of A, term 1, votes of AB", "event 97 at 1.23 s, arrived after 40ms".  arrow:
- * its message, or NULL. */
-static void draw_event(const struct canvas *c, const struct event *event,
+/* Describes the picked event in two sentences, such as "A > B heartbeat of A, term 1, votes of
+ * AB" and "event 97 at 1.23 s, arrived after 40ms".  `arrow` is its message, or NULL. */
+static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    event_describe_broken(event, c->d->view->header.elect.broken, &what);
+    event_describe_broken(event, canvas->d->view->header.elect.broken, &what);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
@@ -483,90 +530,98 @@ static void draw_event(const struct canvas *c, const struct event *event,
             text_addf(&when, ": %s", drop_table[arrow->reason].words);
     }
 
-    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.data);
-    draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.data);
+    const int row = draw_lines(canvas->cells, canvas->detail, 0, STYLE_TITLE, what.data);
+    draw_lines(canvas->cells, canvas->detail, row, STYLE_PLAIN, when.data);
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
 
+/* Draws the page: collects the events of the window, draws frame, lanes, messages and marks, and
+ * then the legend or the picked event's description. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct moment cache;
     const bool sends_packets = subject_info[d->view->header.subject].sends_packets;
-    struct canvas c = lay_out(d);
+    struct canvas canvas = lay_out(d);
     struct text heading = text_local(TEXT_BYTES);
-    c.cells = cells;
-    diagram.top_us = c.top_us;
-    diagram.row_us = c.row_us;
+    canvas.cells = cells;
+    diagram.top_us = canvas.top_us;
+    diagram.row_us = canvas.row_us;
     diagram.now_us = d->now_us;
-    diagram.rows = c.rect.rows;
+    diagram.rows = canvas.rect.rows;
     diagram.acks = state.acks;
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
 
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
-    text_addf(&heading, "%s a row", short_duration(c.row_us).data);
+    text_addf(&heading, "%s a row", short_duration(canvas.row_us).data);
     if (state.acks)
         text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
     if (diagram.crowded)
         text_add(&heading, ", not all shown");
     if (state.held)
         text_add(&heading, ", held: End follows");
-    else if (c.stays)
+    else if (canvas.stays)
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || sends_packets ? "the last election" : "nothing since");
     else if (d->playhead->past)
         text_add(&heading, ", up to the playhead");
 
     draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
-    if (c.rect.rows == 0)
+    if (canvas.rect.rows == 0)
         return;
 
-    draw_times(&c);
+    draw_times(&canvas);
     for (int lane = 0; lane <= d->view->nodes; lane++)
-        draw_lane(&c, lane);
-    draw_arrows(&c, message);
-    draw_marks(&c);
+        draw_lane(&canvas, lane);
+    draw_arrows(&canvas, message);
+    draw_marks(&canvas);
     cells_end(cells);
 
     if (!state.picked) {
-        draw_legend(&c);
+        draw_legend(&canvas);
         return;
     }
 
-    const int row = row_at(&c, event.t_us);
-    cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
-    put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
-    draw_event(&c, &event, message);
+    const int row = row_at(&canvas, event.t_us);
+    cells_mark(cells, canvas.rect, row, lane_col(&canvas, d->view->place[d->selected]), 1, true);
+    put(&canvas, row, GUTTER - 2, U'▸', STYLE_KEY);
+    draw_event(&canvas, &event, message);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
+/* Lets the window start at the last election each time the page opens.  Returns true: it opens. */
 static bool open_diagram(struct dashboard *d) {
     (void)d;
     state.newest = false;
     return true;
 }
 
-/* Holds the window at top_us.  With may_follow, reaching the newest event follows it again. */
-static void hold(const struct canvas *c, int64_t top_us, bool may_follow) {
-    const int64_t last_us = c->d->now_us - (c->rect.rows - 1) * c->row_us;
+/* Holds the window at top_us, but no later than where the moment shown is in the last row.  With
+ * `may_follow`, reaching that limit makes it follow again. */
+static void hold(const struct canvas *canvas, int64_t top_us, bool may_follow) {
+    const int64_t last_us = canvas->d->now_us - (canvas->rect.rows - 1) * canvas->row_us;
     state.newest = true;
     state.held = !may_follow || top_us < last_us;
     state.top_us = time_min(top_us, last_us);
 }
 
+/* Scrolls the window by the key's rows, or for Home to the beginning of the run. */
 static void scroll(struct dashboard *d) {
-    const struct canvas c = lay_out(d);
-    hold(&c, d->key == CODE_HOME ? 0 : c.top_us + key_lines(d) * c.row_us, key_lines(d) > 0);
+    const struct canvas canvas = lay_out(d);
+    hold(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
+         key_lines(d) > 0);
 }
 
+/* Makes the window follow the moment shown, and drops the picked event. */
 static void follow(struct dashboard *d) {
     (void)d;
     state.held = state.picked = false;
     state.newest = true;
 }
 
+/* Shows or hides the acknowledgements of hops, or a real system's routine packets. */
 static void toggle_acks(struct dashboard *d) {
     if (!subject_info[d->view->header.subject].speaks_node_protocol)
         state.acks = !state.acks;
@@ -574,11 +629,13 @@ static void toggle_acks(struct dashboard *d) {
         answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
 }
 
-/* The picked event, or else the middle, stays on the screen. */
+/* Zooms out (key X) or in by one scale.  A held window is centred again on the picked event, or
+ * else on its former middle. */
 static void zoom(struct dashboard *d) {
-    struct canvas c = lay_out(d);
-    const int wanted = clamp(state.zoom + (d->key == 'X' ? -1 : 1), c.scale - SCALES + 1, c.scale);
-    int64_t middle_us = c.top_us + c.rect.rows * c.row_us / 2;
+    struct canvas canvas = lay_out(d);
+    const int wanted =
+        clamp(state.zoom + (d->key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
+    int64_t middle_us = canvas.top_us + canvas.rect.rows * canvas.row_us / 2;
     if (wanted == state.zoom) {
         answer_refuse(d, d->key == 'X' ? "as far as it goes" : "as near as it goes");
         return;
@@ -587,35 +644,38 @@ static void zoom(struct dashboard *d) {
     state.zoom = wanted;
     if (state.picked)
         middle_us = dashboard_event(d, state.pick).t_us;
-    c = lay_out(d);
+    canvas = lay_out(d);
     if (state.held)
-        hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
+        hold(&canvas, middle_us - canvas.rect.rows * canvas.row_us / 2, false);
 }
 
-/* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
- * After a click it does not move. */
+/* Picks event `number` and holds the window, which moves only to keep the event two rows from
+ * its ends.  If the event was `clicked`, it does not move at all. */
 static void pick(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = dashboard_event(d, number).t_us;
-    const struct canvas c = lay_out(d);
-    state.top_us = c.top_us;
+    const struct canvas canvas = lay_out(d);
+    state.top_us = canvas.top_us;
     state.picked = state.held = true;
     state.pick = number;
-    const int64_t span_us = c.rect.rows * c.row_us, margin_us = c.rect.rows > 6 ? 2 * c.row_us : 0;
+    const int64_t span_us = canvas.rect.rows * canvas.row_us,
+                  margin_us = canvas.rect.rows > 6 ? 2 * canvas.row_us : 0;
     if (clicked)
         return;
 
     state.top_us = time_min(state.top_us, t_us - margin_us);
     if (t_us >= state.top_us + span_us - margin_us)
-        state.top_us = t_us - span_us + margin_us + c.row_us;
+        state.top_us = t_us - span_us + margin_us + canvas.row_us;
 }
 
-/* It starts from the picked event, or else from the edge of the window. */
+/* Picks the next (Down) or previous event on the selected node's lane.  The search starts from
+ * the picked event, or else from the edge of the window. */
 static void pick_next(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
-    const struct canvas c = lay_out(d);
+    const struct canvas canvas = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
-    size_t at = history_until(history, c.top_us - 1 + (forward ? 0 : c.rect.rows * c.row_us));
+    size_t at = history_until(history,
+                              canvas.top_us - 1 + (forward ? 0 : canvas.rect.rows * canvas.row_us));
     if (forward && at > history->first)
         at--;
     if (at > end)
@@ -630,6 +690,8 @@ static void pick_next(struct dashboard *d) {
         answer_none_earlier(d, "nothing earlier on this node's lane");
 }
 
+/* Picks the event that was clicked and selects its node, for a message the sender.  Returns
+ * false if the click was on something else. */
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number))
         return false;
@@ -642,11 +704,14 @@ static bool click(struct dashboard *d, struct click what) {
     return true;
 }
 
+/* Is an event picked?  lay_out() first drops one that is no longer valid. */
 static bool is_picked(const struct dashboard *d) {
     lay_out(d);
     return state.picked;
 }
 
+/* Shows the main page at the time of the picked event; if none is picked, it continues the
+ * lesson. */
 static void go_there(struct dashboard *d) {
     if (!is_picked(d)) {
         key_read_on(d);
@@ -656,6 +721,8 @@ static void go_there(struct dashboard *d) {
     past_go_to(d, dashboard_event(d, state.pick).t_us);
 }
 
+/* Adds the actions that restore this page's zoom, window, picked event and acknowledgements to a
+ * link, which is a command line or URL that reproduces the screen. */
 static void write_link(const struct dashboard *d, struct text *out) {
     if (state.zoom != 0)
         actions_add(out, text_temp("zoom %d", state.zoom));
@@ -673,6 +740,8 @@ static void write_link(const struct dashboard *d, struct text *out) {
         actions_add(out, "acks");
 }
 
+/* Restores one part of the page's state from an action that write_link() wrote.  `word` is
+ * "acks", "top", "pick" or "zoom", and `in` has its argument.  Returns false if that is invalid. */
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     int64_t steps;
     lay_out(d);
@@ -682,7 +751,8 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
         state.newest = true;
         state.held = reader_duration(in, &state.top_us);
     } else if (text_equal(word, "pick")) {
-        return state.picked = actions_read_event(d, in, &state.pick);
+        state.picked = actions_read_event(d, in, &state.pick);
+        return state.picked;
     } else if (reader_int(in, "a number of steps", -ZOOM_MAX, ZOOM_MAX, &steps)) {
         state.zoom = (int)steps;
     } else {

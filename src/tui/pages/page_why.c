@@ -1,5 +1,8 @@
-/* The answers to "why?": why a node leads or does not, and why an event happened.
- * They are worked out once, when a key asks; the sheet only draws them. */
+/* The sheet that answers "why?": why a node leads or does not, and why an event happened.
+ *
+ * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
+ * them. Events are known by their number in the history.  A link is a list of actions that
+ * reproduces the screen.  The functions in `keys` handle the key in d->key. */
 #include "tui/pages/page_why.h"
 
 #include <inttypes.h>
@@ -41,7 +44,9 @@ static struct {
 
 static const char none_yet[] = "nothing has happened to this node yet";
 
-/* The node's status at the moment that is shown, and no event yet. */
+/* Selects the node and works out why it leads or does not at the moment shown, and forgets the
+ * event asked about before.  Of an election whose rules we do not know, it asks what the node
+ * says. */
 static void ask_status(struct dashboard *d, uint8_t node) {
     struct text question = text_in(state.question, sizeof state.question);
     const bool leads = state_leads(d->view->state, node, d->now_us);
@@ -49,7 +54,8 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     state.shown_us = d->now_us;
     state.split = false;
     state.number = SIZE_MAX;
-    page_sheet_state(d, &why_page)->top = state.of_event.count = 0;
+    page_sheet_state(d, &why_page)->top = 0;
+    state.of_event.count = 0;
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
@@ -59,6 +65,8 @@ static void ask_status(struct dashboard *d, uint8_t node) {
         text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
+/* Works out why event `number` happened.  Its heading says how long before or after the moment
+ * of the question that was. */
 static void ask_event(struct dashboard *d, size_t number) {
     const struct event event = dashboard_event(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
@@ -74,7 +82,7 @@ static void ask_event(struct dashboard *d, size_t number) {
         text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
-/* With the last thing that happened to it. */
+/* Asks about the node's status, and about the last thing that happened to it. */
 static void ask_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_events(d);
     ask_status(d, node);
@@ -86,7 +94,8 @@ static void ask_node(struct dashboard *d, uint8_t node) {
         ask_event(d, last);
 }
 
-/* Two leaders: about the one with the later term, and the violation that it caused. */
+/* Asks why several `leaders` lead at once: about the one with the latest term, and about the
+ * last violation, if there was one. */
 static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
     ask_status(d, state_leader(d->view->state, d->now_us));
@@ -104,6 +113,8 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask_event(d, at);
 }
 
+/* Chooses the first question: about a split brain if there is one, else usually about the
+ * selected node.  Returns true: the sheet always opens. */
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
@@ -117,7 +128,8 @@ static bool open_why(struct dashboard *d) {
     return true;
 }
 
-/* The answer belongs to the moment at which it was asked for. */
+/* Adds the actions that repeat this question to a link.  The answer belongs to the moment at
+ * which it was asked, so the link goes back to that moment first, and returns afterwards. */
 static void write_link(const struct dashboard *d, struct text *out) {
     const bool earlier = state.shown_us != d->now_us;
     if (earlier)
@@ -128,7 +140,8 @@ static void write_link(const struct dashboard *d, struct text *out) {
         actions_add_now(d, out);
 }
 
-/* "why [NODE] [MOMENT]" */
+/* Opens the sheet for a link's action "why [NODE] [MOMENT]", whose arguments are in `in`.
+ * Returns false if the moment names no event. */
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
@@ -145,6 +158,8 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     return true;
 }
 
+/* Adds an answer to a sheet, below `heading` unless that is NULL.  Each line gets the label and
+ * style of its kind, such as a tick for a condition that held. */
 void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char *heading,
                       const struct why *why) {
     static const enum style styles[WHY_IS_COUNT] = {
@@ -172,6 +187,7 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
     }
 }
 
+/* Adds the stored answers to the sheet: first about the node, then about the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = state.question;
     why_add_to_sheet(d, sheet,
@@ -181,11 +197,13 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     why_add_to_sheet(d, sheet, state.event_heading, &state.of_event);
 }
 
-/* False: there is none, and the answer says so. */
+/* Is there an event that was asked about?  If not, it tells the user so. */
 static bool has_event(struct dashboard *d) {
     return history_has(&d->playhead->history, state.number) || answer_none_earlier(d, none_yet);
 }
 
+/* Asks about the node's previous or next event: a notable one for Left and Right, any one for
+ * comma and full stop. */
 static void other_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const bool forward = d->key == CODE_RIGHT || d->key == '.';
@@ -204,12 +222,14 @@ static void other_event(struct dashboard *d) {
         answer_none_earlier(d, "nothing earlier happened to this node");
 }
 
+/* Asks about the node that the key names or steps to. */
 static void other_node(struct dashboard *d) {
     uint8_t node = d->selected;
     if (key_to_node(d, &node))
         ask_node(d, node);
 }
 
+/* Closes the sheet and shows the cluster at the time of the event that was asked about. */
 static void go_there(struct dashboard *d) {
     if (!has_event(d))
         return;

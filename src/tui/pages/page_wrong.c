@@ -1,4 +1,7 @@
-/* Searches from the moment that is shown for a way to a violation, and makes a branch of it. */
+/* The sheet "could this have gone wrong?".  From the moment shown, it searches for a fault plan
+ * (a sequence of faults) that leads to a violation, shrinks that plan, and replays it as a new
+ * branch of the run.  The search runs a little in each turn of the dashboard's loop, so keys
+ * keep working. */
 #include "tui/pages/page_wrong.h"
 
 #include <stdlib.h>
@@ -34,16 +37,20 @@
 #include "tui/widgets/sheet.h"
 #include "why/words.h"
 
-/* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */
+/* The time limits for searching, for shrinking, and for one turn of the loop, in real time.
+ * Where that clock stands still, so that output is reproducible, a unit of work counts as a
+ * microsecond. */
 enum { SEARCH_US = 2000000, SHRINK_US = 1000000, TURN_US = 30000 };
 
 static struct wrong_search {
-    struct fault_search *ways; /* owned; NULL: the page is closed */
+    struct fault_search *search; /* owned; NULL: the page is closed */
     int64_t began_us;
     bool over;
-    char way[1000], detail[EVENT_TEXT_BYTES]; /* detail "": no branch shows it */
+    char plan[1000], detail[EVENT_TEXT_BYTES]; /* detail "": no branch shows it */
 } state;
 
+/* Prepares a search from the moment shown.  Properties that were violated before are ignored.
+ * Returns false, and tells the user why, if this run cannot be rewound and branched. */
 static bool open_wrong(struct dashboard *d) {
     if (subject_info[d->session->header.subject].runs_in_real_time)
         return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
@@ -54,53 +61,58 @@ static bool open_wrong(struct dashboard *d) {
     if (!dashboard_may_act(d))
         return false;
 
-    struct fault_search *ways = calloc(1, sizeof *ways);
-    if (ways == NULL)
+    struct fault_search *search = calloc(1, sizeof *search);
+    if (search == NULL)
         return answer_refuse(d, "no search: out of memory");
 
-    ways->parent = d->session;
-    ways->past = &d->playhead->history;
-    ways->count = dashboard_shown_events(d);
-    ways->t_us = d->now_us;
+    search->parent = d->session;
+    search->past = &d->playhead->history;
+    search->count = dashboard_shown_events(d);
+    search->t_us = d->now_us;
     struct event last = { .kind = EVENT_START }; /* a kill that does not show yet is left out */
-    if (ways->count > ways->past->first)
-        (void)history_get(ways->past, ways->count - 1, &last);
+    if (search->count > search->past->first)
+        (void)history_get(search->past, search->count - 1, &last);
     if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
-        ways->count -= !state_reflects(d->view->state, &last.command);
+        search->count -= !state_reflects(d->view->state, &last.command);
 
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const int64_t first_us = dashboard_present(d)->property[i].first_us;
         if (first_us != TIME_PAST && first_us <= d->now_us)
-            ways->ignored |= 1u << i;
+            search->ignored |= 1u << i;
     }
 
-    state = (struct wrong_search){ .ways = ways, .began_us = d->real_us };
+    state = (struct wrong_search){ .search = search, .began_us = d->real_us };
     return true;
 }
 
+/* Ends the search and frees it, when the sheet is closed. */
 static void close_wrong(void) {
-    (void)session_close(&state.ways->session);
-    free(state.ways);
-    state.ways = NULL;
+    (void)session_close(&state.search->session);
+    free(state.search);
+    state.search = NULL;
 }
 
-/* Acts as a user would, so that links, undo and lessons know of it.  A note names the branch. */
-static void make_branch(struct dashboard *d, const struct fault_search *ways) {
-    struct text way = text_in(state.way, sizeof state.way);
+/* Replays the best plan that was found on a new branch, and reports the first new violation.  It
+ * acts as a user would, so that links, undo and lessons know of it.  A note forks and names the
+ * branch. */
+static void make_branch(struct dashboard *d, const struct fault_search *search) {
+    struct text plan = text_in(state.plan, sizeof state.plan);
     struct command note = command_for(COMMAND_NOTE, SET_EMPTY);
-    fault_search_describe(ways, &way);
-    text_format(note.note, sizeof note.note, "what if: %.150s%s", way.data,
-                way.length > 150 ? "..." : "");
-    past_go_to_event(d, ways->t_us, ways->count);
+    fault_search_describe(search, &plan);
+    text_format(note.note, sizeof note.note, "what if: %.150s%s", plan.data,
+                plan.length > 150 ? "..." : "");
+    past_go_to_event(d, search->t_us, search->count);
     if (!act_on_ring(d, &note, 1))
         return;
     if (!dashboard_shows_lesson(d))
         library_stop(d);
 
     speed_set_paused(d, true);
-    for (int i = 0; i <= ways->best.count; i++) {
-        const struct fault *next = i < ways->best.count ? &ways->best.fault[i] : NULL;
-        engine_jump(&d->session->engine, next ? ways->t_us + next->at_us + i + 1 : ways->broken_us);
+    /* Run up to each fault and inject it, and finally up to the time of the violation. */
+    for (int i = 0; i <= search->best.count; i++) {
+        const struct fault *next = i < search->best.count ? &search->best.fault[i] : NULL;
+        engine_jump(&d->session->engine,
+                    next ? search->t_us + next->at_us + i + 1 : search->broken_us);
         do
             intake_events(d);
         while (!d->up_to_date && !d->ended);
@@ -108,59 +120,64 @@ static void make_branch(struct dashboard *d, const struct fault_search *ways) {
             act_on_ring(d, &next->command, 1);
     }
 
-    if (ways->silent)
+    if (search->silent)
         act_on_ring(d, &note, 1); /* the judges look at the time at each event */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (d->view->property[i].first_us == TIME_PAST || (ways->ignored >> i & 1) != 0)
+        if (d->view->property[i].first_us == TIME_PAST || (search->ignored >> i & 1) != 0)
             continue;
-        text_addf(&way, ": %s (%s)", property_info[i].breach, property_info[i].name);
+        text_addf(&plan, ": %s (%s)", property_info[i].breach, property_info[i].name);
         text_copy(state.detail, sizeof state.detail, d->view->property[i].detail);
-        answer_with(d, "branch %d: %s", d->branches.count, way.data);
+        answer_with(d, "branch %d: %s", d->branches.count, plan.data);
         return;
     }
 
     answer_refuse(d, "the programs did not do the same on the branch");
 }
 
+/* Searches for one turn of the loop.  When the search ends or its time is up, a plan that was
+ * found becomes a branch.  Returns true while there is more to do. */
 bool wrong_continue(struct dashboard *d) {
-    struct fault_search *ways = state.ways;
-    if (ways == NULL || state.over)
+    struct fault_search *search = state.search;
+    if (search == NULL || state.over)
         return false;
 
     const int64_t spent_us = d->real_us - state.began_us, until_us = clock_now_us() + TURN_US;
     const bool late =
-        spent_us >= SEARCH_US + (ways->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
-    while (!late && ways->stage < FAULT_SEARCH_FOUND &&
-           (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < until_us))
-        fault_search_try(ways);
+        spent_us >= SEARCH_US + (search->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
+    while (!late && search->stage < FAULT_SEARCH_FOUND &&
+           (clock_is_still() ? (int64_t)search->work < spent_us : clock_now_us() < until_us))
+        fault_search_try(search);
 
     d->changed = true;
-    state.over = late || ways->stage >= FAULT_SEARCH_FOUND;
-    if (state.over && (ways->stage == FAULT_SEARCH_SHRINKING || ways->stage == FAULT_SEARCH_FOUND))
-        make_branch(d, ways);
+    state.over = late || search->stage >= FAULT_SEARCH_FOUND;
+    if (state.over &&
+        (search->stage == FAULT_SEARCH_SHRINKING || search->stage == FAULT_SEARCH_FOUND))
+        make_branch(d, search);
     return !state.over;
 }
 
+/* Fills the sheet with the state of the search, and either the violation that was found or how
+ * much was tried. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    const struct fault_search *ways = state.ways;
-    const uint64_t steps = (uint64_t)ways->covered;
-    struct text says = text_local(sizeof state.way + 8);
-    if (ways->stage == FAULT_SEARCH_FAILED)
-        text_addf(&says, "No answer: %s", ways->session.info.text);
-    else if (ways->stage != FAULT_SEARCH_SEARCHING)
-        text_addf(&says, "Yes: %s", state.over ? state.way : "looking for a shorter way...");
+    const struct fault_search *search = state.search;
+    const uint64_t steps = (uint64_t)search->covered;
+    struct text says = text_local(sizeof state.plan + 8);
+    if (search->stage == FAULT_SEARCH_FAILED)
+        text_addf(&says, "No answer: %s", search->session.info.text);
+    else if (search->stage != FAULT_SEARCH_SEARCHING)
+        text_addf(&says, "Yes: %s", state.over ? state.plan : "looking for a shorter way...");
     else if (!state.over)
-        text_addf(&says, "Searching at depth %d... Esc cancels.", ways->depth);
+        text_addf(&says, "Searching at depth %d... Esc cancels.", search->depth);
     else if (steps > 0)
-        text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
+        text_addf(&says, "None within %d step%s.", search->covered, plural(steps));
     else
         text_add(&says, "None so far: the time was too short to try every first step.");
 
     sheet->shrinks = true;
-    sheet_line(sheet, ways->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
-    if (ways->stage == FAULT_SEARCH_FAILED)
+    sheet_line(sheet, search->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
+    if (search->stage == FAULT_SEARCH_FAILED)
         return;
-    if (ways->ignored != 0)
+    if (search->ignored != 0)
         sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
 
     if (state.detail[0] != '\0') {
@@ -171,8 +188,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
     sheet_line(sheet, STYLE_PLAIN,
                text_temp("Ways tried from %s: %s, of them long and random: %s.",
-                         words_moment(ways->t_us).data, short_count(ways->tried).data,
-                         short_count(ways->drawn).data));
+                         words_moment(search->t_us).data, short_count(search->tried).data,
+                         short_count(search->drawn).data));
     sheet_line(sheet, STYLE_DIM,
                "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "
                "leader resign, repairs, or waits. `ringleader check` and `sweep` go further.");

@@ -5,5 +5,6 @@
 
 #include "tui/model/dashboard.h"
 
-/* Lets "could this have gone wrong?" search for one turn of the loop.  False: it does not. */
+/* Lets the search of "could this have gone wrong?" run for one turn of the loop.  Returns true
+ * if there is more to do. */
 bool wrong_continue(struct dashboard *d);

@@ -1,4 +1,4 @@
-/* The lists of pages. */
+/* The two sets of pages: for a cluster that runs or is replayed, and for log files. */
 #include "tui/pages/pages.h"
 
 #include "tui/pages/shared_keys.h"

@@ -16,7 +16,7 @@
  *             if (event.kind != EVENT_ROLE || event.role != ROLE_LEADER) continue;
  *             sheet_add(sheet, STYLE_DIM, short_time(event.t_us).data, STYLE_LEADER,
  *                       text_temp("%s wins %s", node_name(event.node),
- * short_term(event.term).data));
+ *                                 short_term(event.term).data));
  *         }
  *     }
  *
@@ -31,8 +31,8 @@
  * - Free keys are f l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   and EVENT_VOTE (a vote) have the node's term, or TERM_NONE.  trace/event.h lists the others.
- * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.at`.  Sets
- *   of nodes: SET_EMPTY, set_with(set, node), set_has(set, node), short_names(set).data.
+ * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.data`.
+ *   Sets of nodes: SET_EMPTY, set_with(set, node), set_has(set, node), short_names(set).data.
  * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
  *   d->view->nodes has d->view->state->node[i].term, .role and .live.
  * - Styles are meanings: STYLE_PLAIN, _DIM, _TITLE, _LEADER, _FOLLOWER, _GOOD, _WARN and _BAD.

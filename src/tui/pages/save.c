@@ -22,7 +22,8 @@
 
 enum { PATH_BYTES = TYPED_BYTES + 40 };
 
-/* Adds the extension if the path has none; "" becomes "ringleader-20261217-162400.ring". */
+/* Makes the name of the file from what the user typed.  It adds `extension` if the path has
+ * none, and "" becomes a name with the local time, such as "ringleader-20261217-162400.ring". */
 static void name_file(const char *path, const char *extension, char out[PATH_BYTES]) {
     const time_t now = time(NULL);
     const char *slash = strrchr(path, '/');
@@ -34,6 +35,8 @@ static void name_file(const char *path, const char *extension, char out[PATH_BYT
         text_copy(out + strlen(out), PATH_BYTES - strlen(out), extension);
 }
 
+/* Writes the commands given so far to a new scenario file, and tells the user how to play it.
+ * Returns false, with the error as the answer, if the file cannot be written. */
 bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
     char file[PATH_BYTES], name[NAME_BYTES];
@@ -65,11 +68,15 @@ bool save_scenario(struct dashboard *d, const char *path) {
     return true;
 }
 
+/* Handles the key w: in a browser it makes a link, and else it saves a scenario under a new
+ * name. */
 void save_by_key(struct dashboard *d) {
     if (!link_to_page(d))
         save_scenario(d, "");
 }
 
+/* Draws the screen afresh and writes it to a new file, in the format of its extension.  Returns
+ * false, with the error as the answer, if that fails. */
 bool save_screen(struct dashboard *d, const char *path) {
     char file[PATH_BYTES];
     enum picture_format format;

@@ -1,4 +1,6 @@
-/* Computes what the parts of the main page need to draw one ring. */
+/* Computes what the parts of the main page need to draw one cluster.  The stage is the geometry
+ * of its ring.  There may be a second cluster ("world") that gets the same faults; each of its
+ * nodes is the partner of one in the first. */
 #include "tui/pages/scene.h"
 
 #include "base/node.h"
@@ -14,6 +16,8 @@
 #include "tui/pages/page_links.h"
 #include "view/view.h"
 
+/* Fills *out for drawing the first or the `second` world into `rect` of `cells`.  For a real
+ * system, rows at the bottom are kept for one bar of writes a node. */
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells) {
     enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */

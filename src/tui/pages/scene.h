@@ -32,17 +32,18 @@ struct scene {
     uint8_t in_first[NODES_MAX]; /* each node's partner in the first world, on which keys act */
 };
 
-/* The stage may leave rows at the bottom of `rect` for the bars of a real system's writes. */
+/* Computes the scene of the first or the `second` world, to be drawn into `rect` of `cells`.
+ * The stage may leave rows at the bottom for the bars of a real system's writes. */
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells);
 
-/* A node's place on the stage. */
+/* Returns a node's place on the stage: its position in the ring, counted from node 0. */
 static inline int scene_place(const struct scene *self, uint8_t node) {
     const struct view *view = self->view;
     return (view->place[node] + view->nodes - view->place[0]) % view->nodes;
 }
 
-/* A rectangle of the stage, on the screen. */
+/* Turns a rectangle of the stage into one of the screen. */
 static inline struct rect scene_rect(const struct scene *self, struct rect rect) {
     return (struct rect){ self->rect.row + rect.row, self->rect.col + rect.col, rect.rows,
                           rect.cols };

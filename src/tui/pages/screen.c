@@ -24,7 +24,9 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 
-/* A click presses `code`; one on a word of the label presses the key of that name. */
+/* Draws a key's label and word in the footer from column `col`, and returns the column after it.
+ * A click on it presses `code`, but one on a word of a label like "Up Down" presses that very
+ * key. */
 static int draw_key(const struct key *key, int code, struct rect rect, int col,
                     struct cells *cells) {
     struct rect place = { rect.row, rect.col + col, 1, 0 };
@@ -44,7 +46,9 @@ static int draw_key(const struct key *key, int code, struct rect rect, int col,
     return col;
 }
 
-/* The keys that are useful now.  The last ones give way first, but pinned ones after all others. */
+/* Draws the footer: the keys of the page on top that are useful now.  If they do not all fit,
+ * the last ones are left out first, but pinned ones after all others.  On a projector the main
+ * page shows only the pinned keys and the one that continues a lesson. */
 static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
     enum { GAP = 2 };
     const struct key *keys[KEYS_MAX];
@@ -52,6 +56,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     const bool few = d->projector && page_on_top(d) == d->page_set->pages[0];
 
+    /* Give out the width, first to the pinned keys; a key that is left out gets CODE_NONE. */
     for (int pinned = 1; pinned >= 0; pinned--) {
         bool full = cols > rect.cols;
         for (int i = 0; i < count; i++) {
@@ -77,8 +82,9 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     }
 }
 
-/* Done here for all pages, so that none can forget it: a projector loses grey, so every style
- * moves up by one; and with --ascii every cell ends up in 0x20..0x7e. */
+/* Adapts the finished screen to the display, here for all pages so that none can forget it.  A
+ * projector loses grey, so grey becomes plain and plain becomes bright.  With --ascii every cell
+ * ends up in 0x20..0x7e. */
 static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
     for (int row = 0; row < cells->rows; row++) {
         for (int col = 0; col < cells->cols; col++) {
@@ -96,6 +102,8 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
     }
 }
 
+/* Divides the screen into its rows.  A browser gives those of the footer to the message; a
+ * projector gives that of the timeline to the page. */
 void screen_layout(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
     if (IN_BROWSER)
@@ -108,6 +116,8 @@ void screen_layout(const struct dashboard *d, struct layout *out) {
     out->timeline.rows = 0;
 }
 
+/* Draws one frame from the bottom up: the rows around the page, the full page, and then the
+ * sheets and dialogs on top.  A screen that is too small only says what size it needs. */
 void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = d->cells;

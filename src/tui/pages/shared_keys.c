@@ -1,4 +1,6 @@
-/* The tables of the keys that pages share. */
+/* The tables of the keys that pages share.  A row has the key's label, its function, its word in
+ * the footer and its help; `rank` orders the footer, and the IF_ value says when the key is
+ * offered. */
 #include "tui/pages/shared_keys.h"
 
 #include "tui/keys/key_faults.h"
@@ -16,6 +18,8 @@
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
 
+/* Switches the second world, a cluster beside the first for comparison, on or off; or opens the
+ * menu of worlds if there is none to switch on. */
 static void toggle_worlds(struct dashboard *d) {
     if (!worlds_toggle(d))
         menu_worlds(d);

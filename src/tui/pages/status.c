@@ -1,6 +1,10 @@
-/* The rows around every page of a ring: the title, the status line, and the sentence below.
+/* The rows around every page of a cluster that runs or is replayed: the title, the status line,
+ * and the sentence below the page.
  *
- * The number before each item's style is its weight: narrow screens leave out the lightest. */
+ * A strip is a row of items.  The number before each item's style is its weight: narrow screens
+ * leave out the lightest.  The screen shows the present or, at the playhead, the past; d->live
+ * is false when a trace is replayed.  The answer is the dashboard's reply to the last key.  With
+ * two worlds, a second cluster gets the same faults for comparison. */
 #include "tui/pages/status.h"
 
 #include <inttypes.h>
@@ -41,7 +45,8 @@
 #include "why/situation.h"
 #include "why/words.h"
 
-/* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
+/* Formats a time to the millisecond, because a step can be that small: "12.345", followed by "
+ * s" if `unit` is set, or from one hour on "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
     if (us >= 3600 * US_PER_S)
@@ -49,6 +54,8 @@ static struct short_text exact_time(int64_t us, bool unit) {
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
+/* Adds the clock to the title: whether the past is shown or the run is paused or over, the
+ * speed, and the time, which is exact in the past and during a pause. */
 static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
     const char *glyph = d->playhead->playing ? "▸" : "‖";
     const bool past = d->playhead->past;
@@ -74,7 +81,8 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
               (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).data);
 }
 
-/* How the run departs from the protocol, and what will stop it. */
+/* Adds to the title how the run departs from the protocol (rules switched off on purpose, of
+ * which the first two are named, and unsafe timers), and the condition that will stop its clock. */
 static void add_setup(const struct dashboard *d, enum style style, struct strip *strip) {
     enum { RULES_NAMED = 2 };
     const struct elect_config *config = &d->view->header.elect;
@@ -101,6 +109,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     condition_print(&d->breakpoint.condition, &text);
 }
 
+/* Draws the title bar: on the left what is running and how it is set up, on the right the clock. */
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
@@ -148,6 +157,8 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
 /* ---- the status line ---- */
 
+/* Adds who leads to the status line: nobody, one node, several of which the older merely have
+ * not heard of the new term (`lingers`), or a split brain. */
 static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     bool lingers;
@@ -168,14 +179,16 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* The quorum, the living, and what outages have cost. */
+/* Adds the counts to the status line: the votes needed, the live nodes, and either the clients'
+ * writes or the longest time without a leader. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
     enum { OUTAGE_MIN_US = 100000 };
     const struct state *state = d->view->state;
     const struct elect_config *elect = &d->view->header.elect;
     const uint8_t voters = set_count(state_voters(state));
-    if (subject_info[d->view->header.subject]
-            .has_known_quorum) { /* the quorum of programs is unknown */
+
+    /* the quorum of programs is unknown */
+    if (subject_info[d->view->header.subject].has_known_quorum) {
         struct text text = strip_begin(strip, 10, STYLE_PLAIN);
         if (elect->policy == QUORUM_NONE)
             text_add(&text, "no votes needed");
@@ -198,7 +211,8 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* "safe ✓", or what programs do not report: "leases not judged". */
+/* Adds the verdict for a run without violations: "safe ✓" if all safety properties (those before
+ * PROPERTY_L1) were judged, or else what programs do not report, as in "leases not judged". */
 static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct strip *strip) {
     static const char *const about[PROPERTY_L1] = {
         [PROPERTY_S1] = "terms", [PROPERTY_S2] = "leases", [PROPERTY_S6] = "followers"
@@ -219,8 +233,9 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
         strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
 }
 
-/* "lease exclusivity broken at 3.1 s +1 · UNSAFE ✗".  Expected violations count only if there are
- * no others. */
+/* Adds the verdict on the right, such as "lease exclusivity broken at 3.1 s +1 · UNSAFE ✗": the
+ * property that broke first, and how many more did.  Violations that the setup makes expected
+ * count only if there are no others. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,
                         struct strip *strip) {
     const bool expected = view->violations == 0;
@@ -252,6 +267,8 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     }
 }
 
+/* Draws the row above one of two worlds: its name and its verdict.  If the strip had to leave
+ * the name out, as much of it as fits is drawn before the verdict. */
 void status_draw_world(const struct scene *self, struct rect rect) {
     enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
     const struct dashboard *d = self->d;
@@ -270,7 +287,8 @@ void status_draw_world(const struct scene *self, struct rect rect) {
 
 /* ---- the sentence ---- */
 
-/* "; h heals the ring", "; 4 r revives D". */
+/* Appends which keys to press for this remedy, as in "; h heals the ring" or "; 4 r revives D",
+ * where the digit selects the node.  Repairs are offered only where the user can act. */
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
     if (remedy == REMEDY_ASK_WHY)
         text_add(out, "; y says why");
@@ -308,6 +326,9 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
 }
 
+/* Adds the sentence that explains the moment shown, and returns its style.  That is the first
+ * that applies of: the end of the run, a node's recent error, a hint for the author of a
+ * program, and a summary of who leads with its remedy. */
 static enum style explain(const struct dashboard *d, struct text *out) {
     enum { ERROR_SHOWN_US = 3000000 };
     static const enum style styles[] = {
@@ -352,10 +373,13 @@ static enum style explain(const struct dashboard *d, struct text *out) {
     return styles[summary.tone];
 }
 
+/* Draws the status line, and in the message row the answer to the last key or else the sentence. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct strip strip = { .separator = " · " };
     const int name_cols = text_columns(d->view->header.programs.system);
-    if (layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + 56)) { /* no clock */
+    /* Without a title, or beside a system's long name, there is no clock to say that time is
+     * held. */
+    if (layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + 56)) {
         if (d->playhead->past)
             strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");

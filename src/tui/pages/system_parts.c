@@ -1,4 +1,9 @@
-/* What pages show only of a real system: its clients' writes, its name, and its log. */
+/* What pages show only of a real system, such as Redis: its clients' writes, its name, its log.
+ *
+ * Clients write to every node all the time.  A write is acknowledged ("confirmed" on the
+ * screen), and lost ("gone") if it is missing later.  The writes are `ready` once the system has
+ * started up. A strip is a row of items, each with a weight; a narrow screen leaves out the
+ * lightest. */
 #include "tui/pages/system_parts.h"
 
 #include <string.h>
@@ -21,6 +26,8 @@
 #include "tui/pages/scene.h"
 #include "why/situation.h"
 
+/* Adds the headline of a real system and returns the style of its first line.  That no write is
+ * acknowledged matters more than who leads, so it comes first, unless there is a split brain. */
 enum style system_describe_headline(const struct scene *self, struct text *out) {
     const struct writes *writes = &self->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, self->now_us);
@@ -37,14 +44,16 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
     return STYLE_BAD;
 }
 
-/* "695 confirmed, 194 gone"; valid until the next call. */
-static const char *figure_writes(uint64_t acknowledged, uint64_t gone) {
+/* Formats "695 confirmed, 194 gone" in a static buffer, which is valid until the next call. */
+static const char *figure_writes(uint64_t acknowledged, uint64_t lost) {
     static char out[80];
-    return text_format(out, sizeof out, gone > 0 ? "%s confirmed, %s gone" : "%s confirmed",
-                       short_count(acknowledged).data, short_count(gone).data);
+    return text_format(out, sizeof out, lost > 0 ? "%s confirmed, %s gone" : "%s confirmed",
+                       short_count(acknowledged).data, short_count(lost).data);
 }
 
-/* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
+/* Draws the node's writes of the last minute as a bar: kept, lost, or none; the newest cells
+ * stay blank until their writes can be known.  It grows to the right, then moves by whole cells
+ * so that no gap flickers. */
 static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect) {
     if (rect.cols <= 0)
         return;
@@ -64,18 +73,22 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
     }
 }
 
+/* Draws how many writes were acknowledged and how many lost, in red if any were. */
 void system_draw_costs(const struct scene *self, struct rect rect) {
     const struct writes *writes = &self->state->writes;
     draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->lost > 0 ? STYLE_BAD : STYLE_PLAIN,
                   figure_writes(writes->acknowledged, writes->lost));
 }
 
+/* Draws the node's bar of writes in its row of a list, after a warning if its disk hangs. */
 void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     const bool hangs = set_has(self->state->hung_disks, node);
     const int cols = hangs ? cells_text(self->cells, rect, 0, 0, STYLE_WARN, "disk hangs ") : 0;
     draw_writes_bar(self, node, (struct rect){ rect.row, rect.col + cols, 1, rect.cols - cols });
 }
 
+/* Draws one row a node with its name, its bar of writes and, on a wide screen, its counts.
+ * `rect` has no rows, one for each node, or one more for a legend. */
 void system_draw_writes(const struct scene *self, struct rect rect) {
     enum { NAME_COLS = 2, COUNT_COLS = 28 };
     const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
@@ -97,6 +110,8 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
     }
 }
 
+/* Adds to the status line for how long no write was acknowledged, if so, and the counts of
+ * writes. */
 void system_add_writes(const struct dashboard *d, struct strip *strip) {
     const struct writes *writes = &d->view->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
@@ -109,13 +124,17 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
               figure_writes(writes->acknowledged, writes->lost));
 }
 
-/* Never "safe": lost writes show up late. */
+/* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
+ * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
     const bool two = leaders_conflict(beliefs_leaders(state, now_us));
     if (writes_ready(&state->writes))
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }
 
+/* Returns the time for the last of the `rows` rows of the space-time diagram, each row_us long,
+ * that puts the newest leader's election a quarter from the bottom; without a leader, the moment
+ * shown. */
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) {
     const struct state *state = d->view->state;
     int64_t us = 0;
@@ -130,7 +149,8 @@ int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) 
     return us + rows / 4 * row_us;
 }
 
-/* "Redis 7.0.15, short time-outs"; a long name is shortened until all of it fits. */
+/* Adds the system's name and setup, such as "Redis 7.0.15, short timeouts", if a real system
+ * runs. A long name is shortened until all of it fits. */
 void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip) {
     if (d->view->header.programs.system[0] == '\0')
         return;
@@ -146,7 +166,8 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
     }
 }
 
-/* The message of a JSON line, or what follows the time of day and the marks behind it. */
+/* Adds the message of a log line: the "msg" of a JSON line, or what follows the time of day
+ * (hh:mm:ss) and the numbers and marks behind it.  Failing that, it adds the whole line. */
 void system_log_message(const char *line, struct text *out) {
     static const char key[] = "\"msg\":\"";
     const char *at = strstr(line, key);

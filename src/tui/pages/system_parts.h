@@ -1,4 +1,4 @@
-/* tui/pages/system_parts.h - what pages show only of a real system. */
+/* What pages show only of a real system. */
 #pragma once
 
 #include <stdint.h>
@@ -14,18 +14,21 @@
 
 /* As headline_describe(), but writes matter more than who leads. */
 enum style system_describe_headline(const struct scene *self, struct text *out);
-/* Below one of two worlds: how many writes were confirmed, and how many are gone. */
+/* Draws, below one of two worlds, how many writes were acknowledged and how many are lost. */
 void system_draw_costs(const struct scene *self, struct rect rect);
-/* One node's writes as a bar, in a list of nodes. */
+/* Draws one node's writes as a bar, in a list of nodes. */
 void system_draw_row(const struct scene *self, uint8_t node, struct rect rect);
-/* Those of all nodes, under a legend if there is a row for it. */
+/* Draws a bar of writes for each node, under a legend if `rect` has a row for it. */
 void system_draw_writes(const struct scene *self, struct rect rect);
 
-/* Items for the title and the status line. */
+/* Adds the system's name to the title, as an item of this weight; nothing if it is no real
+ * system. */
 void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip);
+/* Adds the counts of writes to the status line, and for how long none was acknowledged. */
 void system_add_writes(const struct dashboard *d, struct strip *strip);
+/* Adds the verdict of a run without violations to the status line. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip);
 /* The time of the diagram's last row that keeps the election of the newest leader in view. */
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us);
-/* A line of its log without the time and other prefixes. */
+/* Adds a line of the system's log without the time and other prefixes. */
 void system_log_message(const char *line, struct text *out);

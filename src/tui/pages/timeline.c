@@ -1,5 +1,8 @@
-/* The whole run as one line: marks, the playhead, and what lies ahead.
- * Times on the line are folded ones: in logs, long quiet periods are shortened. */
+/* The whole run as one line: marks for notable events, the playhead (the moment shown), and what
+ * lies ahead of it.
+ *
+ * Times on the line are folded ones: in log files, long quiet periods (folds) are shortened.
+ * folds_shown_us() turns a real time into a folded one, and folds_real_us() turns it back. */
 #include "tui/pages/timeline.h"
 
 #include "base/macros.h"
@@ -24,13 +27,15 @@ static struct {
     int64_t span_us;
 } line;
 
-/* When a column begins; for the one after the last, its end. */
+/* Returns the folded time at which a column begins, or for the one after the last the line's
+ * end. This is span_us * col / cols, computed so that it cannot overflow. */
 static int64_t timeline_us(int col) {
     return line.span_us / line.rect.cols * col +
            line.span_us % line.rect.cols * col / line.rect.cols;
 }
 
-/* While the run grows, the span grows in steps, so that marks stay in place for a while. */
+/* Returns the time that the whole line stands for, if the run ends at end_us so far.  While the
+ * run grows, the span grows in steps, so that marks stay in place for a while. */
 static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     static const int steps_s[] = { 10, 20, 30, 60, 120, 180, 300, 600, 1200, 1800, 3600 };
     int64_t span_us = 0;
@@ -42,8 +47,9 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     return span_us;
 }
 
-/* Writes the length of each fold into the timeline in `rect`, where it fits: "//3 d//". */
-static void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
+/* Writes the length of each fold into the middle of its run of slashes, where it fits: "//3
+ * d//". */
+static void label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
     for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
         if (cells_at(cells, rect, 0, col) == '/')
             continue;
@@ -60,6 +66,9 @@ static void logs_label_folds(const struct folds *folds, struct rect rect, struct
     }
 }
 
+/* Draws the line.  A column shows the first that applies of: history that was dropped, a mark, a
+ * fold, time before the playhead, time after it.  On the right is the span, or how much of a
+ * trace has been read. */
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const struct {
         uint32_t rune;
@@ -100,7 +109,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             playhead = col;
     }
 
-    logs_label_folds(folds, rect, cells);
+    label_folds(folds, rect, cells);
     if (forgotten > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
     if (d->playhead->past)
@@ -116,6 +125,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.data);
 }
 
+/* Stops playing, and moves the playhead to the mark in this column of the line, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->playing = false;
