@@ -20,7 +20,7 @@ perl -0777 -ne '
     while ($source =~ m{/\*.*?\*/}gs) {
         my ($offset, $comment) = ($-[0], $&);
         $comment =~ s/\s*\n\s*\* ?/ /g;
-        while ($comment =~ m{\b[Cc]ase: [^,]+, (tests/[\w/.-]*\w)(?: "([^"]*)")?}g) {
+        while ($comment =~ m{\b[Cc]ase: [^/]+, (tests/[\w/.-]*\w)(?: "([^"]*)")?}g) {
             my ($path, $name) = ($1, $2);
             complain($offset, "there is no $path") unless -e $path;
             next unless defined $name;
