@@ -28,7 +28,7 @@ enum {
     BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
 };
 
-/* symbol, name, policies, what is drawn.  `none` counts whatever comes home, so it survives only
+/* symbol, name, policies, what is drawn.  `none` counts whatever returns, so it survives only
  * faults that hide no live node.  Any change here changes the plan of every seed. */
 #define FAULT_KINDS(X)                                                                             \
     X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
@@ -52,6 +52,7 @@ enum fault_kind {
     FAULT_KIND_COUNT
 };
 
+/* A command, and when it is given. */
 struct fault {
     int64_t at_us;
     bool at_leader; /* hits the leader, if there is one then, in place of command.who */
@@ -88,9 +89,15 @@ struct plan_options {
     int message_count;
 };
 
+/* Draws the plan of a seed.  The same options and seed always give the same plan. */
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
-/* The same faults and timers without one node; later nodes move up a name.  False: too few. */
-bool plan_without_node(struct fault_plan *self, uint8_t gone);
-/* How long after calm_us there must be a leader (L1). */
+
+/* Removes a node from the plan, keeping the other faults and the timers; later nodes move up a
+ * name.  Returns false, and changes nothing, if the ring is as small as it can be. */
+bool plan_without_node(struct fault_plan *self, uint8_t removed);
+
+/* How long after calm_us there must be a leader, by L1 (recovery). */
 int64_t plan_recovery_us(const struct fault_plan *self);
+
+/* The header for a trace of this plan; `program` is the name of the program that writes it. */
 struct trace_header plan_header(const struct fault_plan *self, const char *program);

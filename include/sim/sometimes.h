@@ -74,14 +74,19 @@ struct sometimes {
         uint64_t id, other; /* a message and its duplicate */
         bool delivered;
     } copy[SOMETIMES_COPIES_MAX];      /* recent ones, at id % SOMETIMES_COPIES_MAX */
-    struct node_set leader_write_node; /* who did the last duty, and when */
+    struct node_set leader_write_node; /* who began the last leader write, and when */
     int64_t leader_write_us;
 };
 
+/* Notes the situations that an event shows.  `before` is the state before the event. */
 void sometimes_event(struct sometimes *self, const struct state *before, const struct event *event);
+
+/* Has the situation occurred in this run? */
 static inline bool sometimes_saw(const struct sometimes *self, enum sometimes_kind kind) {
     return (self->seen >> kind & 1u) != 0;
 }
+
+/* Can the situation occur under this quorum policy? */
 static inline bool sometimes_applies(enum sometimes_kind kind, enum quorum_policy policy) {
     return (sometimes_table[kind].policies >> policy & 1) != 0;
 }

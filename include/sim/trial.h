@@ -39,9 +39,11 @@ struct trial {
     int64_t recovered_us;       /* from calm_us until there was a leader; -1: not in time */
 };
 
-/* True: nothing was violated. */
+/* Runs and judges a plan, passing its events on to `to`, which may be NULL.  Returns true if
+ * nothing was violated; that is so, too, if the run was broken off. */
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to);
-/* Shortens a plan that has just failed here, as long as it breaks the same property: fewer faults,
+
+/* Shrinks a plan that has just failed here, as long as it breaks the same property: fewer faults,
  * fewer nodes, an earlier end.  Replaces *plan and self->violation.
  *   effort  at most so many runs; for programs, so many starts of a node
  * Returns the effort that it used. */

@@ -1,4 +1,4 @@
-/* How the ring is doing */
+/* How the ring is doing, in words: the status line, and the page of beliefs. */
 #pragma once
 
 #include <stdbool.h>
@@ -22,10 +22,10 @@ struct summary {
 };
 
 /* One sentence for the status line: why things are as they are, or what comes next. */
-void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out);
+void situation_summarize(const struct state *state, int64_t now_us, struct summary *out);
 
 enum beliefs_case {
-    BELIEFS_VIOLATED,   /* split brain (S2), or two leaders of the same term (S1) */
+    BELIEFS_VIOLATED,   /* S2 (lease exclusivity) or S1 (election safety) is broken */
     BELIEFS_OLD_LEADER, /* one still calls itself leader after its lease has ended: legal */
     BELIEFS_AGREED,     /* one leader, and every running node acknowledges it */
     BELIEFS_DIVIDED,    /* one leader, and some do not */
@@ -40,13 +40,16 @@ struct beliefs {
     char groups[BELIEFS_TEXT_BYTES]; /* who can reach whom, and whether that is a quorum */
 };
 
+/* Describes who believes whom to lead, whether that is legal, and who can reach whom. */
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out);
-/* "A > C cut, C > A open: one way only, …" */
-void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out);
+
+/* Appends the state of a link in both directions: "A > C cut, C > A open: one way only, …". */
+void situation_describe_link(const struct state *state, uint8_t from, uint8_t to, struct text *out);
 
 /* The nodes to show as leaders.  A program without a lease never stops leading while it is stalled,
  * so it counts only if no running node leads. */
-struct node_set beliefs_leaders(const struct state *state, int64_t now_us);
+struct node_set situation_leaders(const struct state *state, int64_t now_us);
+
 /* Do these programs lead in different terms, without leases?  Then the older ones have just not
  * heard of the newest yet, which is legal. */
-bool beliefs_old_leaders_linger(const struct state *state, struct node_set leaders);
+bool situation_old_leaders_linger(const struct state *state, struct node_set leaders);

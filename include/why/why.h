@@ -54,5 +54,5 @@ struct why {
     struct why_line line[WHY_LINES_MAX];
 };
 
-/* The guards that decided, on one line: "rule 3: free to vote: …; a higher term: …". */
+/* Appends the guards that decided, on one line: "rule 3: free to vote: …; a higher term: …". */
 void why_add_short(const struct why *why, struct text *out);

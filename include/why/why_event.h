@@ -8,7 +8,7 @@
 /* An event, and related events of the same step; these are NULL if absent or unknown. */
 struct why_case {
     const struct event *event;
-    const struct event *cause;  /* the DELIVER, SKIP, STAND or ALARM that it responds to */
+    const struct event *cause;  /* the DELIVER, SKIP, PRE_VOTE or ALARM that it responds to */
     const struct event *sent;   /* the SEND of the message in question */
     const struct event *answer; /* for a DELIVER, or a ROLE caused by a vote: the later event that
                                    carries the reason */

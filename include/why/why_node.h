@@ -6,5 +6,5 @@
 #include "view/view.h"
 #include "why/why.h"
 
-/* Why does the node lead, or why not? */
+/* Fills *out with why the node leads at now_us, or why not.  The node must be one of the run. */
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out);

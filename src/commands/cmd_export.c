@@ -636,7 +636,7 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     const struct view *view = &self->view;
     if (track == 0) {
         struct situation situation;
-        logs_situation(view, &names, self->now_us, &situation);
+        why_logs_situation(view, &names, self->now_us, &situation);
         text_add(&out[0], situation.says[0]);
         return;
     }
@@ -647,7 +647,7 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     if (term != TERM_NONE)
         text_addf(&out[0], ", %s %u", view->header.logs.term, term);
 
-    logs_remark(view, &names, member, &out[1]);
+    why_logs_remark(view, &names, member, &out[1]);
 }
 
 /* Moves on to t_us, and writes the slices that end there: all of them if it is the end. */

@@ -268,7 +268,7 @@ static bool can_survey(const struct explore_state *self) {
     if (unforeseen != 0 || self->config->ticks.hop > 0)
         return false;
 
-    /* a node might become free to stand in any step */
+    /* a node might become free to send a pre-vote in any step */
     if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE))
         return false;
     if (self->flight_count > 0 && self->flight[self->flight_count - 1].late)

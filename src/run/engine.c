@@ -111,14 +111,14 @@ bool engine_retrace(struct engine *self, const struct event *was, struct event *
     /* A full pipe shows in the middle of a step's events: that drop jumps the queue. */
     if (next != NULL && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
         next->reason != DROP_FULL) {
-        if (!retrace_event(self->sim, was, &self->sink))
+        if (!sim_retrace_event(self->sim, was, &self->sink))
             return false;
         queue->end -= sizeof *out;
         memcpy(out, queue->data + queue->end, sizeof *out);
         return true;
     }
 
-    if (next == NULL && !retrace_event(self->sim, was, &self->sink))
+    if (next == NULL && !sim_retrace_event(self->sim, was, &self->sink))
         return false;
 
     return buffer_take_event(&self->queue, TIME_NEVER, out);

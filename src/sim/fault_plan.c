@@ -1,5 +1,10 @@
 /* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
- * drawn here must not change. */
+ * drawn here must not change.
+ *
+ * A plan is a list of timed commands.  Faults go on until calm_us; then cures, commands that end
+ * them, are given, and a leader is due.  Each seed switches only some kinds of fault on (a swarm).
+ * The nodes run the built-in election, or are other people's programs.  With the quorum policy
+ * `none` votes are not counted, so it survives few faults.  rho is the bound on a clock's drift. */
 #include "sim/fault_plan.h"
 
 #include <inttypes.h>
@@ -20,37 +25,44 @@
 #include "trace/header.h"
 #include "trace/subject.h"
 
-enum { CURE_MAX = 10, LASTING_CUTS_MAX = 3 * NODES_MAX, PHASES = 3 };
+enum {
+    CURE_MAX = 10,                    /* commands that end the faults */
+    LASTING_CUTS_MAX = 3 * NODES_MAX, /* see add_lasting_cuts() */
+    PHASES = 3,                       /* into which the time of faults is divided for programs */
+};
 
 #define X(symbol, name, policies, help) policies,
 static const int survived_by[FAULT_KIND_COUNT] = { FAULT_KINDS(X) };
 #undef X
 
 /* Copies of copies fill a channel, and `none` must lose nothing: with ten nodes 1.1^10 = 2.6 copies
- * of a token come home, but 2^10 if every message is doubled. */
+ * of a message return, but 2^10 if every message is doubled. */
 enum { DUPLICATE_SURVIVED_PPM = 100000 };
 
 struct generator {
     struct fault_plan *plan;
-    struct rng chance;
+    struct rng rng;
     /* what the faults so far lead to, unless they hit the leader instead */
     struct node_set dead, stalled;
     bool cut;
     bool active[COMMAND_COUNT]; /* DELAY, LOSS, DUPLICATE, REORDER */
 };
 
+/* A random number below `bound`. */
 static uint32_t pick(struct generator *self, size_t bound) {
-    return rng_below(&self->chance, (uint32_t)bound);
+    return rng_below(&self->rng, (uint32_t)bound);
 }
 
 static bool one_in(struct generator *self, uint32_t bound) {
     return pick(self, bound) == 0;
 }
 
+/* Is this kind of fault switched on for the plan's seed? */
 static bool is_on(const struct fault_plan *plan, enum fault_kind kind) {
     return (plan->kinds >> kind & 1u) != 0;
 }
 
+/* A random node of the set, which must not be empty. */
 static uint8_t any_of(struct generator *self, struct node_set set) {
     uint32_t nth = pick(self, set_count(set));
     for (uint8_t node = 0;; node++) {
@@ -59,7 +71,7 @@ static uint8_t any_of(struct generator *self, struct node_set set) {
     }
 }
 
-/* Mostly one of the set; sometimes several, or all. */
+/* A random subset, never empty: mostly one node, sometimes several or all. */
 static struct node_set some_of(struct generator *self, struct node_set set) {
     struct node_set some = set_of(any_of(self, set));
     if (!one_in(self, 3))
@@ -75,6 +87,7 @@ static struct node_set some_of(struct generator *self, struct node_set set) {
     return some;
 }
 
+/* Draws two different nodes as the ends of a link. */
 static void draw_link(struct generator *self, uint8_t *from, uint8_t *to) {
     const uint8_t nodes = self->plan->config.nodes;
     *from = (uint8_t)pick(self, nodes);
@@ -98,6 +111,8 @@ static struct fault *add(struct fault_plan *plan, int64_t at_us, enum command_ki
 
 /* ---- one fault ---------------------------------------------------------------------- */
 
+/* Deals the nodes out at random into two groups, or sometimes three, and puts those that are not
+ * empty into the command. */
 static void draw_partition(struct generator *self, struct command *out) {
     const uint8_t nodes = self->plan->config.nodes;
     const uint8_t count = nodes > 3 && one_in(self, 3) ? 3 : 2;
@@ -114,15 +129,20 @@ static void draw_partition(struct generator *self, struct command *out) {
     }
 }
 
-/* Switches DELAY, LOSS, DUPLICATE or REORDER on or off, for one link or for all. */
+/* Makes a command that switches DELAY, LOSS, DUPLICATE or REORDER on or off, for one link or for
+ * all.  Delays are drawn from the protocol's own timers, where its edge cases lie. */
 static void draw_message_fault(struct generator *self, enum command_kind kind,
                                struct command *out) {
     static const uint32_t extremes_ppm[] = { 10000, 100000, 300000, 600000, 1000000 };
-    const struct timers *t = &self->plan->config.timers;
-    const int64_t extremes_us[] = {
-        t->hop_us,       t->hop_timeout_us / 2, t->hop_timeout_us,    t->ring_us,
-        t->heartbeat_us, t->lease_us,           t->lease_us * 9 / 10, t->promise_us
-    };
+    const struct timers *timers = &self->plan->config.timers;
+    const int64_t extremes_us[] = { timers->hop_us,
+                                    timers->hop_timeout_us / 2,
+                                    timers->hop_timeout_us,
+                                    timers->ring_us,
+                                    timers->heartbeat_us,
+                                    timers->lease_us,
+                                    timers->lease_us * 9 / 10,
+                                    timers->promise_us };
     const bool off = self->active[kind] && one_in(self, 2);
     out->kind = kind;
     if (one_in(self, 2))
@@ -139,14 +159,14 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
         return;
 
     /* No live node may be skipped: there and back within a timeout, on clocks rho apart. */
-    const int64_t timeout_us =
-        t->hop_timeout_us * (PPM_PER_ONE - t->drift_ppm) / (PPM_PER_ONE + t->drift_ppm);
-    out->delay_us = time_min(out->delay_us, time_max(timeout_us / 2 - t->hop_us - 1, 0));
+    const int64_t timeout_us = timers->hop_timeout_us * (PPM_PER_ONE - timers->drift_ppm) /
+                               (PPM_PER_ONE + timers->drift_ppm);
+    out->delay_us = time_min(out->delay_us, time_max(timeout_us / 2 - timers->hop_us - 1, 0));
     if (kind == COMMAND_DUPLICATE && out->ppm > DUPLICATE_SURVIVED_PPM)
         out->ppm = DUPLICATE_SURVIVED_PPM;
 }
 
-/* Exact, or at one of the limits that rho allows. */
+/* Draws the error of a clock's rate: none, or one of the limits that rho allows. */
 static int32_t draw_drift_ppm(struct generator *self) {
     const int32_t rho = (int32_t)self->plan->config.timers.drift_ppm;
     if (one_in(self, 5))
@@ -154,7 +174,9 @@ static int32_t draw_drift_ppm(struct generator *self) {
     return one_in(self, 2) ? rho : -rho;
 }
 
-/* Adds a fault of this kind, or the end of one. */
+/* Adds a fault of this kind at this time, or the end of one that is in force.  The command
+ * begins as a HEAL, which is what ends cuts.  A fault of one node may be aimed at whoever leads
+ * then. */
 static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_us) {
     const struct elect_config *config = &self->plan->config;
     const struct node_set all = set_all(config->nodes), live = set_minus(all, self->dead);
@@ -236,16 +258,18 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
 /* ---- all faults --------------------------------------------------------------------- */
 
 /* About as long as most recoveries: a scale to draw with, not a bound. */
-static int64_t recovery_scale_us(const struct timers *t) {
-    return t->lease_us + t->promise_us + t->pre_vote_interval_us + 4 * t->ring_us;
+static int64_t recovery_scale_us(const struct timers *timers) {
+    return timers->lease_us + timers->promise_us + timers->pre_vote_interval_us +
+           4 * timers->ring_us;
 }
 
-/* Faults of the kinds that are on, with pauses on every scale of the protocol between them. */
+/* Draws faults of the kinds that are on until calm_us, with pauses on every scale of the
+ * protocol between them.  Leaves space in the plan for the cures and the lasting cuts. */
 static void draw_swarm(struct generator *self) {
     const struct fault_plan *plan = self->plan;
-    const struct timers *t = &plan->config.timers;
-    const int64_t scales_us[] = { t->hop_us,   t->ring_us,    t->heartbeat_us,
-                                  t->lease_us, t->promise_us, recovery_scale_us(t) };
+    const struct timers *timers = &plan->config.timers;
+    const int64_t scales_us[] = { timers->hop_us,   timers->ring_us,    timers->heartbeat_us,
+                                  timers->lease_us, timers->promise_us, recovery_scale_us(timers) };
     enum fault_kind on[FAULT_KIND_COUNT];
     size_t count = 0;
 
@@ -257,7 +281,8 @@ static void draw_swarm(struct generator *self) {
     if (count == 0)
         return;
 
-    int64_t at_us = one_in(self, 4) ? 0 : t->ring_us * 2; /* during the first election, or after */
+    int64_t at_us =
+        one_in(self, 4) ? 0 : timers->ring_us * 2; /* during the first election, or after */
     while (plan->count < FAULTS_MAX - CURE_MAX - LASTING_CUTS_MAX) {
         const int64_t scale_us = scales_us[pick(self, COUNT_OF(scales_us))];
         at_us += scale_us * pick(self, 1000) / 1000;
@@ -290,12 +315,15 @@ static void draw_bad_links(struct generator *self) {
     }
 }
 
+/* Adds a command at calm_us that ends a fault: with a value of 0, DELAY, LOSS and the like
+ * switch it off.  Shrinking never removes a cure. */
 static void add_cure(struct fault_plan *plan, enum command_kind kind, struct node_set who) {
     struct fault *fault = add(plan, plan->calm_us, kind);
     fault->command.who = who;
     fault->cure = true;
 }
 
+/* Ends, at calm_us, every kind of fault that a plan for the built-in election may have begun. */
 static void cure_election(struct fault_plan *plan) {
     const struct node_set all = set_all(plan->config.nodes);
     if (plan->config.policy == QUORUM_NONE)
@@ -321,7 +349,8 @@ static void cure_election(struct fault_plan *plan) {
         add_cure(plan, COMMAND_REVIVE, all);
 }
 
-/* One-way cuts that stay, up to three a node.  A quorum that is drawn first keeps its links. */
+/* Adds one-way cuts at calm_us that are never healed, up to three a node.  A majority that is
+ * drawn first keeps the links among its nodes, so a leader is still due. */
 static void add_lasting_cuts(struct generator *self) {
     const uint8_t nodes = self->plan->config.nodes;
     struct node_set minority = set_all(nodes);
@@ -341,7 +370,8 @@ static void add_lasting_cuts(struct generator *self) {
     }
 }
 
-/* Programs get all faults, whatever they promise. */
+/* Completes a plan for programs, which get all faults, whatever they promise: adds every cure,
+ * crashes in the middle of an answer, and sometimes disks that hang. */
 static void adapt_to_programs(struct generator *self) {
     /* All cures, always: a program may need every node and link, and may have died by itself. */
     static const enum command_kind cures[] = { COMMAND_DELAY,   COMMAND_LOSS,  COMMAND_DUPLICATE,
@@ -352,7 +382,7 @@ static void adapt_to_programs(struct generator *self) {
     for (size_t i = 0; i < COUNT_OF(cures); i++)
         add_cure(plan, cures[i], all);
 
-    /* They have no duty to stall in, but half of the crashes come in the middle of an answer. */
+    /* They have no leader write to stall in, but half of the crashes come amid an answer. */
     for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
         fault->command.mid_answer = fault->command.kind == COMMAND_KILL && one_in(self, 2);
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
@@ -364,7 +394,7 @@ static void adapt_to_programs(struct generator *self) {
     /* In every fourth run disks hang, once in each phase. */
     const int64_t length_us = plan->calm_us / PHASES;
     uint64_t seed = ~plan->seed;
-    rng_init(&self->chance, rng_splitmix64(&seed));
+    rng_init(&self->rng, rng_splitmix64(&seed));
     if (!one_in(self, 4))
         return;
 
@@ -380,11 +410,12 @@ static void adapt_to_programs(struct generator *self) {
     }
 }
 
-/* With a stream of numbers of their own, so that they change no other fault of the seed. */
+/* Adds a few commands that `tell` a node one of the user's messages.  They are drawn from a
+ * stream of numbers of their own, so that they change no other fault of the seed. */
 static void add_messages(struct generator *self, const struct plan_options *options) {
     enum { MESSAGES_MAX = 8 };
     struct fault_plan *plan = self->plan;
-    rng_init(&self->chance, ~plan->seed);
+    rng_init(&self->rng, ~plan->seed);
     for (uint32_t left = 1 + pick(self, MESSAGES_MAX); left > 0 && plan->count < FAULTS_MAX;
          left--) {
         const char *body = options->messages[pick(self, (size_t)options->message_count)];
@@ -395,7 +426,8 @@ static void add_messages(struct generator *self, const struct plan_options *opti
     }
 }
 
-/* The size and order of the ring, and which kinds of fault are on. */
+/* Draws the size and order of the ring, and which kinds of fault are on: in every fourth plan at
+ * most one, else about half of those that the policy survives. */
 static void draw_setup(struct generator *self, const struct plan_options *options) {
     struct fault_plan *plan = self->plan;
     const uint8_t nodes =
@@ -425,23 +457,25 @@ static void draw_setup(struct generator *self, const struct plan_options *option
     plan->shuffle = one_in(self, 2);
 }
 
+/* Draws the setup, the clocks' initial drift, the faults and their cures.  The run ends late
+ * enough after the recovery to show that the leader lasts. */
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
     struct generator generator = { .plan = self };
-    const struct timers *t = &self->config.timers;
+    const struct timers *timers = &self->config.timers;
     const bool programs = options->programs != NULL;
     memset(self, 0, sizeof *self);
     self->seed = seed;
     self->programs = options->programs;
     self->max_outage_us = options->max_outage_us;
-    rng_init(&generator.chance, rng_splitmix64(&seed)); /* the run uses the plain seed */
+    rng_init(&generator.rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
     self->calm_us = options->faults_us != 0 ? options->faults_us
-                                            : PLAN_DEFAULT_RECOVERIES * recovery_scale_us(t);
+                                            : PLAN_DEFAULT_RECOVERIES * recovery_scale_us(timers);
     if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
-        self->calm_us += t->heartbeat_us / 1000 * pick(&generator, 1000);
+        self->calm_us += timers->heartbeat_us / 1000 * pick(&generator, 1000);
     self->end_us = self->calm_us + (programs ? US_PER_S : plan_recovery_us(self)) +
-                   2 * t->lease_us + t->promise_us;
+                   2 * timers->lease_us + timers->promise_us;
 
     for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
         (void)pick(&generator, self->config.nodes); /* as draw_fault() does */
@@ -470,38 +504,42 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
 
 /* ---- a finished plan ---------------------------------------------------------------- */
 
+/* The time allowed from the cures until there is a leader.  Lasting cuts make it longer, and so
+ * does `quorum active`, whose list of members may have to change once for each node. */
 int64_t plan_recovery_us(const struct fault_plan *self) {
-    const struct timers *t = &self->config.timers;
+    const struct timers *timers = &self->config.timers;
     if (self->programs != NULL)
         return self->programs->recover_us;
 
-    const int64_t bound_us =
-        is_on(self, FAULT_HALF) ? timers_half_connected_recovery_us(t) : timers_recovery_us(t);
+    const int64_t bound_us = is_on(self, FAULT_HALF) ? timers_half_connected_recovery_us(timers)
+                                                     : timers_recovery_us(timers);
     if (self->config.policy != QUORUM_ACTIVE)
         return bound_us;
-    return bound_us + self->config.nodes * timers_hold_off_us(t) + timers_join_us(t);
+    return bound_us + self->config.nodes * timers_hold_off_us(timers) + timers_join_us(timers);
 }
 
-static struct node_set close_gap(struct node_set set, uint8_t gone) {
-    const uint16_t below = (uint16_t)(set.bits & set_all(gone).bits);
-    return (struct node_set){ (uint16_t)(below | (set.bits >> (gone + 1)) << gone) };
+/* The set without the removed node, and with every later node numbered one lower. */
+static struct node_set close_gap(struct node_set set, uint8_t removed) {
+    const uint16_t below = (uint16_t)(set.bits & set_all(removed).bits);
+    return (struct node_set){ (uint16_t)(below | (set.bits >> (removed + 1)) << removed) };
 }
 
-/* False: nothing is left of the command. */
-static bool remove_node(struct command *command, uint8_t gone) {
-    if (set_equal(command->who, set_of(gone)) || command->from == gone || command->to == gone)
+/* Rewrites a command for a ring without this node.  Returns false if nothing is left of it. */
+static bool remove_node(struct command *command, uint8_t removed) {
+    if (set_equal(command->who, set_of(removed)) || command->from == removed ||
+        command->to == removed)
         return false;
 
-    command->who = close_gap(command->who, gone);
-    if (command->from != NODE_NONE && command->from > gone)
+    command->who = close_gap(command->who, removed);
+    if (command->from != NODE_NONE && command->from > removed)
         command->from--;
-    if (command->to != NODE_NONE && command->to > gone)
+    if (command->to != NODE_NONE && command->to > removed)
         command->to--;
 
     const uint8_t groups = command->group_count;
     command->group_count = 0;
     for (uint8_t i = 0; i < groups; i++) {
-        const struct node_set group = close_gap(command->group[i], gone);
+        const struct node_set group = close_gap(command->group[i], removed);
         command->group[i] = SET_EMPTY;
         if (!set_is_empty(group))
             command->group[command->group_count++] = group;
@@ -510,18 +548,20 @@ static bool remove_node(struct command *command, uint8_t gone) {
     return command->kind != COMMAND_PARTITION || command->group_count > 0;
 }
 
-bool plan_without_node(struct fault_plan *self, uint8_t gone) {
+/* Takes a node out of the ring and out of every command, for shrinking.  Returns false if the
+ * ring cannot get smaller. */
+bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     const uint16_t count = self->count;
     uint8_t nodes = 0;
-    REQUIRE(gone < self->config.nodes);
+    REQUIRE(removed < self->config.nodes);
 
     if (self->config.nodes == NODES_MIN)
         return false;
 
     for (uint8_t i = 0; i < self->config.nodes; i++) {
         const uint8_t node = self->ring[i];
-        if (node != gone)
-            self->ring[nodes++] = node > gone ? (uint8_t)(node - 1) : node;
+        if (node != removed)
+            self->ring[nodes++] = node > removed ? (uint8_t)(node - 1) : node;
     }
 
     self->ring[nodes] = 0;
@@ -534,13 +574,14 @@ bool plan_without_node(struct fault_plan *self, uint8_t gone) {
     self->count = 0;
     for (uint16_t i = 0; i < count; i++) {
         struct fault fault = self->fault[i];
-        if (remove_node(&fault.command, gone))
+        if (remove_node(&fault.command, removed))
             self->fault[self->count++] = fault;
     }
 
     return true;
 }
 
+/* Describes the run of this plan for its trace and its judges. */
 struct trace_header plan_header(const struct fault_plan *self, const char *program) {
     struct trace_header header;
     memset(&header, 0, sizeof header);

@@ -1,3 +1,6 @@
+/* Watches the events of a run for the rare situations that random faults should bring about; the
+ * table SOMETIMES in the header says what each is.  `before` is the state before the event.  A
+ * claimant is a live node with the role leader, whether or not its lease still runs. */
 #include "sim/sometimes.h"
 
 #include "base/node.h"
@@ -12,10 +15,13 @@
 const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
 #undef X
 
+/* Marks the situation as seen if it has happened.  A mark is never taken back. */
 static void saw(struct sometimes *self, enum sometimes_kind kind, bool happened) {
     self->seen |= (uint64_t)happened << kind;
 }
 
+/* Notes what a change of role shows: a leader that lost its lease in a minority, a candidate
+ * that gave up or had to raise its term, or two candidates at once. */
 static void on_role(struct sometimes *self, const struct state *before, const struct event *event) {
     if (event->role == ROLE_FOLLOWER)
         self->kept = set_without(self->kept, event->node);
@@ -32,6 +38,7 @@ static void on_role(struct sometimes *self, const struct state *before, const st
     }
 }
 
+/* Notes under which circumstances a lease is granted or renewed. */
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
@@ -47,6 +54,8 @@ static void on_lease(struct sometimes *self, const struct state *before,
     saw(self, SOMETIMES_FAST_AND_SLOW, !set_is_empty(self->fast) && !set_is_empty(self->slow));
 }
 
+/* Notes a message that arrives after a later one of its link (ids rise in the order of sending),
+ * and one whose duplicate has arrived, too. */
 static void on_deliver(struct sometimes *self, const struct event *event) {
     uint64_t *max = &self->delivered_max[event->from][event->to];
     if (event->id < *max)
@@ -63,6 +72,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
     saw(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
 }
 
+/* Remembers who led when links last changed, and which clocks run fast or slow, for on_lease(). */
 static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
@@ -82,6 +92,7 @@ static void on_command(struct sometimes *self, const struct state *before,
         self->slow = set_or(self->slow, command->who);
 }
 
+/* Marks the situations that this event shows, and remembers what later events need. */
 void sometimes_event(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t node = event->node;
@@ -118,6 +129,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_LOST, event->reason == DROP_LOSS);
         saw(self, SOMETIMES_SUPERSEDED, event->reason == DROP_SUPERSEDED);
         saw(self, SOMETIMES_EXTINCT, event->reason == DROP_WORSE);
+        /* the reasons from this one on are those of a message that has returned to its origin */
         saw(self, SOMETIMES_RETURNED_UNUSED, event->reason >= DROP_NOT_FOLLOWER);
         break;
     case EVENT_MEMBERSHIP:

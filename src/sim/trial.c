@@ -1,3 +1,6 @@
+/* A trial runs one plan of faults in the simulator, under the monitor, which keeps the state of the
+ * run and judges its events.  The plan's faults end at calm_us, with commands called cures; a
+ * leader is then due, by L1 (recovery).  A plan that fails can be shrunk to a smaller one. */
 #include "sim/trial.h"
 
 #include <string.h>
@@ -23,6 +26,8 @@
 
 enum { ASK_EVERY_STEPS = 1024 }; /* about a millisecond */
 
+/* Receives each event from the monitor.  Records the commands as they were carried out and the
+ * first violation, and passes the event on. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct trial *self = (struct trial *)sink; /* its first member */
     struct fault_plan *done = &self->done;
@@ -50,13 +55,16 @@ static bool is_over(const struct trial *self) {
     return self->failed || self->broken_off;
 }
 
+/* Does the next thing that is due by until_us, and now and then asks whether the user has
+ * interrupted.  Returns false if nothing was due or the trial is over. */
 static bool step(struct trial *self, int64_t until_us) {
     if (self->steps++ % ASK_EVERY_STEPS == 0 && self->interrupted != NULL)
         self->broken_off = self->interrupted();
     return !is_over(self) && sim_step(&self->sim, until_us, &self->monitor.sink);
 }
 
-/* Up to and including until_us.  False: the trial is over. */
+/* Runs up to and including until_us, and lets the judges see that time.  Returns false if the
+ * trial is over. */
 static bool run_to(struct trial *self, int64_t until_us) {
     while (step(self, until_us))
         continue;
@@ -65,15 +73,17 @@ static bool run_to(struct trial *self, int64_t until_us) {
     return !is_over(self);
 }
 
+/* The leader at this moment, or NODE_NONE if there is none or it is stalled. */
 static uint8_t awake_leader(const struct trial *self) {
     const struct state *state = &self->monitor.state;
     const uint8_t leader = state_leader(state, self->sim.ring.now_us);
     return set_has(state_awake(state), leader) ? leader : NODE_NONE;
 }
 
-/* After the faults a leader is due that all nodes follow; if links stay cut, one that leads to the
- * end.  The judge of L1 waits longer, because it does not know that no more faults will come.  It
- * may find other things, so the run goes on to its end. */
+/* Runs from the end of the faults to the end of the plan, and measures the recovery.  A leader
+ * is due that all nodes follow; if links stay cut, one that leads to the end.  The judge of L1
+ * (recovery) waits longer, because it does not know that no more faults will come.  It may find
+ * other things, so the run goes on to its end.  Returns false if the trial is over. */
 static bool run_calm(struct trial *self) {
     const struct fault_plan *plan = self->plan;
     const struct state *state = &self->monitor.state;
@@ -109,6 +119,8 @@ static bool run_calm(struct trial *self) {
     return !is_over(self);
 }
 
+/* Plays the plan on the built-in election: each fault at its time, then the calm, then as much
+ * more as the judges need. */
 static void run_election(struct trial *self) {
     const struct fault_plan *plan = self->plan;
     struct monitor *monitor = &self->monitor;
@@ -148,6 +160,8 @@ static void run_election(struct trial *self) {
         monitor_time(monitor, open_us + 1);
 }
 
+/* Resets the trial and plays the plan, on programs or on the built-in election.  Returns true if
+ * nothing was violated. */
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to) {
     const struct trace_header header = plan_header(plan, "");
     memset(&self->violation, 0, sizeof self->violation);
@@ -157,7 +171,8 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->plan = plan;
     self->steps = 0;
     self->lives = 0;
-    self->failed = self->broken_off = false;
+    self->failed = false;
+    self->broken_off = false;
     self->recovered_us = -1;
     self->err = ERR_NONE;
     self->done = *plan;
@@ -166,7 +181,9 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->done.as_done = true;
     self->state = &self->monitor.state;
     monitor_init(&self->monitor, &header, &self->sink);
-    self->monitor.unnumbered = self->monitor.state.skips_messages = to == NULL;
+    /* if nobody reads the events, work that only a reader needs is left out */
+    self->monitor.unnumbered = to == NULL;
+    self->monitor.state.skips_messages = to == NULL;
 
     if (plan->programs != NULL) {
         self->play(self, &header);
@@ -188,7 +205,8 @@ struct shrinker {
     int effort_left;
 };
 
-/* Adopts the attempt if it breaks the same property. */
+/* Runs the attempt, if effort is left, and adopts it as the best plan if it breaks the same
+ * property. */
 static void try_attempt(struct shrinker *self) {
     if (self->effort_left <= 0 || self->trial->broken_off)
         return;
@@ -223,6 +241,8 @@ static void drop_faults(struct shrinker *self) {
     }
 }
 
+/* Tries in turn: ending at the violation, fewer faults, fewer nodes, fewer faults again, and the
+ * default order of simultaneous steps.  Returns the effort used. */
 int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
                  int effort) {
     struct shrinker shrinker = { self, plan, self->violation, scratch, effort };

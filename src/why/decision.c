@@ -1,5 +1,16 @@
-/* Decisions of the built-in election.  A table turns the reason in an event into the rule, its
- * guards and what would have changed the outcome. */
+/* Explains the decisions of the built-in election.  A table turns the reason in an event into the
+ * rule, its guards and what would have changed the outcome.
+ *
+ * A guard is a condition that a rule tests; it is worded as if it held, followed by the facts.  An
+ * answer (struct why) gets lines for guards (why_guard), consequences (why_so), what-ifs (why_if)
+ * and rules that the run breaks on purpose (why_broken, which returns whether it does).
+ *
+ * In the election a node first sends a pre-vote ("candidacy", "stands" in the text) round the ring;
+ * a lower node number is the better candidate.  Then its heartbeats collect votes, and one that
+ * returns with a quorum grants a lease of L from its sending.  A voter promises to vote for nobody
+ * else for P, and is free afterwards; if the term is too low for it, it names the one it needs.  A
+ * release ends promises early.  H is the interval of heartbeats, E that of pre-votes.  If the ring
+ * fails a message, its origin asks all nodes directly. */
 #include "why/decision.h"
 
 #include "base/node.h"
@@ -21,27 +32,29 @@
 #include "why/words.h"
 
 /* The message that a decision was about, as far as the events show it. */
-struct token {
+struct seen_message {
     enum message_kind kind;
     uint8_t origin;
     uint32_t term, need;
-    int64_t sent_us;       /* LEADER; TIME_PAST: unknown */
+    int64_t sent_us;       /* of a heartbeat; TIME_PAST: unknown */
     struct node_set votes; /* only if `known` */
     bool known;
 };
 
+/* Who decided, when, and about which message. */
 struct decision {
-    const struct state *state; /* before the step */
-    const struct state_node *n;
+    const struct state *state;        /* before the step */
+    const struct state_node *decider; /* the deciding node in that state */
     const struct timers *timers;
     uint8_t node; /* who decides */
     const char *name;
     int64_t t_us;
-    struct token token;
+    struct seen_message message;
 };
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
+/* The order matters: describe_clause() takes those from IS_LEADING on for guards of a leader. */
 enum guard {
     NO_GUARD,
     IS_FOLLOWER,
@@ -62,8 +75,8 @@ enum guard {
     IS_NEWEST,
     TERM_NEEDED,
     TERM_TAKEN,
-    BEAT_DUE,
-    BEAT_RETURNED,
+    HEARTBEAT_DUE,
+    HEARTBEAT_RETURNED,
     LEASE_OVER,
     LEASE_RENEWED,
     TIMED_OUT,
@@ -72,15 +85,15 @@ enum guard {
 };
 
 /* The reason implies that a guard held (YES) or failed (NO), or leaves it to the state (LOOK). */
-enum outcome { LOOK, YES, NO };
+enum guard_outcome { LOOK, YES, NO };
 
 struct clause {
-    enum outcome outcome;
+    enum guard_outcome outcome;
     enum guard guard;
 };
 
 /* What-ifs with numbers in them. */
-enum { IF_BOUND = 1, IF_FREE = 2, IF_PROMISED = 4 };
+enum { IF_STILL_PROMISED = 1, IF_FREE = 2, IF_PROMISED_AGAIN = 4 };
 enum { IF_LATE = 8, IF_QUORUM = 16, IF_TERM = 32, IF_RENEWED = 64 };
 
 struct explanation {
@@ -94,19 +107,20 @@ struct explanation {
 #define IF_OTHER_LEADER "only promises to the old leader end"
 
 /* clang-format off */
-#define STANDS {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
+#define MAY_PRE_VOTE {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
 #define OWN_TERM {YES, IS_LEADING}, {YES, IN_TERM}
 
 /* Why a node did something. */
 static const struct explanation by_reason[WHY_COUNT] = {
-    [WHY_TURN] = {{STANDS}, .what_ifs = IF_PROMISED},
-    [WHY_RETRY] = {{STANDS, {NO, RING_ELECTED}}, IF_PROMISED, IF_RING},
+    [WHY_TURN] = {{MAY_PRE_VOTE}, .what_ifs = IF_PROMISED_AGAIN},
+    [WHY_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_PROMISED_AGAIN, IF_RING},
     [WHY_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
-        .what_ifs = IF_BOUND | IF_QUORUM},
-    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_BOUND},
+        .what_ifs = IF_STILL_PROMISED | IF_QUORUM},
+    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_PROMISED},
     [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
         .what_if = "had it voted for another in a later term, it would have refused this one"},
-    [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}}, .what_ifs = IF_BOUND},
+    [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
+        .what_ifs = IF_STILL_PROMISED},
     [WHY_ANY_TERM] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_KEPT},
     [WHY_SECOND_VOTE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
@@ -123,8 +137,9 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_TERM_SPENT] = {{{YES, TERM_TAKEN}},
         .what_if = "had it led in that term, the resource would take its writes for another "
                    "leader's, or refuse them all (--break granted-term)"},
-    [WHY_HEARTBEAT] = {{{YES, BEAT_DUE}}, .what_if = "a follower sends no heartbeat of its own"},
-    [WHY_NOT_RETURNED] = {{{YES, BEAT_DUE}, {NO, BEAT_RETURNED}}, .what_if = IF_RING},
+    [WHY_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
+        .what_if = "a follower sends no heartbeat of its own"},
+    [WHY_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
     [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would ask for votes forever (--break elected-timeout)"},
@@ -182,10 +197,12 @@ static const struct explanation by_message[MESSAGE_COUNT][2] = {
 };
 /* clang-format on */
 
-/* Finds the explanation of an event, and names its rule. */
-static const struct explanation *look_up(const struct decision *d, const struct event *event,
+/* Finds the explanation of an event, and adds its rule to the answer: by the reason for a drop,
+ * else by the reason that the event gives, else by the kind of message. */
+static const struct explanation *look_up(const struct decision *decision, const struct event *event,
                                          struct why *out) {
-    const bool heartbeat = d->token.kind == MESSAGE_HEARTBEAT, own = d->token.origin == d->node;
+    const bool heartbeat = decision->message.kind == MESSAGE_HEARTBEAT,
+               own = decision->message.origin == decision->node;
     if (event->kind == EVENT_DROP) {
         why_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
         why_see(out, "ringleader list drops");
@@ -195,7 +212,7 @@ static const struct explanation *look_up(const struct decision *d, const struct 
     /* A node that is asked directly and does not vote stays silent, so no event has its reason. */
     enum reason why = event->why;
     if (event->kind == EVENT_DELIVER && event->direct && !own)
-        why = d->t_us < d->n->promise_us ? WHY_PROMISED : WHY_LOW_TERM;
+        why = decision->t_us < decision->decider->promise_us ? WHY_PROMISED : WHY_LOW_TERM;
     if (by_reason[why].clauses[0].guard != NO_GUARD) {
         const bool asks = event->kind == EVENT_SEND && event->direct && own;
         why_rule(asks ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[why].rule, out);
@@ -205,34 +222,38 @@ static const struct explanation *look_up(const struct decision *d, const struct 
     if (heartbeat)
         why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
     else
-        why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE, out);
-    return &by_message[d->token.kind][own];
+        why_rule(decision->message.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE,
+                 out);
+    return &by_message[decision->message.kind][own];
 }
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
+/* Words the guard "free to vote": to whom the node is still promised, or, if the guard held, how
+ * its last promise ended. */
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
                                   bool held) {
-    const struct state_node *n = &state->node[node];
-    const char *name = node_name(node), *whom = n->voted == node ? "itself" : node_name(n->voted);
-    const int64_t left_us = time_minus(n->promise_us, now_us);
+    const struct state_node *node_state = &state->node[node];
+    const char *name = node_name(node),
+               *whom = node_state->voted == node ? "itself" : node_name(node_state->voted);
+    const int64_t left_us = time_minus(node_state->promise_us, now_us);
 
     /* the rule that its last promise came from: a revival, or a vote */
-    enum rule rule = n->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
-    if (n->heartbeat_us == TIME_PAST)
+    enum rule rule = node_state->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
+    if (node_state->heartbeat_us == TIME_PAST)
         rule = RULE_ABSTAIN;
 
-    if (n->promise_us == TIME_PAST || n->voted == NODE_NONE)
+    if (node_state->promise_us == TIME_PAST || node_state->voted == NODE_NONE)
         return why_phrase("free to vote: %s has promised nobody its vote", name);
     if (!held)
         return why_phrase("free to vote: %s has promised its vote to %s for another %s", name, whom,
                           short_time(left_us).data);
-    if (n->gave_up)
+    if (node_state->gave_up)
         return why_phrase("free to vote: %s stepped down %s, which ended its promise to itself",
                           name, words_ago(-left_us).data);
-    if (n->released_us != TIME_PAST)
+    if (node_state->released_us != TIME_PAST)
         return why_phrase("free to vote: %s resigned, which ended %s's promise %s", whom, name,
-                          words_ago(time_minus(now_us, n->released_us)).data);
+                          words_ago(time_minus(now_us, node_state->released_us)).data);
     if (rule_broken(state->elect.broken, rule))
         return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                           whom, rule_table[rule].name);
@@ -241,6 +262,8 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
                       words_ago(-left_us).data);
 }
 
+/* Words the guard that a quorum has passed a pre-vote on, or has voted for a heartbeat: how many
+ * did, who, and how many are needed. */
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes) {
     const char *what = kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
@@ -252,42 +275,43 @@ struct phrase decision_quorum_guard(const struct state *state, enum message_kind
 }
 
 /* Does the guard hold according to the state? */
-static bool is_true(const struct decision *d, enum guard guard) {
-    const struct token *token = &d->token;
+static bool is_true(const struct decision *decision, enum guard guard) {
+    const struct seen_message *message = &decision->message;
     switch (guard) {
     case IS_FOLLOWER:
-        return d->n->role == ROLE_FOLLOWER;
+        return decision->decider->role == ROLE_FOLLOWER;
     case IS_FREE:
-        return d->n->promise_us <= d->t_us;
+        return decision->decider->promise_us <= decision->t_us;
     case HAS_QUORUM:
-        return state_is_quorum(d->state, token->votes);
+        return state_is_quorum(decision->state, message->votes);
     case IS_BETTER:
-        return token->origin < d->node;
+        return message->origin < decision->node;
     case HAS_VOTED:
-        return d->n->voted == token->origin;
+        return decision->decider->voted == message->origin;
     case TERM_HIGHER:
-        return token->term > d->n->term;
+        return message->term > decision->decider->term;
     case IS_LEADING:
-        return d->n->role != ROLE_FOLLOWER;
+        return decision->decider->role != ROLE_FOLLOWER;
     case IN_TERM:
-        return token->term == d->n->term;
+        return message->term == decision->decider->term;
     case IN_TIME:
-        return time_minus(d->t_us, token->sent_us) < d->timers->lease_us;
+        return time_minus(decision->t_us, message->sent_us) < decision->timers->lease_us;
     case PROMISE_COVERED:
-        return d->n->term <= token->term;
+        return decision->decider->term <= message->term;
     default:
         UNREACHABLE(); /* the reason decides all others */
     }
 }
 
 /* The rule that, when broken, skips this guard; RULE_COUNT: none. */
-static enum rule rule_of(const struct decision *d, enum guard guard) {
-    const bool candidacy = d->token.kind == MESSAGE_PRE_VOTE;
+static enum rule rule_of(const struct decision *decision, enum guard guard) {
+    const bool pre_vote = decision->message.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
     case IS_FREE:
-        return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
+        return pre_vote && decision->message.origin != decision->node ? RULE_FREE_TO_PASS
+                                                                      : RULE_COUNT;
     case HAS_QUORUM:
-        return candidacy ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
+        return pre_vote ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
     case IS_BETTER:
         return RULE_EXTINCTION;
     case IN_TERM:
@@ -301,232 +325,259 @@ static enum rule rule_of(const struct decision *d, enum guard guard) {
     }
 }
 
-/* A guard of rules 1 to 3 in words; empty if there is nothing to say. */
-static struct phrase voting_guard(const struct decision *d, enum guard guard, bool held) {
-    const struct state_node *n = d->n;
-    const char *origin = node_name(d->token.origin);
-    const char *role = n->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
-    const bool directly = state_pre_votes_directly(d->state, d->node);
-    const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
+/* Words a guard of the rules for pre-votes and voting (1 to 3) with its facts; `held` says
+ * whether it held.  Empty if there is nothing to say. */
+static struct phrase voting_guard(const struct decision *decision, enum guard guard, bool held) {
+    const struct state_node *decider = decision->decider;
+    const char *origin = node_name(decision->message.origin);
+    const char *role = decider->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
+    const bool directly = state_pre_votes_directly(decision->state, decision->node);
+    const int64_t turn_us =
+        directly ? decision->timers->hop_timeout_us : decision->timers->stagger_us;
 
     switch (guard) {
     case IS_FOLLOWER:
-        return why_phrase("a follower: %s %s", d->name,
+        return why_phrase("a follower: %s %s", decision->name,
                           held ? "neither leads nor asks for votes" : role);
     case IS_CANDIDATE:
         return why_phrase("a candidate: %s has let a better one pass, or voted, since it stood",
-                          d->name);
+                          decision->name);
     case IS_BETTER:
         return why_phrase("a better candidate: %s comes %s %s (the earlier letter wins)", origin,
-                          d->token.origin < d->node ? "before" : "after", d->name);
+                          decision->message.origin < decision->node ? "before" : "after",
+                          decision->name);
     case HAS_WAITED:
-        if (n->gave_up)
+        if (decider->gave_up)
             return why_phrase("it has let others try: until its promise to itself would be over");
-        if (n->tried_us == TIME_PAST)
+        if (decider->tried_us == TIME_PAST)
             return NO_PHRASE;
         return why_phrase("E has passed since it or a better node stood: that was %s, E = %s",
-                          words_ago(time_minus(d->t_us, n->tried_us)).data,
-                          short_time(d->timers->pre_vote_interval_us).data);
+                          words_ago(time_minus(decision->t_us, decider->tried_us)).data,
+                          short_time(decision->timers->pre_vote_interval_us).data);
     case HAS_TURN:
-        if (d->node == 0)
+        if (decision->node == 0)
             return NO_PHRASE;
-        return why_phrase("its turn: as node number %u it has waited %s longer", d->node,
-                          short_time(d->node * turn_us).data);
+        return why_phrase("its turn: as node number %u it has waited %s longer", decision->node,
+                          short_time(decision->node * turn_us).data);
     case RING_ELECTED:
         return why_phrase(
             "elected around the ring: a node has stood since %s last voted, and none leads",
-            d->name);
+            decision->name);
     case HAS_VOTED:
-        if (n->voted == NODE_NONE)
-            return why_phrase("voted for %s: %s has never voted", origin, d->name);
-        return why_phrase("voted for %s: %s's vote of term %u is for %s", origin, d->name, n->term,
-                          n->voted == d->node ? "itself" : node_name(n->voted));
+        if (decider->voted == NODE_NONE)
+            return why_phrase("voted for %s: %s has never voted", origin, decision->name);
+        return why_phrase("voted for %s: %s's vote of term %u is for %s", origin, decision->name,
+                          decider->term,
+                          decider->voted == decision->node ? "itself" : node_name(decider->voted));
+    /* TERM_HIGHER and TERM_NOT_LOWER */
     default:
         return why_phrase("%s: %u, %s's is %u",
                           guard == TERM_HIGHER ? "a higher term" : "a term not lower",
-                          d->token.term, d->name, n->term);
+                          decision->message.term, decision->name, decider->term);
     }
 }
 
-/* A guard of rules 4 to 9 in words; empty if there is nothing to say. */
-static struct phrase leading_guard(const struct decision *d, enum guard guard, bool held) {
-    const struct state_node *n = d->n;
-    const struct token *token = &d->token;
-    const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
-    const struct short_text lease = short_time(d->timers->lease_us);
+/* Words a guard of the rules for leading, stepping down and handing over (4 to 9) with its
+ * facts; `held` says whether it held.  Empty if there is nothing to say. */
+static struct phrase leading_guard(const struct decision *decision, enum guard guard, bool held) {
+    const struct state_node *decider = decision->decider;
+    const struct seen_message *message = &decision->message;
+    const char *role = decider->role == ROLE_LEADER ? "leads" : "asks for votes";
+    const struct short_text lease = short_time(decision->timers->lease_us);
 
     switch (guard) {
     case IS_LEADING:
-        return why_phrase("leading, or asking for votes: %s %s", d->name,
+        return why_phrase("leading, or asking for votes: %s %s", decision->name,
                           held ? role : "has stepped down");
     case IN_TERM:
-        return why_phrase("in its term: that is %u, %s's is %u", token->term, d->name, n->term);
+        return why_phrase("in its term: that is %u, %s's is %u", message->term, decision->name,
+                          decider->term);
     case TERM_UNUSED:
-        return why_phrase("a new term: another node was granted %u or a later one", token->term);
+        return why_phrase("a new term: another node was granted %u or a later one", message->term);
     case IN_TIME:
-        if (!token->known || token->sent_us == TIME_PAST)
+        if (!message->known || message->sent_us == TIME_PAST)
             return NO_PHRASE;
         return why_phrase("less than L since it was sent: that was %s, L = %s",
-                          words_ago(time_minus(d->t_us, token->sent_us)).data, lease.data);
+                          words_ago(time_minus(decision->t_us, message->sent_us)).data, lease.data);
     case IS_NEWEST:
         return why_phrase("the newest heartbeat: a newer one has renewed the lease until %s",
-                          words_moment(n->lease_us).data);
+                          words_moment(decider->lease_us).data);
     case TERM_NEEDED:
         return why_phrase(
             "a higher term is needed: a node free to vote asked for term %u, this is %u",
-            token->need, n->term);
+            message->need, decider->term);
     case TERM_TAKEN:
         return why_phrase("a higher term is needed: another node was granted %u or a later one",
-                          n->term);
-    case BEAT_DUE:
-        return why_phrase("its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
-                          short_time(d->timers->heartbeat_us).data);
-    case BEAT_RETURNED:
+                          decider->term);
+    case HEARTBEAT_DUE:
+        return why_phrase("its heartbeat is due: %s leads or asks for votes, H = %s",
+                          decision->name, short_time(decision->timers->heartbeat_us).data);
+    case HEARTBEAT_RETURNED:
         return why_phrase("a quorum voted around the ring: not for the last heartbeat of %s",
-                          d->name);
+                          decision->name);
     case LEASE_OVER:
-        if (n->lease_us == TIME_PAST)
+        if (decider->lease_us == TIME_PAST)
             return why_phrase("its lease is over: it had none");
         return why_phrase("its lease is over: it ran out %s",
-                          words_ago(time_minus(d->t_us, n->lease_us)).data);
+                          words_ago(time_minus(decision->t_us, decider->lease_us)).data);
     case LEASE_RENEWED:
-        if (n->lease_us == TIME_PAST)
+        if (decider->lease_us == TIME_PAST)
             return NO_PHRASE;
         return why_phrase("renewed in time: the last renewal was %s",
-                          words_ago(time_minus(d->t_us, n->leased_us)).data);
+                          words_ago(time_minus(decision->t_us, decider->leased_us)).data);
     case TIMED_OUT:
         return why_phrase("L has passed since it first asked for votes: that was %s, L = %s",
-                          words_ago(time_minus(d->t_us, n->changed_us)).data, lease.data);
+                          words_ago(time_minus(decision->t_us, decider->changed_us)).data,
+                          lease.data);
     case PROMISE_COVERED:
         return why_phrase("a promise for term %u or an earlier one: %s's is for term %u",
-                          token->term, d->name, n->term);
+                          message->term, decision->name, decider->term);
+    /* HAS_RESIGNED */
     default:
         return why_phrase("it has resigned: %s has neither stood nor followed anybody since",
-                          d->name);
+                          decision->name);
     }
 }
 
-static void describe_clause(const struct decision *d, struct clause clause, struct why *out) {
+/* Adds the line for one guard.  Whether it held is taken from the table, or from the state if
+ * the table leaves it open or a broken rule skips the test.  If the node went on although the
+ * guard failed, the broken rule is named.  Guards that did not decide, or that nearly always
+ * hold, are marked as minor. */
+static void describe_clause(const struct decision *decision, struct clause clause,
+                            struct why *out) {
     const enum guard guard = clause.guard;
-    const enum rule rule = rule_of(d, guard);
-    const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
-    const bool held = clause.outcome == LOOK || skipped ? is_true(d, guard) : clause.outcome == YES;
+    const enum rule rule = rule_of(decision, guard);
+    const bool skipped = rule != RULE_COUNT && rule_broken(decision->state->elect.broken, rule);
+    const bool held =
+        clause.outcome == LOOK || skipped ? is_true(decision, guard) : clause.outcome == YES;
     struct phrase words = NO_PHRASE;
     if (guard == IS_FREE)
-        words = decision_free_guard(d->state, d->node, d->t_us, held);
+        words = decision_free_guard(decision->state, decision->node, decision->t_us, held);
     else if (guard >= IS_LEADING)
-        words = leading_guard(d, guard, held);
+        words = leading_guard(decision, guard, held);
     else if (guard != HAS_QUORUM)
-        words = voting_guard(d, guard, held);
-    else if (d->token.known)
-        words = decision_quorum_guard(d->state, d->token.kind, d->token.votes);
+        words = voting_guard(decision, guard, held);
+    else if (decision->message.known)
+        words =
+            decision_quorum_guard(decision->state, decision->message.kind, decision->message.votes);
     if (why_phrase_is_empty(&words))
         return;
 
-    const bool holds = held || (guard == HAS_QUORUM && d->state->elect.policy == QUORUM_NONE);
+    const bool holds =
+        held || (guard == HAS_QUORUM && decision->state->elect.policy == QUORUM_NONE);
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     why_guard(out, holds, "%s", words.data);
     out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
     if (clause.outcome == YES && !holds)
-        (void)why_broken(d->state, rule, out);
+        (void)why_broken(decision->state, rule, out);
 }
 
 /* ---- what would have changed it -------------------------------------------------------------- */
 
-/* Had the node been bound by a promise, or free of one. */
-static void describe_if_promise(const struct decision *d, unsigned what_ifs, struct why *out) {
-    const struct state_node *n = d->n;
-    const bool heartbeat = d->token.kind != MESSAGE_PRE_VOTE, own = d->token.origin == d->node;
-    const bool promised = n->promise_us != TIME_PAST && n->voted != NODE_NONE;
-    const int64_t free_us = time_minus(d->t_us, n->promise_us);
-    const struct short_text promise = short_time(d->timers->promise_us);
+/* Adds the what-ifs about the node's promise that the bits of what_ifs ask for: had it still
+ * been promised (IF_STILL_PROMISED), been free already (IF_FREE), or promised again instead of
+ * sending a pre-vote (IF_PROMISED_AGAIN). */
+static void describe_if_promise(const struct decision *decision, unsigned what_ifs,
+                                struct why *out) {
+    const struct state_node *decider = decision->decider;
+    const bool heartbeat = decision->message.kind != MESSAGE_PRE_VOTE,
+               own = decision->message.origin == decision->node;
+    const bool promised = decider->promise_us != TIME_PAST && decider->voted != NODE_NONE;
+    const int64_t free_us = time_minus(decision->t_us, decider->promise_us);
+    const struct short_text promise = short_time(decision->timers->promise_us);
 
-    if (what_ifs & IF_BOUND) {
+    if (what_ifs & IF_STILL_PROMISED) {
         const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
         if (heartbeat)
             then = "not have voted for it";
-        if (promised && free_us <= d->timers->promise_us)
-            why_if(out, "had %s's promise to %s run %s longer, it would %s", d->name,
-                   n->voted == d->node ? "itself" : node_name(n->voted),
+        if (promised && free_us <= decision->timers->promise_us)
+            why_if(out, "had %s's promise to %s run %s longer, it would %s", decision->name,
+                   decider->voted == decision->node ? "itself" : node_name(decider->voted),
                    short_time(time_plus(free_us, 1)).data, then);
         else
-            why_if(out, "had %s promised another within the last P = %s, it would %s", d->name,
-                   promise.data, then);
+            why_if(out, "had %s promised another within the last P = %s, it would %s",
+                   decision->name, promise.data, then);
     }
 
     if (what_ifs & IF_FREE) {
-        const struct short_text left = short_time(time_minus(n->promise_us, d->t_us));
+        const struct short_text left = short_time(time_minus(decider->promise_us, decision->t_us));
         const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
-        if (d->token.origin > d->node)
+        if (decision->message.origin > decision->node)
             then = "still stop it, being the better candidate";
-        if (heartbeat && d->token.term <= n->term)
+        if (heartbeat && decision->message.term <= decider->term)
             why_if(out,
                    "it would take both: a term above %u, and %s free to vote, which it is in %s",
-                   n->term, d->name, left.data);
+                   decider->term, decision->name, left.data);
         else
-            why_if(out, "%s later %s would be free to vote, and would %s", left.data, d->name,
-                   heartbeat ? "have voted for it" : then);
+            why_if(out, "%s later %s would be free to vote, and would %s", left.data,
+                   decision->name, heartbeat ? "have voted for it" : then);
     }
 
     /* One more heartbeat would have renewed the promise, but only for P. */
-    if (what_ifs & IF_PROMISED) {
-        if (promised && n->voted != d->node && free_us <= d->timers->pre_vote_interval_us &&
-            !rule_broken(d->state->elect.broken, RULE_PROMISE))
+    if (what_ifs & IF_PROMISED_AGAIN) {
+        if (promised && decider->voted != decision->node &&
+            free_us <= decision->timers->pre_vote_interval_us &&
+            !rule_broken(decision->state->elect.broken, RULE_PROMISE))
             why_if(
                 out,
                 "had a heartbeat of %s come before %s, it would have promised again and not stood",
-                node_name(n->voted), words_moment(n->promise_us).data);
+                node_name(decider->voted), words_moment(decider->promise_us).data);
         else
             why_if(out, "had it promised its vote within the last P = %s, it would not have stood",
                    promise.data);
     }
 }
 
-/* Had the message been different. */
-static void describe_if_token(const struct decision *d, unsigned what_ifs, struct why *out) {
-    const struct token *token = &d->token;
-    const struct rule_set broken = d->state->elect.broken;
-    if ((what_ifs & IF_RENEWED) && d->n->lease_us != TIME_PAST)
+/* Adds the what-ifs about the message that the bits of what_ifs ask for: had it renewed the
+ * lease, had a higher term, come sooner or later, or had more or fewer votes. */
+static void describe_if_message(const struct decision *decision, unsigned what_ifs,
+                                struct why *out) {
+    const struct seen_message *message = &decision->message;
+    const struct rule_set broken = decision->state->elect.broken;
+    if ((what_ifs & IF_RENEWED) && decision->decider->lease_us != TIME_PAST)
         why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
-               words_moment(d->n->lease_us).data, state_quorum_size(d->state),
-               set_count(state_voters(d->state)));
+               words_moment(decision->decider->lease_us).data, state_quorum_size(decision->state),
+               set_count(state_voters(decision->state)));
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
-               d->n->term + (d->n->term < UINT32_MAX));
-    if (!token->known)
+               decision->decider->term + (decision->decider->term < UINT32_MAX));
+    if (!message->known)
         return;
 
-    if ((what_ifs & IF_LATE) && token->sent_us != TIME_PAST &&
+    if ((what_ifs & IF_LATE) && message->sent_us != TIME_PAST &&
         !rule_broken(broken, RULE_LEASE_FROM_SEND)) {
         const int64_t left_us =
-            time_minus(d->timers->lease_us, time_minus(d->t_us, token->sent_us));
+            time_minus(decision->timers->lease_us, time_minus(decision->t_us, message->sent_us));
         if (left_us > 0)
             why_if(out, "had it come back %s later, the lease would have been over on arrival",
                    short_time(left_us).data);
         else
             why_if(out, "had it come back %s sooner, %s would have the lease",
-                   short_time(time_plus(-left_us, 1)).data, d->name);
+                   short_time(time_plus(-left_us, 1)).data, decision->name);
     }
 
-    if ((what_ifs & IF_QUORUM) && d->state->elect.policy != QUORUM_NONE &&
-        !rule_broken(broken, rule_of(d, HAS_QUORUM))) {
-        const int spare = state_votes(d->state, token->votes) - state_quorum_size(d->state);
+    if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
+        !rule_broken(broken, rule_of(decision, HAS_QUORUM))) {
+        const int spare =
+            state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (spare >= 0)
             why_if(out, "with %d fewer it would have been ignored", spare + 1);
         else
             why_if(out, "%d more of %s would have been enough", -spare,
-                   words_names(set_minus(state_voters(d->state), token->votes)).data);
+                   words_names(set_minus(state_voters(decision->state), message->votes)).data);
     }
 }
 
 /* ---- what follows from it -------------------------------------------------------------------- */
 
-static void follows_stand(const struct decision *d, struct why *out) {
-    const struct state *state = d->state;
-    if (d->n->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
+/* Adds the consequences of a node's sending a pre-vote: how it asks, and what it does if it
+ * wins. */
+static void describe_after_pre_vote(const struct decision *decision, struct why *out) {
+    const struct state *state = decision->state;
+    if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)why_broken(state, RULE_DIRECTLY, out);
-    if (state_pre_votes_directly(state, d->node))
+    if (state_pre_votes_directly(state, decision->node))
         why_so(out,
                "the ring has elected nobody, so this time it asks the others directly (rule 8)");
     if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
@@ -534,19 +585,22 @@ static void follows_stand(const struct decision *d, struct why *out) {
 
     why_so(out,
            "once a quorum (%u of %u) has passed its candidacy on it asks for votes, in term %u",
-           state_quorum_size(state), set_count(state_voters(state)), d->n->term + 1);
+           state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
 }
 
-static void follows_vote(const struct decision *d, const struct event *event, struct why *out) {
+/* Adds the consequences of a vote: what is stored and how long the promise lasts.  A promise
+ * that is over at once can only come from a broken rule. */
+static void describe_after_vote(const struct decision *decision, const struct event *event,
+                                struct why *out) {
     const struct short_text left = short_time(time_minus(event->promise_until_us, event->t_us));
     const bool own = event->leader == event->node;
     if (event->why == WHY_ANY_TERM)
-        (void)why_broken(d->state, RULE_TERM_ORDER, out);
+        (void)why_broken(decision->state, RULE_TERM_ORDER, out);
     if (event->why == WHY_SECOND_VOTE)
-        (void)why_broken(d->state, RULE_VOTE_ONCE, out);
+        (void)why_broken(decision->state, RULE_VOTE_ONCE, out);
 
     if (event->promise_until_us <= event->t_us) {
-        (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
+        (void)why_broken(decision->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
         why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.data);
@@ -557,11 +611,13 @@ static void follows_vote(const struct decision *d, const struct event *event, st
                left.data);
     }
 
-    (void)why_broken(d->state, RULE_LEASE_WITHIN_PROMISE, out);
+    (void)why_broken(decision->state, RULE_LEASE_WITHIN_PROMISE, out);
 }
 
-static void follows_role(const struct decision *d, const struct event *event, struct why *out) {
-    const struct state *state = d->state;
+/* Adds the consequences of a change of role, by the reason that the event gives. */
+static void describe_after_role(const struct decision *decision, const struct event *event,
+                                struct why *out) {
+    const struct state *state = decision->state;
     switch (event->why) {
     case WHY_PRE_VOTE_WON:
         why_so(out,
@@ -580,15 +636,15 @@ static void follows_role(const struct decision *d, const struct event *event, st
     case WHY_LEASE_ENDED:
     case WHY_RESIGNED:
     case WHY_NEVER_LED:
-        if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, d->node))
-            why_so(out, "it could not be renewed: %s can talk to %s, %u needed", d->name,
-                   words_votes(state, state_component(state, d->node)).data,
+        if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, decision->node))
+            why_so(out, "it could not be renewed: %s can talk to %s, %u needed", decision->name,
+                   words_votes(state, state_component(state, decision->node)).data,
                    state_quorum_size(state));
-        if (d->n->promise_us > d->t_us && !why_broken(state, RULE_RELEASE, out))
+        if (decision->decider->promise_us > decision->t_us && !why_broken(state, RULE_RELEASE, out))
             why_so(out,
                    "it may vote for another at once, but stands no sooner than its promise to "
                    "itself would have ended, in %s",
-                   short_time(time_minus(d->n->promise_us, d->t_us)).data);
+                   short_time(time_minus(decision->decider->promise_us, decision->t_us)).data);
         break;
     case WHY_BETTER_LEADER:
         why_so(out, "quorum none: votes are not counted, so two may lead at once");
@@ -598,20 +654,23 @@ static void follows_role(const struct decision *d, const struct event *event, st
     }
 }
 
-static void follows_send(const struct decision *d, const struct event *event, struct why *out) {
-    const struct state *state = d->state;
+/* Adds the consequences of sending a message, the node's own or one that it passes on, and names
+ * the nodes that the hop skips. */
+static void describe_after_send(const struct decision *decision, const struct event *event,
+                                struct why *out) {
+    const struct state *state = decision->state;
     const char *forwards = event->direct ? "sends it straight back" : "passes it on";
-    const bool own = event->origin == event->from, asks = event->need > d->n->term;
+    const bool own = event->origin == event->from, asks = event->need > decision->decider->term;
     if (event->message == MESSAGE_RELEASE) {
         why_so(out, "it frees every node from its promise to %s, for term %u or earlier",
                node_name(event->origin), event->term);
     } else if (own && event->direct) {
         why_so(out, "it asks all the others directly, and those that can answer do");
     } else if (own && event->message == MESSAGE_PRE_VOTE) {
-        follows_stand(d, out);
+        describe_after_pre_vote(decision, out);
     } else if (own) {
         why_so(out, "back by %s with %u of %u votes it is worth a lease until then",
-               words_moment(time_plus(event->sent_us, d->timers->lease_us)).data,
+               words_moment(time_plus(event->sent_us, decision->timers->lease_us)).data,
                state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
         why_so(out, "it has no objection, and %s", forwards);
@@ -642,20 +701,21 @@ static void follows_send(const struct decision *d, const struct event *event, st
     }
 }
 
-static void describe_consequences(const struct decision *d, const struct event *event,
+/* Adds what follows from the event of a decision, by its kind. */
+static void describe_consequences(const struct decision *decision, const struct event *event,
                                   struct why *out) {
     switch (event->kind) {
     case EVENT_PRE_VOTE:
-        follows_stand(d, out);
+        describe_after_pre_vote(decision, out);
         break;
     case EVENT_VOTE:
-        follows_vote(d, event, out);
+        describe_after_vote(decision, event, out);
         break;
     case EVENT_ROLE:
-        follows_role(d, event, out);
+        describe_after_role(decision, event, out);
         break;
     case EVENT_SEND:
-        follows_send(d, event, out);
+        describe_after_send(decision, event, out);
         break;
     case EVENT_FOLLOW:
         why_so(out, "by its vote it acknowledges %s as leader of term %u", node_name(event->leader),
@@ -667,89 +727,95 @@ static void describe_consequences(const struct decision *d, const struct event *
     case EVENT_LEASE:
         why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).data,
                short_time(time_minus(event->lease_until_us, event->t_us)).data);
-        if (!why_broken(d->state, RULE_LEASE_FROM_SEND, out))
+        if (!why_broken(decision->state, RULE_LEASE_FROM_SEND, out))
             why_if(out, "L counts from the sending; counted from the arrival, the lease would "
                         "outlast the promises it rests on (--break lease-from-send)");
-        (void)why_broken(d->state, RULE_GRANTED_TERM, out);
+        (void)why_broken(decision->state, RULE_GRANTED_TERM, out);
         break;
     case EVENT_DROP:
         why_so(out, "it ends here: %s", drop_table[event->reason].words);
         break;
     default: /* a message arrived, and no event followed */
-        if (d->token.origin == d->node) {
+        if (decision->message.origin == decision->node) {
             why_so(out, "it ends here%s", event->direct ? "; other answers may still come" : "");
             break;
         }
         why_so(out, event->direct ? "it does not answer" : "it goes no further");
-        if (d->t_us >= d->n->promise_us)
-            (void)why_broken(d->state, RULE_NEED, out);
+        if (decision->t_us >= decision->decider->promise_us)
+            (void)why_broken(decision->state, RULE_NEED, out);
     }
 }
 
 /* ---- the message ----------------------------------------------------------------------------- */
 
-static struct token token_as_sent(const struct state *state, const struct event *sent) {
-    struct token token = { .kind = sent->message,
-                           .origin = sent->origin,
-                           .term = sent->term,
-                           .need = sent->need,
-                           .sent_us =
-                               sent->message == MESSAGE_HEARTBEAT ? sent->sent_us : TIME_PAST,
-                           .votes = sent->votes,
-                           .known = true };
+/* The message as its SEND event shows it.  A direct answer also counts the votes of earlier
+ * answers. */
+static struct seen_message message_as_sent(const struct state *state, const struct event *sent) {
+    struct seen_message message = { .kind = sent->message,
+                                    .origin = sent->origin,
+                                    .term = sent->term,
+                                    .need = sent->need,
+                                    .sent_us = sent->message == MESSAGE_HEARTBEAT ? sent->sent_us
+                                                                                  : TIME_PAST,
+                                    .votes = sent->votes,
+                                    .known = true };
     const struct state_flight *flight = state_flight(state, sent->id);
 
     /* direct answers are counted together */
     if (flight != NULL)
-        token.votes = set_or(token.votes, state_answers(state, flight));
-    return token;
+        message.votes = set_or(message.votes, state_answers(state, flight));
+    return message;
 }
 
-static struct token find_token(const struct state *state, const struct why_case *about) {
+/* Reconstructs the message that an event is about: from its SEND event if that is known, else
+ * from what the event itself implies. */
+static struct seen_message find_message(const struct state *state, const struct why_case *about) {
     const struct event *event = about->event, *sent = about->sent;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (event->kind == EVENT_SEND)
-        return token_as_sent(state, event);
+        return message_as_sent(state, event);
     if (arrives && sent != NULL)
-        return token_as_sent(state, sent);
+        return message_as_sent(state, sent);
 
     /* What the event itself shows of it. */
-    struct token token = {
+    struct seen_message message = {
         .kind = MESSAGE_HEARTBEAT, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
     };
     if (arrives) {
-        token.kind = event->message;
-        token.origin = event->origin;
+        message.kind = event->message;
+        message.origin = event->origin;
     } else if (event->kind == EVENT_PRE_VOTE || event->why == WHY_PRE_VOTE_WON) {
-        token.kind = MESSAGE_PRE_VOTE;
+        message.kind = MESSAGE_PRE_VOTE;
     } else if (event->why == WHY_VOTED_FOR_ANOTHER) {
-        token.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
+        message.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
     } else if (event->kind != EVENT_ROLE && event->kind != EVENT_LEASE) {
-        token.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_HEARTBEAT;
-        token.origin = event->leader;
+        message.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_HEARTBEAT;
+        message.origin = event->leader;
     }
 
-    const bool own = token.origin == event->node;
-    if (sent != NULL && sent->message == token.kind && own == (sent->origin == event->node)) {
-        token = token_as_sent(state, sent);
+    const bool own = message.origin == event->node;
+    if (sent != NULL && sent->message == message.kind && own == (sent->origin == event->node)) {
+        message = message_as_sent(state, sent);
     } else if (own && (about->cause == NULL || about->cause->kind == EVENT_PRE_VOTE)) {
         /* a node that is alone on the ring has its message back at once */
-        token.sent_us = event->t_us;
-        token.votes = set_of(event->node);
-        token.known = true;
+        message.sent_us = event->t_us;
+        message.votes = set_of(event->node);
+        message.known = true;
     }
 
     if (event->why == WHY_TERM_NEEDED)
-        token.need = event->term;
+        message.need = event->term;
     if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {
-        token.votes =
+        message.votes =
             event->kind == EVENT_LEASE ? event->votes : state_votes_for(state, event->node);
-        token.known = true;
+        message.known = true;
     }
 
-    return token;
+    return message;
 }
 
+/* Explains a decision: its rule, each guard, the what-ifs and the consequences.  The reason is
+ * taken from about->answer if there is one, because the arrival of a message carries none. */
 void decision_explain(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const struct event *outcome = about->answer != NULL ? about->answer : event;
@@ -761,23 +827,23 @@ void decision_explain(const struct state *before, const struct why_case *about, 
     if (event->kind == EVENT_DELIVER)
         node = event->to;
 
-    const struct decision d = { .state = before,
-                                .n = &before->node[node],
-                                .timers = &before->elect.timers,
-                                .node = node,
-                                .name = node_name(node),
-                                .t_us = outcome->t_us,
-                                .token = find_token(before, about) };
+    const struct decision decision = { .state = before,
+                                       .decider = &before->node[node],
+                                       .timers = &before->elect.timers,
+                                       .node = node,
+                                       .name = node_name(node),
+                                       .t_us = outcome->t_us,
+                                       .message = find_message(before, about) };
 
-    const struct explanation *explanation = look_up(&d, outcome, out);
+    const struct explanation *explanation = look_up(&decision, outcome, out);
     for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
-        describe_clause(&d, *clause, out);
-    describe_if_promise(&d, explanation->what_ifs, out);
-    describe_if_token(&d, explanation->what_ifs, out);
+        describe_clause(&decision, *clause, out);
+    describe_if_promise(&decision, explanation->what_ifs, out);
+    describe_if_message(&decision, explanation->what_ifs, out);
     if (explanation->what_if != NULL)
         why_if(out, "%s", explanation->what_if);
 
     if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE)
         why_so(out, "it votes for it");
-    describe_consequences(&d, event->kind == EVENT_DELIVER ? outcome : event, out);
+    describe_consequences(&decision, event->kind == EVENT_DELIVER ? outcome : event, out);
 }

@@ -17,6 +17,7 @@ void decision_explain(const struct state *before, const struct why_case *about, 
 /* The guard "free to vote" with its facts, for why_guard().  held: the node is free at now_us. */
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
                                   bool held);
-/* The guard that a token of this kind has the votes of a quorum, with its facts. */
+
+/* The guard that a message of this kind has the votes of a quorum, with its facts. */
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes);

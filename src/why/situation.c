@@ -1,4 +1,13 @@
-/* How the ring is doing: one sentence for the status line, and a few for the page of beliefs. */
+/* How the ring is doing: one sentence for the status line, and a few for the page of beliefs.
+ *
+ * The subject of a run is the built-in election, other people's programs, or a real system; the
+ * table `tellers` at the end has the functions for each.  In the built-in election a leader holds a
+ * lease, and each voter has promised to vote for nobody else for longer than that.  A claimant has
+ * the role leader; it has lapsed if its lease is over.  A node is awake if it is neither down nor
+ * stalled, and its component is the nodes connected to it.  With `quorum none` votes are not
+ * counted; with `quorum active` the dead are struck off the list of voters.  The glyphs are
+ * messages as the dashboard draws them: ◇ a pre-vote, ◉ a request for votes, ♥ a heartbeat and ○ a
+ * release. */
 #include "why/situation.h"
 
 #include <stdlib.h>
@@ -30,7 +39,7 @@ static struct phrase of_term(uint32_t term) {
     return term == TERM_NONE ? NO_PHRASE : why_phrase(" term %s", words_term(term).data);
 }
 
-/* "A (term 1) and B (term 2)" */
+/* Lists the nodes with the terms of their leases: "A (term 1) and B (term 2)". */
 static struct phrase with_lease_terms(const struct state *state, struct node_set set) {
     struct text list = text_local(WHY_TEXT_BYTES);
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
@@ -56,7 +65,7 @@ static struct node_set unaware(const struct state *state, uint8_t leader, int64_
     return reported ? set : SET_EMPTY;
 }
 
-/* The first of these nodes and one that is in the same term; empty if their terms all differ. */
+/* The first two of these nodes that are in the same term; empty if their terms all differ. */
 static struct node_set pair_in_one_term(const struct state *state, struct node_set set) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         for (uint8_t j = i + 1; j < state->elect.nodes; j++) {
@@ -68,6 +77,7 @@ static struct node_set pair_in_one_term(const struct state *state, struct node_s
     return SET_EMPTY;
 }
 
+/* The nodes that have this status, without those that are known to have no quorum in reach. */
 static struct node_set with_status(const struct state *state, enum node_status status,
                                    int64_t now_us) {
     struct node_set set = SET_EMPTY;
@@ -82,19 +92,23 @@ static struct node_set with_status(const struct state *state, enum node_status s
     return set;
 }
 
-struct node_set beliefs_leaders(const struct state *state, int64_t now_us) {
+/* The nodes to show as leaders.  Of programs, a stalled one counts only if no running one leads. */
+struct node_set situation_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set awake = set_and(leaders, state_awake(state));
     return set_is_empty(awake) || !subject_info[state->subject].reports_roles ? leaders : awake;
 }
 
-bool beliefs_old_leaders_linger(const struct state *state, struct node_set leaders) {
+/* Are all but one of these leaders merely out of date?  That takes different terms and no
+ * leases, and that no two leaders have acknowledged writes at once. */
+bool situation_old_leaders_linger(const struct state *state, struct node_set leaders) {
     if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
         return false;
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const struct state_node *n = &state->node[node];
-        if (set_has(leaders, node) && (n->term == TERM_NONE || n->lease_us != TIME_NEVER))
+        const struct state_node *node_state = &state->node[node];
+        if (set_has(leaders, node) &&
+            (node_state->term == TERM_NONE || node_state->lease_us != TIME_NEVER))
             return false;
     }
 
@@ -106,7 +120,8 @@ bool beliefs_old_leaders_linger(const struct state *state, struct node_set leade
 #define SHRUNKEN_LIST                                                                              \
     "the dead are struck off a list all see at once; not in Raft: --quorum majority"
 
-/* What would bring a quorum together again. */
+/* What would bring a quorum together again: healing links if enough nodes are awake, else waking
+ * the stalled if that is enough, else reviving the dead. */
 static enum remedy remedy_for_quorum(const struct state *state) {
     const uint8_t needed = state_quorum_size(state);
     if (state_votes(state, state_awake(state)) >= needed)
@@ -127,6 +142,8 @@ static bool votes_outlast_leases(const struct state *state) {
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
 
+/* The status line when several nodes of the built-in election hold leases.  If the resource has
+ * already refused a write of one (fencing), it says so and offers no remedy. */
 static struct phrase split_brain(const struct state *state, struct node_set leaders,
                                  struct summary *out) {
     const struct phrase who = with_lease_terms(state, leaders);
@@ -162,12 +179,13 @@ static const char *both_or_all(struct node_set leaders) {
     return set_count(leaders) > 2 ? "all" : "both";
 }
 
-/* Whether the old leader of a real system does harm shows only in its clients' writes. */
+/* The status line when several members of a real system lead.  Whether the old leader does harm
+ * shows only in its clients' writes. */
 static struct phrase rival_members(const struct state *state, struct node_set leaders,
                                    struct summary *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct node_set old = set_without(leaders, newest);
-    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     out->tone = lingers ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
@@ -180,20 +198,22 @@ static struct phrase rival_members(const struct state *state, struct node_set le
                       apart ? ", and cannot hear each other" : "");
 }
 
+/* The status line when several programs lead.  It is only a warning if the old leaders are
+ * merely out of date and at most one leader is `able`, that is, can commit. */
 static struct phrase rival_programs(const struct state *state, struct node_set leaders,
                                     struct summary *out) {
     const uint8_t newest = newest_leader(state, leaders);
-    const struct state_node *n = &state->node[newest];
+    const struct state_node *node_state = &state->node[newest];
     const struct node_set old = set_without(leaders, newest), able = state->availability.able;
-    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     out->tone = lingers && !leaders_conflict(able) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
     const char *terms =
-        n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
+        node_state->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
     if (!lingers)
         return why_phrase("%s can %s commit: %s", words_names(leaders).data, both_or_all(leaders),
-                          n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
+                          node_state->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
     if (!set_is_empty(set_and(old, able)))
         return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).data,
                           state->minority_elects ? "here a leader needs no majority"
@@ -223,12 +243,12 @@ static struct phrase all_awake(const struct state *state) {
 /* What keeps the only leader of the built-in election from its work.  Empty if nothing does. */
 static struct phrase lease_trouble(const struct state *state, uint8_t leader, int64_t now_us,
                                    struct summary *out) {
-    const struct state_node *n = &state->node[leader];
+    const struct state_node *node_state = &state->node[leader];
     const char *name = node_name(leader);
-    if (n->stalled) {
+    if (node_state->stalled) {
         out->remedy = REMEDY_WAKE;
         return why_phrase("%s is stalled, yet its lease holds the others off for %s", name,
-                          words_duration(time_minus(n->lease_us, now_us)).data);
+                          words_duration(time_minus(node_state->lease_us, now_us)).data);
     }
 
     if (state_reaches_quorum(state, leader))
@@ -242,6 +262,9 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
                       state_quorum_size(state));
 }
 
+/* The status line when one node of the built-in election holds a lease.  It names the first that
+ * applies: a lapsed leader, trouble with the lease, nodes that are cut off or do not acknowledge
+ * it, a shrunken list of voters; else that all is well. */
 static struct phrase one_holds_lease(const struct state *state, uint8_t leader, int64_t now_us,
                                      struct summary *out) {
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
@@ -325,6 +348,8 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     return NO_PHRASE;
 }
 
+/* The status line when one program or member leads: its own trouble, else who is cut off from it
+ * or does not follow it yet, else that all agree. */
 static struct phrase one_program_leads(const struct state *state, uint8_t leader, int64_t now_us,
                                        struct summary *out) {
     const char *name = node_name(leader);
@@ -358,6 +383,8 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     return why_phrase("%s agree that %s leads", all_awake(state).data, name);
 }
 
+/* The status line when no program or member leads: who is a candidate, or else who still follows
+ * a former leader. */
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                                       struct summary *out) {
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
@@ -389,28 +416,29 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
     return why_phrase("nobody says that it leads, or wants to");
 }
 
-/* Followers wait for a promise to run out, or for their turn to stand. */
+/* The status line when there are only followers, `waiting`: they wait for a promise to run out,
+ * or for their turn to send a pre-vote.  It speaks of the one whose turn comes first. */
 static struct phrase all_wait(const struct state *state, struct node_set waiting, int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
-    bool bound = whom < state->elect.nodes; /* all of them, to the same node */
+    bool promised = whom < state->elect.nodes; /* all of them, to the same node */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node))
             continue;
         if (state_next_pre_vote_us(state, node) < state_next_pre_vote_us(state, first))
             first = node;
-        bound &= now_us < state->node[node].promise_us && state->node[node].voted == whom;
+        promised &= now_us < state->node[node].promise_us && state->node[node].voted == whom;
     }
 
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
-    const int64_t stands_us = time_minus(state_next_pre_vote_us(state, first), now_us);
+    const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, first), now_us);
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
     if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
         return why_phrase(SHRUNKEN_LIST);
-    if (bound && votes_outlast_leases(state))
+    if (promised && votes_outlast_leases(state))
         return why_phrase("a vote outlasts the lease that it gives, so two never lead");
-    if (bound) {
+    if (promised) {
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
         return why_phrase(
             "%s %s to %s%s for %s", short_letters(waiting).data,
@@ -419,15 +447,18 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
             node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).data);
     }
 
-    if (stands_us <= 0)
+    if (pre_vote_in_us <= 0)
         return why_phrase("%s stands for election in a moment", node_name(first));
 
     return why_phrase("%s %s in %s", node_name(first),
                       free_us > 0 ? "may vote again" : "stands for election",
-                      words_duration(stands_us).data);
+                      words_duration(pre_vote_in_us).data);
 }
 
-static struct phrase election(const struct state *state, int64_t now_us, struct summary *out) {
+/* The status line when no node of the built-in election leads: that no quorum is connected, or
+ * else how far the election has got. */
+static struct phrase nobody_holds_lease(const struct state *state, int64_t now_us,
+                                        struct summary *out) {
     const struct node_set voters = state_voters(state), connected = state_connected(state);
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
@@ -444,18 +475,18 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
                           words_votes(state, connected).data, needed);
     }
 
-    const struct node_set elected = with_status(state, STATUS_CANDIDATE, now_us);
-    const struct node_set standing = with_status(state, STATUS_PRE_CANDIDATE, now_us);
+    const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
+    const struct node_set pre_candidates = with_status(state, STATUS_PRE_CANDIDATE, now_us);
     const struct node_set waiting = with_status(state, STATUS_FOLLOWER, now_us);
     bool releasing = false;
     for (int i = 0; i < state->flight_count; i++)
         releasing |=
             state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
 
-    if (set_count(elected) > 1)
-        return why_phrase("%s ask for votes: each node has one", words_names(elected).data);
-    if (!set_is_empty(elected)) {
-        const uint8_t node = set_first(elected);
+    if (set_count(candidates) > 1)
+        return why_phrase("%s ask for votes: each node has one", words_names(candidates).data);
+    if (!set_is_empty(candidates)) {
+        const uint8_t node = set_first(candidates);
         const char *name = node_name(node);
         if (state_lease_pending(state, node))
             return why_phrase("%s is leader, and its lease comes with this very step", name);
@@ -467,11 +498,11 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
         return why_phrase("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
     }
 
-    if (set_count(standing) > 1)
+    if (set_count(pre_candidates) > 1)
         return why_phrase("each candidate stops the ◇ of worse ones");
-    if (!set_is_empty(standing))
+    if (!set_is_empty(pre_candidates))
         return why_phrase("◇ asks: is there a better candidate than %s?",
-                          words_names(standing).data);
+                          words_names(pre_candidates).data);
     if (releasing)
         return why_phrase("○ sets the others free to vote: nobody has to wait");
     if (set_is_empty(waiting))
@@ -482,7 +513,9 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
 
 /* ---- the page of beliefs --------------------------------------------------------------------- */
 
-void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out) {
+/* Describes both directions of the link between two nodes: open or cut, and any extra delay. */
+void situation_describe_link(const struct state *state, uint8_t from, uint8_t to,
+                             struct text *out) {
     const uint8_t ends[] = { from, to };
     for (int i = 0; i < 2; i++) {
         const uint8_t x = ends[i], y = ends[1 - i];
@@ -496,7 +529,8 @@ void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct te
         text_add(out, ": one way only, so no message is acknowledged");
 }
 
-/* The groups of connected nodes, largest first, and then the nodes that do not run. */
+/* Lists the groups of connected nodes, largest first and with whether each is a quorum, and then
+ * the nodes that do not run. */
 static void describe_groups(const struct state *state, struct text *out) {
     for (struct node_set left = state_awake(state); !set_is_empty(left);) {
         struct node_set group = SET_EMPTY;
@@ -520,9 +554,11 @@ static void describe_groups(const struct state *state, struct text *out) {
         text_addf(out, "%sstalled: %s", out->length > 0 ? "; " : "", short_set(stalled).data);
 }
 
+/* Describes several programs that lead at once.  `says` gets the situation and `means` why it is
+ * legal, if it is.  Returns which case it is. */
 static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
                                                  struct text *says, struct text *means) {
-    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     text_addf(says, "%s lead at once", words_names(leaders).data);
     if (lingers && subject_info[state->subject].commits_by_majority &&
         !leaders_conflict(state->availability.able))
@@ -530,7 +566,8 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
     return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
 
-/* Two nodes of the built-in election hold a lease, or claim the same term. */
+/* Describes a violation in the built-in election: several `leaders` hold a lease, against S2
+ * (lease exclusivity), or else the two in `pair` claim one term, against S1 (election safety). */
 static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
                                             struct node_set pair, struct text *says,
                                             struct text *means) {
@@ -555,6 +592,8 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     return BELIEFS_VIOLATED;
 }
 
+/* Describes a single leader: `says` gets who does not acknowledge it, and `means`, if the
+ * election has promises, what becomes of its lease.  Returns whether all agree or are divided. */
 static enum beliefs_case describe_leader(const struct state *state, uint8_t leader, int64_t now_us,
                                          struct text *says, struct text *means) {
     const struct node_set others = unaware(state, leader, now_us);
@@ -591,9 +630,10 @@ static enum beliefs_case describe_no_leader(struct text *says) {
     return BELIEFS_NOBODY;
 }
 
+/* Describes the beliefs of programs or of a real system's members, by how many of them lead. */
 static enum beliefs_case describe_programs(const struct state *state, int64_t now_us,
                                            struct text *says, struct text *means) {
-    const struct node_set leaders = beliefs_leaders(state, now_us);
+    const struct node_set leaders = situation_leaders(state, now_us);
     if (set_is_empty(leaders))
         return describe_no_leader(says);
     if (leaders_conflict(leaders))
@@ -601,9 +641,12 @@ static enum beliefs_case describe_programs(const struct state *state, int64_t no
     return describe_leader(state, set_first(leaders), now_us, says, means);
 }
 
+/* Describes the beliefs of the built-in election, the gravest case first: a violation, a leader
+ * whose lease is over, one leader, or none.  `says` gets the situation, `means` why it is legal
+ * or not. */
 static enum beliefs_case describe_election(const struct state *state, int64_t now_us,
                                            struct text *says, struct text *means) {
-    const struct node_set leaders = beliefs_leaders(state, now_us);
+    const struct node_set leaders = situation_leaders(state, now_us);
     const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
 
@@ -643,17 +686,19 @@ static const struct teller {
     enum beliefs_case (*describe)(const struct state *state, int64_t now_us, struct text *says,
                                   struct text *means);
 } tellers[] = {
-    [SUBJECT_BUILTIN] = { election, one_holds_lease, split_brain, describe_election },
+    [SUBJECT_BUILTIN] = { nobody_holds_lease, one_holds_lease, split_brain, describe_election },
     [SUBJECT_PROGRAM] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
     [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members, describe_programs },
-    /* The dashboard of logs asks logs_situation() instead. */
+    /* The dashboard of logs asks why_logs_situation() instead. */
     [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
 };
 SUBJECT_TABLE_CHECK(tellers);
 
+/* Returns the sentence of the status line, and sets tone and remedy in *out unless all is calm.
+ * A run that has not begun or has no live node comes first; else the number of leaders decides. */
 static struct phrase summarize(const struct state *state, int64_t now_us, struct summary *out) {
     const struct teller *teller = &tellers[state->subject];
-    const struct node_set leaders = beliefs_leaders(state, now_us);
+    const struct node_set leaders = situation_leaders(state, now_us);
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
         started |= state->node[node].started;
@@ -677,11 +722,12 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     return teller->one_leader(state, set_first(leaders), now_us, out);
 }
 
-void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
+void situation_summarize(const struct state *state, int64_t now_us, struct summary *out) {
     *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
     text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
 }
 
+/* Fills in the three texts of the page of beliefs, and which case it is. */
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out) {
     struct text says = text_in(out->says, sizeof out->says);
     struct text means = text_in(out->means, sizeof out->means);

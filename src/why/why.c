@@ -7,6 +7,8 @@
 const struct why_kind_info why_kind_info[] = { WHY_KINDS(X) };
 #undef X
 
+/* Appends the rule's number and, on the same line, the guards (conditions of the rule) that
+ * decided and the rules broken on purpose.  Other kinds of line have no prefix and are left out. */
 void why_add_short(const struct why *why, struct text *out) {
     static const char *const prefix[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = "", [WHY_IS_FAILED] = "not ", [WHY_IS_BROKEN] = "but "

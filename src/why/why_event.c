@@ -1,5 +1,14 @@
 /* Why an event happened.  The decisions of the built-in election are in decision.c; here are
- * commands, the network, the lives of nodes, verdicts, and the events of programs. */
+ * commands, the network, the lives of nodes, verdicts, and the events of programs.
+ *
+ * Each function adds lines to an answer (struct why), given the state before the event: the rule,
+ * its guards (why_guard: a condition worded as if it held, whether it did, and the facts),
+ * consequences (why_so), what-ifs (why_if) and sources (why_see).  why_broken() names a rule if the
+ * run breaks it on purpose, and returns whether it does.
+ *
+ * Messages go round a ring.  Each hop is acknowledged (HOPACK), and a node that is silent for TH is
+ * skipped: that is rule 7.  L is the lease, P how long a vote is promised, H the interval of
+ * heartbeats, R the longest round, and rho the bound on a clock's drift. */
 #include "why/why_event.h"
 
 #include <stdlib.h>
@@ -31,6 +40,7 @@ struct fixed_lines {
     const char *rule, *so, *what_if, *see;
 };
 
+/* Adds those of the fixed lines that are not NULL. */
 static void describe_fixed(const struct fixed_lines *lines, struct why *out) {
     if (lines->rule != NULL)
         why_add_plain(out, WHY_IS_RULE, "%s", lines->rule);
@@ -60,7 +70,8 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
                        .what_if = "without it, only a group with a quorum can have a leader" },
 };
 
-/* What a cut means for one of its sides. */
+/* Adds what a partition means for the nodes on one side: whether they are a quorum and can
+ * elect. */
 static void describe_side(const struct state *state, struct node_set side, struct why *out) {
     if (set_is_empty(side))
         return;
@@ -80,6 +91,8 @@ static void describe_side(const struct state *state, struct node_set side, struc
            state_quorum_size(state), outlook);
 }
 
+/* Explains a command: what it does and how to undo it; for a partition or isolation the outlook
+ * of each side; for a drift whether it is within rho. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
     if (command->kind >= COMMAND_COUNT)
@@ -121,6 +134,8 @@ static void explain_command(const struct state *state, const struct command *com
 
 /* ---- the network, and rule 7 ----------------------------------------------------------------- */
 
+/* Explains a message that the network lost: why, how to prevent that, and what the node that
+ * waits for the hop does now. */
 static void explain_loss(const struct state *state, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
@@ -154,6 +169,8 @@ static void explain_loss(const struct state *state, const struct why_case *about
     why_see(out, "ringleader list drops; ringleader list statements");
 }
 
+/* Explains why a node gave up waiting for the next one on the ring.  The node sees only silence;
+ * the state shows the real cause. */
 static void explain_skip(const struct state *state, const struct why_case *about, struct why *out) {
     const uint8_t node = about->event->node, next = about->event->skipped;
     const char *me = node_name(node), *to = node_name(next);
@@ -190,7 +207,8 @@ static void explain_skip(const struct state *state, const struct why_case *about
     why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
 }
 
-/* SEND, DELIVER and DROP. */
+/* Explains a SEND, DELIVER or DROP.  Losses, duplicates, acknowledgements and repeated attempts
+ * belong to the network and rule 7; all others follow from a decision of the election. */
 static void explain_message(const struct state *state, const struct why_case *about,
                             struct why *out) {
     static const struct fixed_lines duplicate = {
@@ -281,6 +299,8 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                       "src/DECISIONS.md: D6" },
 };
 
+/* Explains a node's start.  event->leader is whom it had last voted for: if anybody, it has
+ * forgotten its promise and must wait a whole P before it votes for another. */
 static void explain_start(const struct state *state, const struct event *event, struct why *out) {
     why_rule(PROTOCOL_START, out);
     if (event->leader == NODE_NONE) {
@@ -307,6 +327,8 @@ static void explain_start(const struct state *state, const struct event *event, 
                 "vote (--break abstain shows it)");
 }
 
+/* Explains an event of the active list, the membership that `quorum active` counts by: whether
+ * it has changed, the quorum now, and why pending changes must wait. */
 static void explain_list(const struct state *state, const struct event *event, struct why *out) {
     const struct elect_config *elect = &state->elect;
     const bool changed = event->membership_version != state->version;
@@ -333,6 +355,8 @@ static void explain_list(const struct state *state, const struct event *event, s
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
+/* Explains a violation: what the property demands, how it failed (the event's detail, without
+ * the property's name in front), and settings of the run that allow it. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct why *out) {
     if (event->property < PROPERTY_COUNT) {
@@ -373,6 +397,8 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     }
 }
 
+/* Explains any event of the built-in election: the fixed lines of its kind, then those with
+ * numbers. */
 static void explain_election(const struct state *state, const struct why_case *about,
                              struct why *out) {
     const struct event *event = about->event;
@@ -383,8 +409,8 @@ static void explain_election(const struct state *state, const struct why_case *a
         return;
     }
 
-    const struct state_node *n = &state->node[event->node < NODES_MAX ? event->node : 0];
-    const int64_t lease_us = time_minus(n->lease_us, event->t_us);
+    const struct state_node *node_state = &state->node[event->node < NODES_MAX ? event->node : 0];
+    const int64_t lease_us = time_minus(node_state->lease_us, event->t_us);
     describe_fixed(&by_kind[event->kind], out);
 
     switch (event->kind) {
@@ -419,7 +445,7 @@ static void explain_election(const struct state *state, const struct why_case *a
             why_so(out, "all that it knew is lost");
         else
             why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
-                   n->term, node_name(n->voted));
+                   node_state->term, node_name(node_state->voted));
         break;
     case EVENT_LEADER_WRITE:
         if (lease_us <= 0)
@@ -436,6 +462,8 @@ static void explain_election(const struct state *state, const struct why_case *a
             why_so(out, "a leader of a later term has written: this one is late, and does no harm");
         break;
     default:
+        /* A kind with a fixed rule is explained already; the rest are decisions, or the effect
+         * of a changed clock. */
         if (by_kind[event->kind].rule != NULL)
             break;
         if (event->why != WHY_CLOCK) {
@@ -452,7 +480,8 @@ static void explain_election(const struct state *state, const struct why_case *a
 
 /* ---- programs and real systems --------------------------------------------------------------- */
 
-/* A program's rules are unknown, so this shows the input that it responded to. */
+/* Explains an event of a program or a real system.  Its rules are unknown, so this shows the
+ * input that it responded to, and the body of the message. */
 static void explain_program(const struct state *state, const struct why_case *about,
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
@@ -479,6 +508,8 @@ static void explain_program(const struct state *state, const struct why_case *ab
         why_so(out, "%s", command_means(&event->command));
 }
 
+/* Builds the whole answer: the event in one sentence, its explanation, and related rules that
+ * the run breaks, sorted by kind of line. */
 void why_event(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const bool violation = event->kind == EVENT_VIOLATION;

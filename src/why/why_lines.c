@@ -9,6 +9,7 @@
 #include "trace/state.h"
 #include "why/why.h"
 
+/* Appends a formatted line to the answer.  If the answer is full, the line is left out. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...) {
     if (out->count == WHY_LINES_MAX)
         return;
@@ -22,6 +23,8 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
     va_end(arguments);
 }
 
+/* Adds three lines on a rule of the protocol: what it says, what triggers it, and where to read
+ * it. */
 void why_rule(enum protocol_rule rule, struct why *out) {
     out->rule = (int)rule;
     why_add_plain(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
@@ -31,6 +34,8 @@ void why_rule(enum protocol_rule rule, struct why *out) {
             protocol_table[rule].function);
 }
 
+/* Returns whether the run breaks this rule on purpose (--break).  If so, the answer says it,
+ * once. */
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     if (!rule_broken(state->elect.broken, rule))
         return false;
@@ -42,7 +47,8 @@ bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     return true;
 }
 
-/* Insertion sort: lines of one kind must keep their order. */
+/* Sorts the lines by the order of their kinds.  It is an insertion sort, because lines of one
+ * kind must keep their order. */
 void why_sort(struct why *out) {
     for (int i = 1; i < out->count; i++) {
         const struct why_line line = out->line[i];
@@ -56,6 +62,7 @@ void why_sort(struct why *out) {
     }
 }
 
+/* Formats a string into a struct that can be returned by value. */
 struct phrase why_phrase(const char *format, ...) {
     struct phrase phrase;
     struct text text = text_in(phrase.data, sizeof phrase.data);

@@ -24,12 +24,14 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
 
 /* Names the rule of the protocol that fired, and where to read it. */
 void why_rule(enum protocol_rule rule, struct why *out);
+
 /* Call where `rule` makes a difference.  If the run breaks it, says so and returns true. */
 bool why_broken(const struct state *state, enum rule rule, struct why *out);
+
 /* Sorts the lines by kind. */
 void why_sort(struct why *out);
 
-/* A line or a part of one, passed by value.  In `why_phrase(...).at` the string lasts only to the
+/* A line or a part of one, passed by value.  In `why_phrase(...).data` the string lasts only to the
  * end of the statement: to use it later, keep the struct. */
 struct phrase {
     char data[WHY_TEXT_BYTES];

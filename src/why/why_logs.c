@@ -1,4 +1,9 @@
-/* Answers for a run that is known from log files only. */
+/* Answers for a run that is known from log files only.
+ *
+ * Logs are incomplete, so much is inferred.  A claimant is a member that claims to lead or is said
+ * to (hearsay); an actor is one that can act as the leader.  A member that is ELECTED has won, but
+ * cannot act yet.  An outage is a time in which no leader can act; outage_us is when the current
+ * one began, or TIME_NEVER.  All times are by the clock of one member. */
 #include "why/why_logs.h"
 
 #include "base/node.h"
@@ -18,6 +23,8 @@
 
 /* ---- all members ----------------------------------------------------------------------------- */
 
+/* Appends "since 12:00:03" for the time t_us, with its date if that is not the day of now_us,
+ * and with "about" if it is inferred. */
 static void add_since(const struct view *view, bool inferred, int64_t t_us, int64_t now_us,
                       struct text *out) {
     text_add(out, inferred ? "since about " : "since ");
@@ -28,6 +35,8 @@ static void add_since(const struct view *view, bool inferred, int64_t t_us, int6
     logs_add_time(&view->header.logs, t_us, 0, out);
 }
 
+/* Fills the three lines of the situation when just one member can act: who it is, and then an
+ * outage, a second claimant, or else its term and since when it leads.  Returns the tone. */
 static enum tone describe_leader(const struct view *view, const struct names *names, int64_t now_us,
                                  struct text line[3]) {
     const struct logs_state *logs = &view->state->logs;
@@ -58,8 +67,11 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     return TONE_WARN;
 }
 
-void logs_situation(const struct view *view, const struct names *names, int64_t now_us,
-                    struct situation *out) {
+/* Says in three lines who leads: several, one, a claimant that cannot act, or nobody, and then
+ * how long the outage has lasted.  Two leaders are only a warning unless the logs prove that
+ * both act. */
+void why_logs_situation(const struct view *view, const struct names *names, int64_t now_us,
+                        struct situation *out) {
     const struct logs_state *logs = &view->state->logs;
     const uint8_t actors = set_count(logs_actors(logs));
     struct text line[3];
@@ -97,8 +109,11 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
     }
 }
 
-void logs_add_clocks(const struct trace_header *header, const struct names *names,
-                     struct text *out) {
+/* Appends whose clock the times are by, and how far each other member's is from it.  That is
+ * ahead_us, give or take within_us; TIME_NEVER as the first means unknown, and as the second
+ * that only a lower bound is known. */
+void why_logs_add_clocks(const struct trace_header *header, const struct names *names,
+                         struct text *out) {
     const struct logs_header *logs = &header->logs;
     const char *between = "; in the end ";
     text_addf(out, "Times are by the clock of %s", names->of[logs->clock]);
@@ -117,6 +132,7 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
             continue;
         }
 
+        /* The difference is so small or so uncertain that its sign is unknown. */
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
             text_add(out, "differs by ");
             duration_range_describe(
@@ -137,8 +153,10 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
 
 /* ---- one member ------------------------------------------------------------------------------ */
 
-void logs_remark(const struct view *view, const struct names *names, uint8_t node,
-                 struct text *out) {
+/* Appends a few words on a member's status, or whom it follows; nothing if there is no more to
+ * say. */
+void why_logs_remark(const struct view *view, const struct names *names, uint8_t node,
+                     struct text *out) {
     static const char *const remarks[MEMBER_COUNT] = {
         [MEMBER_UNKNOWN] = "no role logged yet",
         [MEMBER_WATCHER] = "only watches",
@@ -164,14 +182,17 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
         text_addf(out, "follows %s", names->of[follows]);
 }
 
-uint32_t logs_term(const struct state *state, uint8_t node) {
+/* The member's term, or TERM_NONE if that is probably out of date: it is below the cluster's term,
+ * and the member has not logged it since its role or its leader changed. */
+uint32_t why_logs_term(const struct state *state, uint8_t node) {
     const uint32_t term = state->node[node].term;
     const bool older = state->logs.term != TERM_NONE && term < state->logs.term;
     return older && !state->logs.member[node].term_logged ? TERM_NONE : term;
 }
 
-void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool live,
-                    struct text *out) {
+/* Appends how long ago the member was last heard of.  live: the logs are still being written. */
+void why_logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool live,
+                        struct text *out) {
     const char *heard = live ? "heard of" : "in logs";
     const int64_t heard_us = view->state->logs.member[node].heard_us;
     const int64_t ago_us = time_minus(now_us, heard_us);
@@ -192,6 +213,8 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
     text_add(out, " ago");
 }
 
+/* Answers "why?" for a member: its status with a remark, its term, and when it last appears in
+ * the logs. */
 void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static const char *const is[MEMBER_COUNT] = {
         [MEMBER_UNKNOWN] = "has an unknown role",
@@ -210,12 +233,12 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         [MEMBER_SILENT] = "is probably dead, frozen or cut off",
     };
     const struct logged_member *member = &view->state->logs.member[node];
-    const uint32_t term = logs_term(view->state, node);
+    const uint32_t term = why_logs_term(view->state, node);
     struct names names;
     struct text text = text_local(WHY_TEXT_BYTES);
     names_fit(&names, &view->header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
-    logs_remark(view, &names, node, &text);
+    why_logs_remark(view, &names, node, &text);
     why_add_plain(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->status],
                   text.length > 0 ? ": " : "", text.data,
                   member->cut_off ? "; it is " LOGS_CUT_OFF : "");
@@ -223,13 +246,13 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         why_add_plain(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
 
     text = text_in(text.data, text.bytes);
-    logs_add_heard(view, node, now_us, false, &text);
+    why_logs_add_heard(view, node, now_us, false, &text);
     why_add_plain(out, WHY_IS_NOTE, "%s", text.data);
 }
 
 /* ---- one event ------------------------------------------------------------------------------- */
 
-/* NULL: nothing has to be explained. */
+/* Says how an event is known that no single line states.  NULL if it needs no explanation. */
 static const char *how_known(const struct event *event) {
     static const char *const inferred[LOGGED_COUNT] = {
         [LOGGED_DIES] = "its log stops, and resumes with a restart or not at all",
@@ -257,6 +280,9 @@ static const char *how_known(const struct event *event) {
     return how != NULL ? how : "from what the logs say before and after";
 }
 
+/* Answers "why?" for an event: what happened, the line of the log that it comes from, how it was
+ * inferred, and how exact its time is.  An event that is not from a log is a violation, and
+ * points to its cause. */
 void why_logged(const struct trace_header *header, const struct event *event, struct why *out) {
     struct names names;
     struct text text = text_local(WHY_TEXT_BYTES);

@@ -1,4 +1,13 @@
-/* Why a node leads, or what it still lacks. */
+/* Why a node leads, or what it still lacks.
+ *
+ * Each function adds lines to an answer (struct why): the answer in a sentence (why_answer), guards
+ * (why_guard: a condition for leading, worded as if it held, whether it does, and the facts),
+ * consequences (why_so), what-ifs (why_if) and plain facts (why_fact).
+ *
+ * In the built-in election a node first sends a pre-vote ("candidacy", "stands" in the text) round
+ * the ring, which takes at most R; a lower node number is the better candidate.  As a candidate it
+ * collects votes with a heartbeat, and a quorum grants it a lease.  A voter promises to vote for
+ * nobody else for P. */
 #include "why/why_node.h"
 
 #include "base/node.h"
@@ -23,6 +32,7 @@
 
 /* ---- the built-in election ------------------------------------------------------------------- */
 
+/* Adds the guard that the node is connected to a quorum, unless votes are not counted. */
 static void guard_reach(const struct state *state, uint8_t node, struct why *out) {
     const struct node_set reach = set_and(state_component(state, node), state_voters(state));
     if (state->elect.policy == QUORUM_NONE)
@@ -32,20 +42,24 @@ static void guard_reach(const struct state *state, uint8_t node, struct why *out
               words_votes(state, reach).data, words_names(reach).data, state_quorum_size(state));
 }
 
+/* Explains a node that is down or has not started: what it has stored, and what a revival would
+ * do. */
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
-    const struct state_node *n = &state->node[node];
+    const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node);
-    why_guard(out, false, "running: %s %s", name, n->started ? "is down" : "has not started");
-    if (!n->started) {
+    why_guard(out, false, "running: %s %s", name,
+              node_state->started ? "is down" : "has not started");
+    if (!node_state->started) {
         why_answer(out, "%s does not lead: it waits for the common start", name);
         why_if(out, "once all are ready the clock leaves 0 and all start at once");
         return;
     }
 
     why_answer(out, "%s does not lead: it went down %s", name,
-               words_ago(time_minus(now_us, n->changed_us)).data);
-    why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
-    if (n->voted == NODE_NONE)
+               words_ago(time_minus(now_us, node_state->changed_us)).data);
+    why_so(out, "on its stable storage: term %u, its vote for %s", node_state->term,
+           node_name(node_state->voted));
+    if (node_state->voted == NODE_NONE)
         why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
                name);
     else
@@ -53,50 +67,56 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
                name, short_time(state->elect.timers.promise_us).data);
 }
 
+/* Explains a stalled node.  Its clock runs on, so it may still hold a lease, or have lost it
+ * unawares. */
 static void explain_stalled(const struct state *state, uint8_t node, int64_t now_us,
                             struct why *out) {
-    const struct state_node *n = &state->node[node];
+    const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node);
     const bool leads = state_leads(state, node, now_us);
     if (leads)
         why_answer(out, "%s still leads in term %u, though stalled: its lease runs for another %s",
-                   name, n->lease_term, short_time(time_minus(n->lease_us, now_us)).data);
+                   name, node_state->lease_term,
+                   short_time(time_minus(node_state->lease_us, now_us)).data);
     else
         why_answer(out, "%s does not lead: it was stalled %s", name,
-                   words_ago(time_minus(now_us, n->changed_us)).data);
+                   words_ago(time_minus(now_us, node_state->changed_us)).data);
 
     why_guard(out, false, "running: %s is stalled", name);
-    if (n->role == ROLE_LEADER)
+    if (node_state->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
                   leads ? "even while it sleeps, so nobody else can lead" : "it is over");
-    why_guard(out, now_us >= n->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= n->promise_us).data);
+    why_guard(out, now_us >= node_state->promise_us, "%s",
+              decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
     why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
 }
 
-/* A node that calls itself leader, with or without a valid lease. */
+/* Explains a node that calls itself leader: on whose votes its lease rests, or that it has run
+ * out. */
 static void explain_leader(const struct state *state, uint8_t node, int64_t now_us,
                            struct why *out) {
-    const struct state_node *n = &state->node[node];
-    const int64_t left_us = time_minus(n->lease_us, now_us);
+    const struct state_node *node_state = &state->node[node];
+    const int64_t left_us = time_minus(node_state->lease_us, now_us);
     const struct node_set rivals = set_without(state_leaders(state, now_us), node);
     if (!state_leads(state, node, now_us)) {
         why_answer(out, "%s does not lead: its lease of term %u ran out %s", node_name(node),
-                   n->term, words_ago(time_minus(now_us, n->lease_us)).data);
-        why_guard(out, false, "its lease runs: it ended at %s", words_moment(n->lease_us).data);
+                   node_state->term, words_ago(time_minus(now_us, node_state->lease_us)).data);
+        why_guard(out, false, "its lease runs: it ended at %s",
+                  words_moment(node_state->lease_us).data);
         guard_reach(state, node, out);
         why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
                     "first. It steps down in its next step (rule 6)");
         why_if(out, "a heartbeat back before %s would have renewed it",
-               words_moment(n->lease_us).data);
+               words_moment(node_state->lease_us).data);
         return;
     }
 
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
-               n->lease_term, short_time(left_us).data, words_names(n->votes).data);
-    why_guard(out, true, "its lease runs: until %s", words_moment(n->lease_us).data);
-    why_guard(out, state_is_quorum(state, n->votes), "%s",
-              decision_quorum_guard(state, MESSAGE_HEARTBEAT, n->votes).data);
+               node_state->lease_term, short_time(left_us).data,
+               words_names(node_state->votes).data);
+    why_guard(out, true, "its lease runs: until %s", words_moment(node_state->lease_us).data);
+    why_guard(out, state_is_quorum(state, node_state->votes), "%s",
+              decision_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes).data);
     guard_reach(state, node, out);
     if (!set_is_empty(rivals))
         why_guard(out, false, "the only leader: %s holds a lease, too (S2)",
@@ -106,11 +126,13 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
            short_time(left_us).data);
 }
 
-static void explain_elected(const struct state *state, uint8_t node, int64_t now_us,
-                            struct why *out) {
-    const struct state_node *n = &state->node[node];
+/* Explains a candidate: it has won the pre-vote and collects votes, and gives up if it has no
+ * lease after the length of one. */
+static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
+                              struct why *out) {
+    const struct state_node *node_state = &state->node[node];
     const struct node_set votes = state_votes_for(state, node);
-    const int64_t until_us = time_plus(n->changed_us, state->elect.timers.lease_us);
+    const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
     if (state_lease_pending(state, node)) {
         why_answer(out, "%s does not lead yet: its lease comes with this very step",
                    node_name(node));
@@ -118,9 +140,10 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
     }
 
     why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
-               node_name(node), n->term, words_votes(state, votes).data, state_quorum_size(state));
+               node_name(node), node_state->term, words_votes(state, votes).data,
+               state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
-              words_ago(time_minus(now_us, n->changed_us)).data);
+              words_ago(time_minus(now_us, node_state->changed_us)).data);
     why_guard(out, state_is_quorum(state, votes), "%s",
               decision_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
     why_guard(out, false, "its heartbeat is back: not with enough votes yet");
@@ -129,16 +152,17 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
            short_time(time_minus(until_us, now_us)).data);
 }
 
-static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
-                              struct why *out) {
-    const struct state_node *n = &state->node[node];
+/* Explains a node whose pre-vote is under way: what may stop it, and when it tries again. */
+static void explain_pre_candidate(const struct state *state, uint8_t node, int64_t now_us,
+                                  struct why *out) {
+    const struct state_node *node_state = &state->node[node];
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
-    const bool has_chance =
+    const bool can_win =
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
     why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
-               short_time(time_minus(now_us, n->pre_vote_us)).data);
-    why_guard(out, now_us >= n->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= n->promise_us).data);
+               short_time(time_minus(now_us, node_state->pre_vote_us)).data);
+    why_guard(out, now_us >= node_state->promise_us, "%s",
+              decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
     guard_reach(state, node, out);
     why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
               short_time(state->elect.timers.ring_us).data);
@@ -149,57 +173,61 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
                node_name(best));
 
     why_if(out, "%s %s %s in %s (rule 1)",
-           has_chance ? "it does not come back:" : "back without a quorum it is ignored;",
+           can_win ? "it does not come back:" : "back without a quorum it is ignored;",
            node_name(node),
            state_pre_votes_directly(state, node) ? "asks the others directly" : "stands again",
            short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data);
 }
 
+/* Explains a follower by the first reason that keeps it from seeking election: a promise to the
+ * leader, no quorum in reach, another promise, or that it is not its turn yet. */
 static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
                              struct why *out) {
-    const struct state_node *n = &state->node[node];
+    const struct state_node *node_state = &state->node[node];
     const uint8_t leader = state_acknowledged(state, node, now_us);
     const char *name = node_name(node);
-    const struct short_text left = short_time(time_minus(n->promise_us, now_us));
-    const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
-    const int64_t stands_us = time_minus(state_next_pre_vote_us(state, node), now_us);
+    const struct short_text left = short_time(time_minus(node_state->promise_us, now_us));
+    const bool promised = now_us < node_state->promise_us,
+               reach = state_reaches_quorum(state, node);
+    const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = why_phrase("stands in a moment");
-    if (bound && leader != NODE_NONE)
+    if (promised && leader != NODE_NONE)
         reason = why_phrase("it has promised its vote to %s, leader of term %u, for another %s",
-                            node_name(leader), n->follows_term, left.data);
+                            node_name(leader), node_state->follows_term, left.data);
     else if (!reach)
         reason = why_phrase("no quorum, %s reachable, %u needed",
                             words_votes(state, state_component(state, node)).data,
                             state_quorum_size(state));
-    else if (bound && n->voted == node)
+    else if (promised && node_state->voted == node)
         reason = why_phrase("it has promised its vote to itself for another %s", left.data);
-    else if (bound)
+    else if (promised)
         reason = why_phrase("its vote may still be promised to %s, from before it died, for "
                             "another %s",
-                            node_name(n->voted), left.data);
-    else if (n->tried_us != TIME_PAST && stands_us > 0)
-        reason = why_phrase("lets others try before it stands, in %s", short_time(stands_us).data);
-    if (bound || !reach)
+                            node_name(node_state->voted), left.data);
+    else if (node_state->tried_us != TIME_PAST && pre_vote_in_us > 0)
+        reason =
+            why_phrase("lets others try before it stands, in %s", short_time(pre_vote_in_us).data);
+    if (promised || !reach)
         why_answer(out, "%s does not lead: %s", name, reason.data);
     else
         why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
                    reason.data);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
-    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).data);
+    why_guard(out, !promised, "%s", decision_free_guard(state, node, now_us, !promised).data);
     guard_reach(state, node, out);
     why_guard(out, false, "a candidate: it does not stand for election");
-    if (bound && leader != NODE_NONE && leader != node &&
+    if (promised && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))
         why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
                short_time(state->elect.timers.promise_us).data);
 
-    if (bound)
+    if (promised)
         why_if(
             out,
             "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
-            node_name(n->voted), left.data, reach ? "" : ", but find no quorum");
+            node_name(node_state->voted), left.data, reach ? "" : ", but find no quorum");
     else if (reach)
         why_if(out, "it would vote for the first node that asks");
     else
@@ -207,29 +235,30 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 }
 
 static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
-    [STATUS_DOWN] = explain_down,         [STATUS_STALLED] = explain_stalled,
-    [STATUS_LEADER] = explain_leader,     [STATUS_LAPSED] = explain_leader,
-    [STATUS_CANDIDATE] = explain_elected, [STATUS_PRE_CANDIDATE] = explain_candidate,
+    [STATUS_DOWN] = explain_down,           [STATUS_STALLED] = explain_stalled,
+    [STATUS_LEADER] = explain_leader,       [STATUS_LAPSED] = explain_leader,
+    [STATUS_CANDIDATE] = explain_candidate, [STATUS_PRE_CANDIDATE] = explain_pre_candidate,
     [STATUS_FOLLOWER] = explain_follower,
 };
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
-/* Its status, and then what it has reported. */
+/* Explains a node that is a program or a member of a real system.  Its rules are unknown, so
+ * this gives its status, and then what it has reported. */
 static void why_program_node(const struct view *view, uint8_t node, int64_t now_us,
                              struct why *out) {
     const struct state *state = view->state;
     const struct view_report *report = &view->reported[node];
-    const struct state_node *n = &state->node[node];
-    const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
+    const struct state_node *node_state = &state->node[node];
+    const uint8_t leader = node_state->follows == node ? NODE_NONE : node_state->follows;
     const char *status = text_temp("follows %s", node_name(leader));
 
     switch (state_status(state, node, now_us)) {
     case STATUS_DOWN:
-        status = n->started ? "is down" : "has not started";
+        status = node_state->started ? "is down" : "has not started";
         break;
     case STATUS_STALLED:
-        status = n->hung ? "waits for its disk" : "is stalled";
+        status = node_state->hung ? "waits for its disk" : "is stalled";
         break;
     case STATUS_LEADER:
         status = "leads";
@@ -244,20 +273,22 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         break;
     }
 
-    if (n->term == TERM_NONE)
+    if (node_state->term == TERM_NONE)
         why_answer(out, "%s %s", node_name(node), status);
     else
-        why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).data);
-    if (!n->started)
+        why_answer(out, "%s %s, term %s", node_name(node), status,
+                   words_term(node_state->term).data);
+    if (!node_state->started)
         return;
 
     if (report->role[0] != '\0')
-        why_fact(out, "role", "%s %s %s", report->role, n->live ? "since" : "until",
-                 words_moment(n->changed_us).data);
+        why_fact(out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
+                 words_moment(node_state->changed_us).data);
     if (report->why[0] != '\0')
         why_fact(out, "why", "%s", report->why);
-    if (report->follows_us != TIME_PAST && n->live)
-        why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
+    if (report->follows_us != TIME_PAST && node_state->live)
+        why_fact(out, "follows", "%s since %s",
+                 node_state->follows == node ? "itself" : node_name(leader),
                  words_moment(report->follows_us).data);
     if (set_has(state->hung_disks, node))
         why_fact(out, "disk", "hangs");
@@ -266,7 +297,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                  short_count(state->writes.node[node].acknowledged).data,
                  short_count(state->writes.node[node].lost).data);
 
-    const struct node_set rivals = set_without(beliefs_leaders(state, now_us), node);
+    const struct node_set rivals = set_without(situation_leaders(state, now_us), node);
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
         !set_is_empty(rivals))
         why_so(out,
@@ -276,13 +307,13 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
 
     /* in a real system only a few heartbeats have events */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
-        (n->live || n->heartbeat_us != TIME_PAST))
+        (node_state->live || node_state->heartbeat_us != TIME_PAST))
         why_fact(out, "heard it", "%s",
-                 n->heartbeat_us == TIME_PAST
+                 node_state->heartbeat_us == TIME_PAST
                      ? "never; another node told it"
-                     : words_ago(time_minus(now_us, n->heartbeat_us)).data);
-    if (n->live && n->role == ROLE_LEADER && n->lease_us != TIME_NEVER)
-        why_fact(out, "lease", "until %s", words_moment(n->lease_us).data);
+                     : words_ago(time_minus(now_us, node_state->heartbeat_us)).data);
+    if (node_state->live && node_state->role == ROLE_LEADER && node_state->lease_us != TIME_NEVER)
+        why_fact(out, "lease", "until %s", words_moment(node_state->lease_us).data);
     if (report->woken_us != TIME_PAST)
         why_fact(out, "woken", "%s, as it had asked",
                  words_ago(time_minus(now_us, report->woken_us)).data);
@@ -294,12 +325,14 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                  words_ago(time_minus(now_us, report->error_us)).data);
 }
 
+/* Explains a node of the built-in election, by its status. */
 static void why_election_node(const struct view *view, uint8_t node, int64_t now_us,
                               struct why *out) {
     explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
     why_sort(out);
 }
 
+/* Starts an empty answer, and has the function for the run's subject fill it. */
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static void (*const answers[])(const struct view *, uint8_t, int64_t, struct why *) = {
         [SUBJECT_BUILTIN] = why_election_node,

@@ -9,16 +9,18 @@
 #include "trace/state.h"
 #include "trace/term.h"
 
+/* A duration in at most six columns, rounded down, in the largest unit that it needs.  A
+ * negative one counts as 0. */
 struct short_text words_duration(int64_t us) {
-    const int64_t ms = time_max(us, 0) / US_PER_MS, s = ms / 1000, hours = s / 3600;
-    if (s == 0)
+    const int64_t ms = time_max(us, 0) / US_PER_MS, seconds = ms / 1000, hours = seconds / 3600;
+    if (seconds == 0)
         return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
-    if (s < 10)
-        return short_format("%d.%d s", (int)s, (int)(ms % 1000 / 100));
-    if (s < 100)
-        return short_format("%d s", (int)s);
-    if (s / 60 < 100)
-        return short_format("%d min", (int)(s / 60));
+    if (seconds < 10)
+        return short_format("%d.%d s", (int)seconds, (int)(ms % 1000 / 100));
+    if (seconds < 100)
+        return short_format("%d s", (int)seconds);
+    if (seconds / 60 < 100)
+        return short_format("%d min", (int)(seconds / 60));
     if (hours < 100)
         return short_format("%d h", (int)hours);
 
@@ -26,21 +28,25 @@ struct short_text words_duration(int64_t us) {
 }
 
 struct short_text words_hours(int64_t us) {
-    const int64_t s = us / US_PER_S;
-    return short_format("%" PRId64 ":%02d:%02d", s / 3600, (int)(s / 60 % 60), (int)(s % 60));
+    const int64_t seconds = us / US_PER_S;
+    return short_format("%" PRId64 ":%02d:%02d", seconds / 3600, (int)(seconds / 60 % 60),
+                        (int)(seconds % 60));
 }
 
+/* A running clock to a tenth of a second, with minutes and hours only once there are any. */
 struct short_text words_clock(int64_t us) {
-    const int64_t s = time_max(us, 0) / US_PER_S;
+    const int64_t seconds = time_max(us, 0) / US_PER_S;
     const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
-    if (s >= 3600)
+    if (seconds >= 3600)
         return short_format("%s.%d", words_hours(us).data, tenths);
-    if (s >= 60)
-        return short_format("%d:%02d.%d", (int)(s / 60), (int)(s % 60), tenths);
+    if (seconds >= 60)
+        return short_format("%d:%02d.%d", (int)(seconds / 60), (int)(seconds % 60), tenths);
 
-    return short_format("%d.%d s", (int)s, tenths);
+    return short_format("%d.%d s", (int)seconds, tenths);
 }
 
+/* A term in at most five columns: large numbers in thousands or millions.  A term that is a name
+ * is left to short_term(). */
 struct short_text words_term(uint32_t term) {
     if (term_is_named(term) || term < 100000)
         return short_term(term);

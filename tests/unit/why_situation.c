@@ -64,7 +64,7 @@ static void step(const char *line, struct text *out) {
     line = take_time(line);
     if (take(&line, "summary")) {
         struct summary summary;
-        beliefs_summary(&ring, trace.now_us, &summary);
+        situation_summarize(&ring, trace.now_us, &summary);
         text_addf(out, "%s%s", summary.says, remedies[summary.remedy]);
     } else if (take(&line, "beliefs")) {
         beliefs_explain(&ring, trace.now_us, &beliefs);
@@ -74,7 +74,7 @@ static void step(const char *line, struct text *out) {
     else if (take(&line, "groups"))
         text_add(out, beliefs.groups);
     else if (take(&line, "link"))
-        beliefs_link(&ring, node_of(line), node_of(line + 2), out);
+        situation_describe_link(&ring, node_of(line), node_of(line + 2), out);
     else if (take(&line, "story"))
         show_story(out);
     else
@@ -257,7 +257,7 @@ TEST(an_election_of_programs_is_told_by_their_roles_alone) {
 }
 
 static bool old_leader_lingers(void) {
-    return beliefs_old_leaders_linger(&ring, beliefs_leaders(&ring, trace.now_us));
+    return situation_old_leaders_linger(&ring, situation_leaders(&ring, trace.now_us));
 }
 
 TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
@@ -267,7 +267,7 @@ TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
                 "1410 B leads term 2\n"
                 "1410 summary => A does no harm: 1 of 3 nodes back it, too few to commit (heal)\n"
                 "1410 story => cut: A | BC; B is a candidate; B leads term 2; two leaders\n");
-    assert_true(set_count(beliefs_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
+    assert_true(set_count(situation_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
     put_line("C leads term 2");
     assert_false(old_leader_lingers());
 }
@@ -296,7 +296,7 @@ TEST(a_stalled_program_is_shown_as_the_leader_only_while_there_is_no_other) {
     STORY(step, "A stalls\n"
                 "summary => A is stalled, and led when it froze (wake)\n"
                 "B leads term 2\n");
-    EXPECT_TEXT(letters(beliefs_leaders(&ring, trace.now_us)).data, "B");
+    EXPECT_TEXT(letters(situation_leaders(&ring, trace.now_us)).data, "B");
 }
 
 TEST(the_end_of_a_program_is_one_step_of_the_story) {

@@ -24,9 +24,9 @@
  * an old leader has not yet heard of the newer term, which is no violation. */
 struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers) {
     const bool reports_roles = subject_info[state->subject].reports_roles;
-    const struct node_set leaders = beliefs_leaders(state, now_us);
+    const struct node_set leaders = situation_leaders(state, now_us);
     *lingers =
-        reports_roles && leaders_conflict(leaders) && beliefs_old_leaders_linger(state, leaders);
+        reports_roles && leaders_conflict(leaders) && situation_old_leaders_linger(state, leaders);
     return leaders;
 }
 

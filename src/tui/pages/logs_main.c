@@ -92,7 +92,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
 
 /* Appends the member's term, if it is known, under the name that its system has for terms. */
 static void add_term(const struct show *show, uint8_t node, struct text *out) {
-    const uint32_t term = logs_term(show->view->state, node);
+    const uint32_t term = why_logs_term(show->view->state, node);
     if (term == TERM_NONE)
         return;
     text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
@@ -102,7 +102,7 @@ static void add_term(const struct show *show, uint8_t node, struct text *out) {
 /* Draws in `row` the one remark that the logs allow about the member's state. */
 static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {
     struct text words = text_local(WORDS_BYTES);
-    logs_remark(show->view, &show->names, node, &words);
+    why_logs_remark(show->view, &show->names, node, &words);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.data);
 }
 
@@ -114,12 +114,12 @@ static void draw_last_seen(const struct show *show, uint8_t node, struct rect re
     bool shorter = false;
 
     for (uint8_t other = 0; other < show->view->nodes; other++) {
-        logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
+        why_logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
         shorter |= (int)words.length > rect.cols;
         words = text_in(words.data, words.bytes);
     }
 
-    logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
+    why_logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
     shorter &= text_starts(words.data, last);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
                   words.data + (shorter ? sizeof last - 1 : 0));
@@ -215,7 +215,7 @@ static struct rect below(struct rect rect, int rows) {
 /* Draws the lines that sum up who leads, centred; the first has the colour of their severity. */
 static void draw_headline(const struct show *show, struct rect rect) {
     struct situation situation;
-    logs_situation(show->view, &show->names, show->d->now_us, &situation);
+    why_logs_situation(show->view, &show->names, show->d->now_us, &situation);
     for (int i = 0; i < HEADLINE_LINES && i < rect.rows; i++) {
         const int left = (rect.cols - text_columns(situation.says[i])) / 2;
         draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
@@ -356,7 +356,7 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
 
     words = text_in(words.data, words.bytes);
     text_add(&words, "? marks what is inferred. ");
-    logs_add_clocks(&d->view->header, &show.names, &words);
+    why_logs_add_clocks(&d->view->header, &show.names, &words);
     if (row + 1 < rect.rows)
         (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.data);
 }
@@ -427,7 +427,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     struct strip strip = { .separator = " · " };
     struct situation situation;
     struct text words;
-    logs_situation(d->view, &names, d->now_us, &situation);
+    why_logs_situation(d->view, &names, d->now_us, &situation);
     strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
 
     const bool two = leaders_conflict(logs_claimants(logs)) && !set_is_empty(logs_actors(logs));

@@ -241,7 +241,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
 
     /* the link under the cursor, and the legend */
     if (from != beliefs_cursor) {
-        beliefs_link(state, from, beliefs_cursor, &link);
+        situation_describe_link(state, from, beliefs_cursor, &link);
         if (!d->playhead->past && dashboard_why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",

@@ -352,11 +352,11 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_WARN;
 
     struct summary summary, other;
-    beliefs_summary(view->state, d->now_us, &summary);
+    situation_summarize(view->state, d->now_us, &summary);
     if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
         const struct state *state = second_run_view(d->second, d->now_us)->state;
-        beliefs_summary(state, second_run_time_us(d->second, d->now_us), &other);
+        situation_summarize(state, second_run_time_us(d->second, d->now_us), &other);
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;

@@ -127,7 +127,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
 /* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
  * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
-    const bool two = leaders_conflict(beliefs_leaders(state, now_us));
+    const bool two = leaders_conflict(situation_leaders(state, now_us));
     if (writes_ready(&state->writes))
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }
