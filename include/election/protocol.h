@@ -14,7 +14,7 @@
       "elect_start")                                                                               \
     X(START_PRE_VOTE, "stand for election",                                                        \
       "a follower is free to vote, and E has passed since it, or a better node, stood",            \
-      "send its candidacy (ELECTION) round the ring, or directly (rule 8) if a candidacy has "     \
+      "send its candidacy (PRE_VOTE) round the ring, or directly (rule 8) if a candidacy has "     \
       "failed since it last voted; node number i waits i*D longer, directly i*TH",                 \
       "rule_1_pre_vote")                                                                           \
     X(PRE_VOTE, "candidacy", "a candidacy arrives",                                                \
@@ -30,7 +30,8 @@
       "if a voter needs a higher term, or (active) another was granted mine, ask in that at once", \
       "on_own_heartbeat")                                                                          \
     X(HEARTBEAT, "heartbeat", "leading or asking for votes, every H",                              \
-      "vote for itself, promise that for P, send a heartbeat (LEADER) round the ring, which asks " \
+      "vote for itself, promise that for P, send a heartbeat (HEARTBEAT) round the ring, which "   \
+      "asks "                                                                                      \
       "for votes; directly (rule 8) if the last did not bring a quorum",                           \
       "rule_5_heartbeat")                                                                          \
     X(STEP_DOWN, "step down", "the lease is over, or L has passed since it first asked for votes", \

@@ -8,44 +8,46 @@
 #include <stdbool.h>
 
 /* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the rule, its
- * name in traces (fixed: scripts and old traces rely on it), words for people. */
+ * name in traces (part of their format: scripts rely on it), words for people. */
 #define REASONS(X)                                                                                 \
     X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
-    X(PRE_VOTE_WON, 2, "its ELECTION token came home with a quorum while it was free",             \
+    X(PRE_VOTE_WON, 2, "its pre-vote returned with a quorum while it was free",                    \
       "a quorum is free to vote for it")                                                           \
-    X(QUORUM_VOTED, 4, "its LEADER token came home in time, signed by a quorum in its term",       \
+    X(QUORUM_VOTED, 4, "its heartbeat returned in time, with the votes of a quorum in its term",   \
       "a quorum voted for it in time")                                                             \
-    X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to sign",                       \
+    X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to vote",                       \
       "a node that is free to vote needs a higher term")                                           \
-    X(TERM_SPENT, 4, "the active list has granted its term, or a later one, to another node",      \
+    X(TERM_SPENT, 4, "the membership has granted its term, or a later one, to another node",       \
       "another node has led in its term, or in a later one")                                       \
-    X(VOTED_FOR_ANOTHER, 3, "it signed the LEADER token of another node",                          \
+    X(VOTED_FOR_ANOTHER, 3, "it voted for the heartbeat of another node",                          \
       "it voted for another node")                                                                 \
-    X(BETTER_LEADER, 3, "it met the LEADER token of a better node (quorum none)",                  \
+    X(BETTER_LEADER, 3, "it met the heartbeat of a better node (quorum none)",                     \
       "it met a better leader (quorum none)")                                                      \
-    X(LEASE_ENDED, 6, "its lease ran out before a renewal came home",                              \
+    X(LEASE_ENDED, 6, "its lease ran out before a renewal returned",                               \
       "its lease ended before it was renewed")                                                     \
-    X(NEVER_LED, 6, "elected, but no quorum signed within the lease time",                         \
+    X(NEVER_LED, 6, "a candidate, but no quorum voted within the lease time",                      \
       "too few voted for it in time")                                                              \
-    X(TURN, 1, "free, and its turn to stand", "free to vote, and its turn to stand")               \
-    X(RETRY, 1, "free, its turn, and somebody has stood in vain since it last signed",             \
+    X(TURN, 1, "free, and its turn to send a pre-vote", "free to vote, and its turn to stand")     \
+    X(RETRY, 1, "free, its turn, and a pre-vote has failed since it last voted",                   \
       "free to vote, its turn, and a candidacy has failed since it last voted")                    \
     X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
-    X(NOT_RETURNED, 8, "its last LEADER token did not come home with a quorum",                    \
+    X(NOT_RETURNED, 8, "its last heartbeat did not return with a quorum",                          \
       "its last heartbeat did not bring the votes of a quorum")                                    \
-    X(BETTER, 2, "free, and a better candidate's token", "free to vote, and a better candidate")   \
-    X(VOTED, 3, "voted for it before, and the token's term is not lower",                          \
+    X(BETTER, 2, "free, and the pre-vote of a better node",                                        \
+      "free to vote, and a better candidate")                                                      \
+    X(VOTED, 3, "voted for it before, and the heartbeat's term is not lower",                      \
       "voted for it before, and the term is not lower")                                            \
-    X(FREE, 3, "free, and the token's term is higher", "free to vote, and the term is higher")     \
-    X(ANY_TERM, 3, "signs whatever the term: rule term-order is broken",                           \
+    X(FREE, 3, "free, and the heartbeat's term is higher", "free to vote, and the term is higher") \
+    X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken",                           \
       "votes whatever the term: rule term-order is broken")                                        \
-    X(SECOND_VOTE, 3, "signs a second time in a term: rule vote-once is broken",                   \
+    X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken",                   \
       "votes a second time in a term: rule vote-once is broken")                                   \
-    X(PROMISED, 3, "not signed: bound by a promise", "no vote: it is promised to another")         \
-    X(LOW_TERM, 3, "not signed: free, but the token's term is not higher",                         \
+    X(PROMISED, 3, "no vote: it has promised its vote to another node",                            \
+      "no vote: it is promised to another")                                                        \
+    X(LOW_TERM, 3, "no vote: free, but the heartbeat's term is not higher",                        \
       "no vote: free, but the term is not higher")                                                 \
     X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
-    X(CLOCK, 5, "told anew: the rate of its clock has changed",                                    \
+    X(CLOCK, 5, "restated: the rate of its clock has changed",                                     \
       "restated: the rate of its clock has changed")                                               \
     X(RESIGNED, 9, "it was asked to resign", "it was asked to resign")                             \
     X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
@@ -91,7 +93,8 @@ static inline bool reason_refuses(enum reason why) {
     X(NOT_FREE, "not-free", true, "the receiver has promised its vote to another")                 \
     X(WORSE, "worse", true, "the receiver is the better candidate")                                \
     X(NOT_FOLLOWER, "not-follower", true, "back, but its node asks for votes or leads already")    \
-    X(RETURNED_PROMISED, "home-bound", true, "back, but its node has promised its vote meanwhile") \
+    X(RETURNED_PROMISED, "promised-meanwhile", true,                                               \
+      "back, but its node has promised its vote meanwhile")                                        \
     X(GAVE_WAY, "gave-way", true, "back, but its node has let a better candidate pass")            \
     X(NO_QUORUM, "no-quorum", true, "back without a quorum")                                       \
     X(NOT_LEADING, "not-leading", true, "back, but its node has given up")                         \

@@ -24,20 +24,20 @@ enum event_trait {
     X(STOP, "stop", 0, "the node was killed; its thread is gone")                                  \
     X(STALL, "stall", 0, "the node froze")                                                         \
     X(WAKE, "wake", 0, "the node wakes up")                                                        \
-    X(PRE_VOTE, "stand", OF_STEP, "the node stood for election (rule 1)")                          \
+    X(PRE_VOTE, "pre_vote", OF_STEP, "the node stood for election (rule 1)")                       \
     X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
-    X(VOTE, "sign", OF_STEP | IS_ROUTINE, "the node voted, and promised its vote")                 \
+    X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted, and promised its vote")                 \
     X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
     X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
     X(RELEASE, "release", OF_STEP,                                                                 \
       "the node's promise ended early: its leader has resigned (rule 9)")                          \
-    X(LEADER_WRITE, "duty", IS_ROUTINE, "the leader sent a write, while its lease ran")            \
+    X(LEADER_WRITE, "leader_write", IS_ROUTINE, "the leader sent a write, while its lease ran")    \
     X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
     X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
     X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
     X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
-    X(MEMBERSHIP, "list", OF_RING, "the active list changed, or what waits to change it")          \
+    X(MEMBERSHIP, "membership", OF_RING, "the active list changed, or what waits to change it")    \
     X(COMMAND, "command", 0, "a statement was carried out")                                        \
     X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
     X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
@@ -48,7 +48,7 @@ enum event_trait {
       "a node's program waits for a disk that hangs, until its next `store`")                      \
     X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
     X(READY, "ready", OF_RING, "a real system has started: scenarios and measurements begin")      \
-    X(ACKNOWLEDGED, "confirm", IS_ROUTINE, "a real system confirmed writes to its clients")        \
+    X(ACKNOWLEDGED, "acknowledged", IS_ROUTINE, "a real system confirmed writes to its clients")   \
     X(LOST, "lost", 0, "confirmed writes are gone")                                                \
     X(READ, "read", OF_RING, "clients have read back what was confirmed")                          \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")

@@ -32,6 +32,11 @@ static bool is_program_bound(int bound) {
            bound == BOUND_RESIGNS;
 }
 
+/* A timer's key is the name of its option, except for --stand. */
+static const char *timer_key(const char *option) {
+    return text_equal(option, "stand") ? "pre-vote-interval" : option;
+}
+
 static void json_of_election(const struct check *self, struct writer *out) {
     const struct explore_config *config = &self->config;
     const struct explore_path *path = &self->election.path;
@@ -40,7 +45,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_begin(out, "units", '{');
     writer_put(out, "tick", config->tick_us / config->unit_us);
 #define X(symbol, field, name, help)                                                               \
-    writer_put(out, name, config->elect.timers.field / config->unit_us);
+    writer_put(out, timer_key(name), config->elect.timers.field / config->unit_us);
     TIMERS(X)
 #undef X
     writer_end(out);
@@ -50,7 +55,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
         writer_put(out, "steps", path->length);
     if (path->length == self->steps_found)
         return;
-    writer_begin(out, "shortened", '{');
+    writer_begin(out, "shrunk", '{');
     writer_put(out, "from_steps", self->steps_found);
     writer_put(out, "nodes", path->config.elect.nodes);
     for (int i = 0; i < BOUND_COUNT; i++)

@@ -75,7 +75,7 @@ static const struct {
     [REFUSED] = { "writes_refused", { "writes", "refused" }, 9, IN_TABLE_WITHOUT_CLIENTS },
     [OUTAGE] = { "outage_us", { "longest", "outage" }, 9, ALWAYS },
     [NO_WRITES] = { "write_outage_us", { "no", "writes" }, 9, ONLY_WITH_CLIENTS },
-    [GONE] = { "writes_gone", { "writes", "gone" }, 8, ONLY_WITH_CLIENTS },
+    [GONE] = { "writes_lost", { "writes", "gone" }, 8, ONLY_WITH_CLIENTS },
     [UNABLE] = { "unable_us", { "nobody", "could act" }, 11, ALWAYS },
     [HARM] = { "harm_us", { "two did", "harm" }, 9, ALWAYS },
 };

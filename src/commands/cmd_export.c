@@ -597,6 +597,14 @@ static void begin_timeline(struct timeline *self) {
     }
 }
 
+static const char *status_in_json(enum node_status status) {
+    if (status == STATUS_PRE_CANDIDATE)
+        return "pre-candidate";
+    if (status == STATUS_CANDIDATE)
+        return "candidate";
+    return status_word(status);
+}
+
 static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
                              struct text out[SLICE_DEPTH]) {
     const struct state *state = view->state;
@@ -609,7 +617,7 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
         status = STATUS_LEADER;
 
     text_addf(&out[0], "%s",
-              status == STATUS_STALLED || reported[0] == '\0' ? status_word(status) : reported);
+              status == STATUS_STALLED || reported[0] == '\0' ? status_in_json(status) : reported);
     if (status == STATUS_LEADER || status == STATUS_CANDIDATE)
         term_describe(", ", node->term, &out[0]);
     if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER)

@@ -258,8 +258,8 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
     }
 
     writer_show(out, "leader", last_leader(row), "%7s");
-    writer_put(out, "confirmed", row->acknowledged);
-    writer_put(out, "gone", row->gone);
+    writer_put(out, "acknowledged", row->acknowledged);
+    writer_put(out, "lost", row->gone);
     writer_put(out, "read_back", row->read_back);
     writer_text(out, "%8s\n", row->read_back || row->gone > 0 ? short_count(row->gone).data : "-");
     writer_show(out, "remark", row->remark, row->remark[0] != '\0' ? "             %s\n" : NULL);

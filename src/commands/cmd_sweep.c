@@ -38,6 +38,9 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+/* The version of the JSON that `--merge` reads back; it rises when a name in it changes. */
+enum { SUM_SCHEMA = 2 };
+
 #define DEFAULT_FAULTS_TEXT                                                                        \
     TEXT_OF(PLAN_DEFAULT_RECOVERIES) " recoveries; programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
 
@@ -295,6 +298,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     put_verdict(out, sum);
     writer_put(out, "recovery_permille_max", counts->recovery.value);
     writer_seed(out, "recovery_seed", counts->recovery.seed, NULL);
+    writer_put(out, "v", (int)SUM_SCHEMA);
     writer_put(out, "seconds", sum->seconds);
     writer_put(out, "version", sum->version);
     writer_end(out);
@@ -452,11 +456,27 @@ static void read_failure(const char *object, struct sweep_failure *out, struct e
     out->faults = read_count(object, "faults", info);
 }
 
+/* The sums of version 1 have no `v`. */
+static void check_schema(const char *object, struct err_info *info) {
+    if (json_type_of(object) != JSON_OBJECT || json_find(object, "sometimes") == NULL)
+        return;
+
+    const uint64_t schema = json_find(object, "v") != NULL ? read_count(object, "v", info) : 1;
+    if (schema < SUM_SCHEMA) {
+        refuse(info, "this sum was written by an earlier ringleader, whose words have changed; "
+                     "run the sweep again");
+    } else if (schema > SUM_SCHEMA) {
+        refuse(info, "schema version %" PRIu64 "; this program reads version %d", schema,
+               SUM_SCHEMA);
+    }
+}
+
 /* *out begins as zeroes.  ERR_USAGE, ERR_NO_MEMORY. */
 static enum err read_sum(const char *object, struct sweep_totals *out, struct err_info *info) {
     struct json_member item;
     struct sweep_failure failure;
     char *end;
+    check_schema(object, info);
     read_request(object, &out->request, info);
     if (info->text[0] != '\0')
         return ERR_USAGE;

@@ -116,8 +116,8 @@ static void put_writes(struct writer *out, const struct outcome *outcome, bool o
         return;
 
     writer_begin(out, "writes", '{');
-    writer_put(out, "confirmed", outcome->writes.acknowledged);
-    writer_put(out, "gone", outcome->writes.lost);
+    writer_put(out, "acknowledged", outcome->writes.acknowledged);
+    writer_put(out, "lost", outcome->writes.lost);
     writer_put(out, "outage_us", cost.pause_us);
     writer_put(out, "outage_from_us", cost.pause_from_us);
     writer_put(out, "two_writers_us", cost.two_us);

@@ -11,7 +11,6 @@
 
 enum field_when {
     WHEN_ALWAYS,
-    WHEN_NEW,    /* always written, but older traces lack it */
     WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
     WHEN_ACTIVE, /* only with the quorum `active` */
 };

@@ -1,6 +1,7 @@
 /* A trace as JSON Lines.  The tables list the fields of each record; writer and reader follow them.
  *
- * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
+ * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable; if it is, or if
+ * a name changes, SCHEMA must rise.
  */
 #include "trace/jsonl.h"
 
@@ -31,7 +32,7 @@
 #include "trace/subject.h"
 #include "trace/term.h"
 
-enum { SCHEMA = 1 };
+enum { SCHEMA = 2 };
 
 /* ---- the tables ---- */
 
@@ -42,7 +43,7 @@ enum { STAMP_FIELDS = 3 };
 #define TERM NUMBER("term", term, ALWAYS)
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
 #define PROMISE TIME("promise_until_us", promise_until_us, ALWAYS)
-#define VOTES FIELD("signatures", SET, votes, ALWAYS)
+#define VOTES FIELD("votes", SET, votes, ALWAYS)
 #define WHY(when) WORD("why", why, reason_table, .name, when)
 #define LINK                                                                                       \
     FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
@@ -59,16 +60,16 @@ enum { STAMP_FIELDS = 3 };
 
 static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), PROMISE,
-                          FIELD("revived", BOOL, revived, NEW)),
+                          FIELD("revived", BOOL, revived, ALWAYS)),
     [EVENT_STOP] = EVENT(NODE),
     [EVENT_STALL] = EVENT(NODE),
     [EVENT_WAKE] = EVENT(NODE),
-    [EVENT_PRE_VOTE] = EVENT(NODE, NUMBER("term", term, NEW), WHY(SET)),
+    [EVENT_PRE_VOTE] = EVENT(NODE, NUMBER("term", term, ALWAYS), WHY(SET)),
     [EVENT_ROLE] = EVENT(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
-                         NUMBER("list", membership_version, ACTIVE), WHY(ALWAYS)),
+                         NUMBER("membership_version", membership_version, ACTIVE), WHY(ALWAYS)),
     [EVENT_VOTE] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
     [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
-                          NUMBER("list", membership_version, ACTIVE), WHY(SET)),
+                          NUMBER("membership_version", membership_version, ACTIVE), WHY(SET)),
     [EVENT_FOLLOW] = EVENT(NODE, TERM, LEADER, WHY(SET)),
     [EVENT_RELEASE] = EVENT(NODE, TERM, LEADER, WHY(SET)),
     [EVENT_LEADER_WRITE] = EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
@@ -81,8 +82,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_DELIVER] = EVENT(MESSAGE),
     [EVENT_DROP] = EVENT(MESSAGE, REASON),
     [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
-                         WORD("message", message, message_table, .name, NEW),
-                         FIELD("origin", NODE, origin, NEW)),
+                         WORD("message", message, message_table, .name, ALWAYS),
+                         FIELD("origin", NODE, origin, ALWAYS)),
     [EVENT_MEMBERSHIP] =
         EVENT(NUMBER("version", membership_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
               FIELD("pending", CHANGES, joining, ALWAYS)),
@@ -92,7 +93,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_VIOLATION] =
         EVENT(WORD("property", property, property_info, .name, ALWAYS),
               FIELD("detail", TEXT, detail, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
-              NUMBER("cause_seq", cause_seq, NEW)),
+              NUMBER("cause_seq", cause_seq, ALWAYS)),
     [EVENT_CLOCK] = EVENT(POSITIVE_TIME("left_out_us", left_out_us, ALWAYS)),
     [EVENT_ALARM] = EVENT(NODE),
     [EVENT_HANG] = EVENT(NODE),
@@ -142,7 +143,7 @@ static const struct json_field header_fields[] = {
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
            TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us), TIMER("promise", promise_us),
-           TIMER("stand", pre_vote_interval_us)),
+           TIMER("pre_vote_interval", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
     FIELD("broken", RULES, elect.broken, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
@@ -704,8 +705,23 @@ static const char *read_tag(struct json_parser *p, const char *object, const cha
     return check_type(p, &field, value) ? read_string(p, value) : "";
 }
 
+static bool is_of_earlier_version(const char *header) {
+    const char *value = json_find(header, "v");
+    int64_t version;
+    return value != NULL && json_integer(value, 1, SCHEMA - 1, &version);
+}
+
 static void read_header(struct json_parser *p, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
+
+    /* This comes first, because `v` may follow a field whose name has changed. */
+    if (is_of_earlier_version(object)) {
+        p->record = NULL;
+        fail(p, "this trace was written by an earlier ringleader, whose words have changed; "
+                "record the run again");
+        return;
+    }
+
     p->nodes = NODES_MAX;
     p->logs = json_find(object, "logs") != NULL;
     read_object(p, object, p->logs ? log_header_fields : header_fields, out);

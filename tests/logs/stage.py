@@ -25,7 +25,7 @@ def stretches(header, events):
     stands, outage = {}, False
     for event, after in zip(events, events[1:]):
         if event["node"] is not None:
-            stands[names[event["node"]]] = event["stands"]
+            stands[names[event["node"]]] = event["status"]
         if event["what"] in ("outage", "outage-over"):
             outage = event["what"] == "outage"
         if after["t_us"] - event["t_us"] > SLACK_US:

@@ -36,7 +36,7 @@ def read_trace(path):
                 reign.until = now
         if kind == "ready":
             run.ready = now
-        if kind == "confirm":
+        if kind == "acknowledged":
             run.writes += [zero + event["from_us"] / 1e6, zero + event["until_us"] / 1e6]
         if kind == "stop" and node in leading or words[0] == "isolate" and words[1] in leading:
             run.faults.append(now)

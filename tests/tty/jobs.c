@@ -43,7 +43,7 @@ static int elections(const char *path) {
     int count = 0;
     FILE *in = fopen(path, "r");
     while (in != NULL && fgets(line, sizeof line, in) != NULL) {
-        count += strstr(line, "\"role\":\"elected\"") != NULL;
+        count += strstr(line, "\"role\":\"candidate\"") != NULL;
     }
     if (in != NULL)
         fclose(in);

@@ -76,7 +76,7 @@ shows 'leads'
 server=$(tm display-message -p '#{pid}')
 kill -STOP "$server"
 for _ in $(seq 200); do
-    if [ "$(grep -c '"duty"' trace)" -ge 100 ]; then break; fi
+    if [ "$(grep -c '"leader_write"' trace)" -ge 100 ]; then break; fi
     sleep 0.1
 done
 kill -CONT "$server"

@@ -47,7 +47,7 @@ static void start_and_stall(const char *how) {
         press("\014");
         usleep(MOMENT_US);
     }
-    ok(wait_for_lines("\"event\":\"duty\"", count_lines("\"event\":\"duty\"") + 5),
+    ok(wait_for_lines("\"event\":\"leader_write\"", count_lines("\"event\":\"leader_write\"") + 5),
        "%s: the trace goes on", how);
     press("K");
     ok(wait_for_lines("\"text\":\"kill ", 1), "%s: keys are taken", how);

@@ -411,7 +411,7 @@ TEST(a_leader_writes_at_intervals_while_its_lease_runs_and_shows_the_term_of_tha
     STORY(work, "B follower, term 5, voted B, promise 900\n"
                 "10\n"
                 "deadline 10 => never\n"
-                "B elected\n"
+                "B candidate\n"
                 "10\n"
                 "B leader, term 5, lease 400, token 4\n"
                 "deadline 0 => at once\n"
@@ -465,9 +465,9 @@ TEST(the_self_check_knows_impossible_states) {
                  "A follower, voted A, since 0 => impossible\n"
                  "A follower, voted A, beat 100 => impossible\n"
                  "A follower, voted A, lease 200 => impossible\n"
-                 "A elected, voted B => impossible\n"
-                 "A elected, follows => impossible\n"
-                 "A elected, beat never => impossible\n"
+                 "A candidate, voted B => impossible\n"
+                 "A candidate, follows => impossible\n"
+                 "A candidate, beat never => impossible\n"
                  "A leader, lease never => impossible\n"
                  "A leader, token 2 => impossible\n"
                  "A leader, promise 199 => impossible\n");
@@ -491,7 +491,7 @@ TEST(a_lease_and_a_promise_end_at_their_very_instant) {
     given("A leader");
     assert_true(elect_leads(&node, MS(200) - 1) && !elect_leads(&node, MS(200)));
     assert_true(!elect_free(&node, MS(300) - 1) && elect_free(&node, MS(300)));
-    given("A elected");
+    given("A candidate");
     assert_false(elect_leads(&node, 0));
 }
 

@@ -9,7 +9,7 @@
  *     since T, beat T, lease T, token N     when it was elected; its next heartbeat; its lease
  *     answers XY                            who has answered its last message so far
  *     resigned, backoff N                   it has handed over; its time-out was doubled N times
- * By default a follower has none of them.  An elected node has term 1, promise 300, tried 0,
+ * By default a follower has none of them.  A candidate has term 1, promise 300, tried 0,
  * since 0 and beat 100, and a leader also has lease 200.
  *
  * An input is a time and then nothing, `restart`, `resign`, `ack N` (for its N-th hop, `took T`) or

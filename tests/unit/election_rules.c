@@ -31,7 +31,7 @@ TEST(rule_1_a_follower_campaigns_once_it_is_free) {
                 "3\n"
                 "4 => campaign; candidacy to A | answers C\n"
                 /* No other role campaigns. */
-                "A elected, promise 0, beat 150\n"
+                "A candidate, promise 0, beat 150\n"
                 "149\n"
                 "A leader, promise 199, lease 199, beat 150\n"
                 "149\n");
@@ -64,25 +64,25 @@ TEST(rule_2_a_candidacy_that_returns_with_a_quorum_elects_a_free_follower) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower, term 4, voted C, follows, promise 10, tried 9, answers A\n"
                 "10 A's candidacy, votes A => drop: no-quorum\n"
-                "10 A's candidacy, votes AC => store term 5 for A; elected by rule 2; "
+                "10 A's candidacy, votes AC => store term 5 for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | no leader, since 10, beat 110\n"
                 "A follower, term 4, voted C, promise 11, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => drop: home-bound\n"
-                "A elected, promise 10\n"
+                "10 A's candidacy, votes ABC => drop: promised-meanwhile\n"
+                "A candidate, promise 10\n"
                 "10 A's candidacy, votes ABC => drop: not-follower\n"
                 "A leader, promise 11, lease 11\n"
                 "10 A's candidacy, votes ABC => drop: not-follower\n"
                 /* The last term does not wrap, and there is no second vote in it. */
                 "A follower, term max, voted C, promise 10, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => drop: home-bound\n"
+                "10 A's candidacy, votes ABC => drop: promised-meanwhile\n"
                 "A follower, term max, voted A, promise 10, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => store term max for A; elected by rule 2; "
+                "10 A's candidacy, votes ABC => store term max for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | since 10, beat 110\n");
     ring_of(2, QUORUM_MAJORITY);
     STORY(step, "B follower, tried 5\n"
                 "10 A's candidacy => pass to A, votes AB | tried 10\n"
                 "A follower, tried 5, answers A\n"
-                "10 A's candidacy, votes AB => store term 1 for A; elected by rule 2; "
+                "10 A's candidacy, votes AB => store term 1 for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | since 10, beat 110\n");
 }
 
@@ -93,7 +93,7 @@ TEST(rule_2_a_free_node_passes_better_candidates_on_and_promises_nothing) {
                 "10 A's candidacy => pass to C, votes AB | tried 10\n"
                 "C follower, term 4, voted C, promise 10, tried 9\n"
                 "10 A's candidacy, votes AB => pass to A, votes ABC | tried 10\n"
-                "B elected, promise 10\n"
+                "B candidate, promise 10\n"
                 "10 A's candidacy => pass to C, votes AB | tried 10\n"
                 "B follower, term 4, voted C, promise 11, tried 9\n"
                 "10 A's candidacy => drop: not-free\n"
@@ -136,7 +136,7 @@ TEST(rule_3_a_free_node_votes_in_a_higher_term_or_asks_for_one) {
                 "A follower, promise 10, tried 9\n" /* Rank does not matter here. */
                 "10 B's heartbeat, sent 9, votes BC => store term 1 for B; promise 310; "
                 "follow B; pass to B, votes ABC | tried never\n"
-                "B elected, promise 10\n"
+                "B candidate, promise 10\n"
                 "10 A's heartbeat, term 2 => store term 2 for A; follower by rule 3; "
                 "promise 310; follow A; pass to C, votes AB | tried never\n"
                 "B follower, term 1, voted C, promise 10, tried 9\n"
@@ -171,7 +171,7 @@ TEST(rule_3_a_bound_node_passes_a_heartbeat_on_unchanged) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, voted C, promise 11, tried 9\n"
                 "10 A's heartbeat, sent 9 => pass to C\n"
-                "B elected\n"
+                "B candidate\n"
                 "10 A's heartbeat, term 2 => pass to C\n"
                 "B leader\n"
                 "10 A's heartbeat, term 9 => pass to C\n");
@@ -179,19 +179,19 @@ TEST(rule_3_a_bound_node_passes_a_heartbeat_on_unchanged) {
 
 TEST(rule_4_a_heartbeat_that_returns_with_a_quorum_gives_a_lease_from_its_sending) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "A elected\n"
+    STORY(step, "A candidate\n"
                 "10 A's heartbeat, sent 3, votes A => drop: no-quorum\n"
                 "10 A's heartbeat, sent 3, votes ABC, term 2 => drop: other-term\n"
                 "10 A's heartbeat, sent 3, votes AB => leader by rule 4; lease 203 by AB\n"
-                "A elected, term 2\n"
+                "A candidate, term 2\n"
                 "10 A's heartbeat, sent 3, votes ABC => drop: other-term\n"
                 "A leader, beat 150\n"
                 "110 A's heartbeat, sent 50, votes ABC => lease 250 by ABC\n"
                 "110 A's heartbeat, sent 50, votes ABC => drop: overtaken\n"
                 "110 A's heartbeat, sent 20, votes AB => drop: overtaken\n"
-                "A elected, since 100, beat 300\n"
+                "A candidate, since 100, beat 300\n"
                 "210 A's heartbeat, sent 10, votes AB => drop: too-late\n"
-                "A elected, since 100, beat 300\n"
+                "A candidate, since 100, beat 300\n"
                 "209 A's heartbeat, sent 10, votes AB => leader by rule 4; lease 210 by AB\n"
                 "A follower, term 1, voted A, promise 300, tried 0\n"
                 "10 A's heartbeat, sent 3, votes AB => drop: not-leading\n"
@@ -211,26 +211,26 @@ TEST(rule_4_a_term_that_a_voter_needs_is_asked_for_at_once_by_the_way_that_works
                 "110 A's heartbeat, sent 20, votes AB, need 5 => drop: overtaken; "
                 "store term 5 for A; leader by rule 4; promise 410; heartbeat to B "
                 "| beat 210, answers A\n"
-                "A elected\n"
+                "A candidate\n"
                 "10 A's heartbeat, sent 3, need 2 => drop: no-quorum; store term 2 for A; "
-                "elected by rule 4; promise 310; heartbeat to B | beat 110, answers A\n"
-                "A elected, answers A\n"
+                "candidate by rule 4; promise 310; heartbeat to B | beat 110, answers A\n"
+                "A candidate, answers A\n"
                 "10 A's heartbeat, need 4 => drop: no-quorum; store term 4 for A; "
-                "elected by rule 4; promise 310; heartbeat to B | beat 110\n"
-                "A elected, answers A\n"
-                "10 A's heartbeat, need 4, direct => store term 4 for A; elected by rule 4; "
+                "candidate by rule 4; promise 310; heartbeat to B | beat 110\n"
+                "A candidate, answers A\n"
+                "10 A's heartbeat, need 4, direct => store term 4 for A; candidate by rule 4; "
                 "promise 310; heartbeat directly to BC | beat 110\n"
                 "11 A's heartbeat, need 4, direct, from B => drop: other-term\n");
 }
 
 TEST(rule_4_with_quorum_active_a_term_that_another_was_granted_is_spent) {
     ring_of(3, QUORUM_ACTIVE);
-    STORY(step, "A elected, term 2\n"
+    STORY(step, "A candidate, term 2\n"
                 "10 A's heartbeat, votes ABC, granted 2 => drop: other-term\n"
                 "10 A's heartbeat, votes ABC, granted 2, term 2 => drop: spent-term; "
-                "store term 3 for A; elected by rule 4; promise 310; heartbeat to B "
+                "store term 3 for A; candidate by rule 4; promise 310; heartbeat to B "
                 "| beat 110, answers A\n"
-                "A elected\n"
+                "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 0 => leader by rule 4; lease 200 by ABC\n"
                 /* It is its own. */
                 "20 A's heartbeat, votes ABC, granted 1, sent 10 => lease 210 by ABC\n"
@@ -238,16 +238,16 @@ TEST(rule_4_with_quorum_active_a_term_that_another_was_granted_is_spent) {
                 "store term 3 for A; leader by rule 4; promise 330; heartbeat to B "
                 "| beat 130, answers A\n");
     /* The greater of the two terms counts, and is given as the reason. */
-    STORY(step, "A elected\n"
+    STORY(step, "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 5, need 5 => [...]store term 6 for A[...]\n");
     assert_int_equal(effects.v[effects.count - 3].why, WHY_TERM_SPENT);
-    STORY(step, "A elected\n"
+    STORY(step, "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 5, need 6 => [...]store term 6 for A[...]\n");
     assert_int_equal(effects.v[effects.count - 3].why, WHY_TERM_NEEDED);
-    STORY(step, "A elected\n"
+    STORY(step, "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 5, need 8 => [...]store term 8 for A[...]\n");
     ring_of(3, QUORUM_MAJORITY); /* where votes are enough */
-    STORY(step, "A elected\n"
+    STORY(step, "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 1 => leader by rule 4; lease 200 by ABC\n");
 }
 
@@ -256,7 +256,7 @@ TEST(rule_5_a_heartbeat_leaves_every_h_and_a_late_one_only_once) {
     STORY(step, "A leader\n"
                 "99\n"
                 "100 => promise 400; heartbeat to B | beat 200, answers A\n"
-                "A elected\n"
+                "A candidate\n"
                 "105 => promise 405; heartbeat to B | beat 205, answers A\n"
                 "A leader, promise 600, lease 500, beat 0\n"
                 "350 => promise 650; heartbeat to B | beat 450, answers A\n"
@@ -283,7 +283,7 @@ TEST(rule_6_a_leader_steps_down_when_its_lease_ends_and_before_anything_else) {
                 "200 B's heartbeat, term 2, sent 190, votes BC => follower by rule 6; "
                 "store term 2 for B; promise 500; follow B; pass to B, votes ABC | tried never\n"
                 /* An elected node gives up after L. */
-                "A elected, beat 250\n"
+                "A candidate, beat 250\n"
                 "199\n"
                 "200 => follower by rule 6 | promise 200, tried 250\n");
 }
@@ -340,7 +340,7 @@ TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
                 /* Hop 0 marks an own message that never left; one that came did leave. */
                 "30 A's candidacy, hop 0 => drop: not-free\n");
     ring_of(3, QUORUM_NONE);
-    STORY(step, "A elected, beat 0\n"
+    STORY(step, "A candidate, beat 0\n"
                 "0 => promise 300; heartbeat to B | beat 100, answers A\n"
                 "10 => skip B; pass to C\n"
                 "20 => skip C; leader by rule 4; lease 200 by A | answers -\n");
@@ -413,11 +413,11 @@ TEST(the_last_node_of_the_active_list_leads_in_one_step) {
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes += 8) {
         ring_of(nodes, QUORUM_ACTIVE);
         STORY(step, "A follower\n"
-                    "0 absent BCDEFGHIJ => campaign; store term 1 for A; elected by rule 2; "
+                    "0 absent BCDEFGHIJ => campaign; store term 1 for A; candidate by rule 2; "
                     "promise 300; leader by rule 4; lease 200 by A | since 0, beat 100\n"
                     "100 absent BCDEFGHIJ => promise 400; lease 300 by A | beat 200\n"
                     "A follower, tried 0\n"
-                    "50 absent BCDEFGHIJ => campaign; store term 1 for A; elected by rule 2; "
+                    "50 absent BCDEFGHIJ => campaign; store term 1 for A; candidate by rule 2; "
                     "promise 350; leader by rule 4; lease 250 by A | since 50, beat 150\n"
                     "A follower\n" /* An empty list elects nobody. */
                     "0 absent BCDEFGHIJ, members - => campaign | answers A\n");
@@ -452,7 +452,7 @@ TEST(rule_8_direct_answers_add_up_to_an_election) {
                 "52 A's candidacy, direct, from D, votes AD => | answers AD\n"
                 "52 A's candidacy, direct, from D, votes AD\n"
                 "53 A's candidacy, direct, from B, votes AB => store term 1 for A; "
-                "elected by rule 2; promise 353; heartbeat directly to BCDE "
+                "candidate by rule 2; promise 353; heartbeat directly to BCDE "
                 "| since 53, beat 153, answers A\n"
                 "54 A's candidacy, direct, from C, votes AC => drop: not-follower\n");
 }
@@ -502,7 +502,7 @@ TEST(rule_9_only_a_leader_with_a_lease_resigns) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A leader, beat 210\n"
                 "200 resign => follower by rule 6 | promise 200, tried 250\n"
-                "A elected\n"
+                "A candidate\n"
                 "50 resign\n"
                 "B follower, term 1, voted A, follows, promise 300\n"
                 "50 resign\n"
@@ -579,7 +579,7 @@ TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
                 "10 B's heartbeat, votes BC => pass to B\n"
                 /* One vote is enough. */
                 "A follower, promise 10, tried 9, answers A\n"
-                "10 A's candidacy => store term 1 for A; elected by rule 2; promise 310; "
+                "10 A's candidacy => store term 1 for A; candidate by rule 2; promise 310; "
                 "heartbeat to B | since 10, beat 110\n"
                 /* No node gives way, or asks directly. */
                 "B follower, tried 5, answers B\n"
@@ -610,8 +610,8 @@ TEST(the_deadline_is_the_first_instant_at_which_time_has_an_effect) {
         { "C follower", 4 },
         { "B follower, term 1, voted A, promise 300", 302 },
         { "B follower, term 1, voted A, promise 20, tried 10", 70 },
-        { "A elected", 100 },
-        { "A elected, beat 250", 200 },
+        { "A candidate", 100 },
+        { "A candidate, beat 250", 200 },
         { "A leader", 100 },
         { "A leader, lease 90", 90 },
     };
@@ -697,19 +697,19 @@ TEST(broken_rules_of_voting) {
 
 TEST(broken_rules_of_leading) {
     ring_of(3, QUORUM_ACTIVE);
-    STORY(step, "A elected, promise 10, beat 10\n"
+    STORY(step, "A candidate, promise 10, beat 10\n"
                 "10 => promise 310; heartbeat to B | beat 110, answers A\n"
                 "without self-promise => promise 10; heartbeat to B | beat 110, answers A\n"
-                "A elected\n"
+                "A candidate\n"
                 "60 A's heartbeat, sent 3, votes AB => leader by rule 4; lease 203 by AB\n"
                 "without lease-from-send => leader by rule 4; lease 260 by AB\n"
-                "A elected, term 2\n"
+                "A candidate, term 2\n"
                 "10 A's heartbeat, votes ABC => drop: other-term\n"
                 "without home-term => leader by rule 4; lease 200 by ABC\n"
-                "A elected\n"
+                "A candidate\n"
                 "10 A's heartbeat => drop: no-quorum\n"
                 "without home-quorum => leader by rule 4; lease 200 by A\n"
-                "A elected\n"
+                "A candidate\n"
                 "10 A's heartbeat, votes ABC, granted 1 "
                 "=> drop: spent-term; store term 2 for A[...]\n"
                 "without granted-term => leader by rule 4; lease 200 by ABC\n"
@@ -717,11 +717,11 @@ TEST(broken_rules_of_leading) {
                 "10 A's heartbeat, votes ABC, granted 5, need 3 "
                 "=> drop: spent-term; store term 6[...]\n"
                 "without granted-term => lease 200 by ABC; store term 3[...]\n"
-                "A elected, answers A\n"
+                "A candidate, answers A\n"
                 "10 A's heartbeat, need 3 => [...]promise 310; heartbeat to B | beat 110\n"
                 "without term-at-once "
-                "=> drop: no-quorum; store term 3 for A; elected by rule 4 | answers -\n"
-                "A elected, beat 250\n"
+                "=> drop: no-quorum; store term 3 for A; candidate by rule 4 | answers -\n"
+                "A candidate, beat 250\n"
                 "deadline => 200\n"
                 "200 => follower by rule 6 | promise 200, tried 250\n"
                 "without elected-timeout\n"
@@ -733,7 +733,7 @@ TEST(broken_rules_of_leading) {
                 "50 resign => [...] | promise 50, tried 250, resigned\n"
                 "without stand-last => [...] | promise 50, tried 250\n");
     config.broken = rule_break(config.broken, RULE_CANDIDATE_TIMEOUT);
-    STORY(step, "A elected, beat 250\n"
+    STORY(step, "A candidate, beat 250\n"
                 "deadline => 250\n");
 }
 
@@ -749,7 +749,7 @@ TEST(broken_rules_of_campaigning) {
                 "without free-to-pass => pass to C, votes AB | tried 10\n"
                 "A follower, tried 9, answers A\n"
                 "10 A's candidacy => drop: no-quorum\n"
-                "without election-quorum => store term 1 for A; elected by rule 2[...]\n"
+                "without election-quorum => store term 1 for A; candidate by rule 2[...]\n"
                 "B follower, tried 0\n"
                 "52\n"
                 "without directly => campaign; candidacy to C | answers B\n"

@@ -96,7 +96,7 @@ TEST(replayed_events_are_counted_but_neither_judged_nor_passed_on) {
         monitor_replay(&monitor, &passed[i]);
     assert_int_equal(passed_count, 3);
     assert_memory_equal(&monitor.verdict, &verdict, sizeof verdict);
-    STORY(watch, "2 A writes in term 1 => 4 duty; exit 1");
+    STORY(watch, "2 A writes in term 1 => 4 leader_write; exit 1");
 }
 
 TEST(a_failed_expectation_fails_the_run) {

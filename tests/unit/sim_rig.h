@@ -2,7 +2,7 @@
  * The commands in it are carried out at their times, and a time alone lets it run until then:
  *
  *     ring_of(3, QUORUM_ACTIVE);
- *     show("stop list");
+ *     show("stop membership");
  *     PLAY("60 kill A\n"
  *          "60 A stops\n"
  *          "60 list 2 BC\n"
@@ -122,7 +122,8 @@ static inline void put_event(struct event_sink *self, const struct event *event)
     state_event(&seen, event);
     if (played == NULL)
         return;
-    const bool is_shown = shown_kinds[0] == '\0' || strstr(shown_kinds, event_name(event->kind));
+    const char *word = text_temp(" %s ", event_name(event->kind));
+    const bool is_shown = shown_kinds[0] == '\0' || strstr(text_temp(" %s ", shown_kinds), word);
     if (!is_shown && event->kind != EVENT_COMMAND)
         return;
     text_addf(played, "%s ", ms_of(event->t_us).data);
@@ -185,7 +186,8 @@ static inline void play(const char *expected, const char *file, int line) {
         }
     }
     played = NULL;
-    compare_text("the trace", buffer, expected, file, line);
+    if (!compare_text("the trace", buffer, expected, file, line))
+        fail();
 }
 #define PLAY(expected) play(expected, __FILE__, __LINE__)
 

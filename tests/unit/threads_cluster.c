@@ -44,7 +44,7 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
         if (event.node == A && event.kind == EVENT_DROP)
             assert_int_equal(event.reason, DROP_DOWN);
     }
-    EXPECT_TEXT(next_event(), "nobody list");
+    EXPECT_TEXT(next_event(), "nobody membership");
     EXPECT_TEXT(text_temp("%u: %s", event.membership_version, short_set(event.members).data),
                 "2: B C");
 }
@@ -124,7 +124,7 @@ TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
     submit("duplicate 100");
     RUN_UNTIL(drops[DROP_FULL] > 0);
     for (int i = 0; i < 3; i++)
-        wait_for("[...] duty");
+        wait_for("[...] leader_write");
     submit("duplicate 0");
     submit("wake C");
     wait_for("C wake");

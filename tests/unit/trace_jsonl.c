@@ -17,12 +17,13 @@
 #include "notation.h"
 
 #define HEADER                                                                                     \
-    "{'type':'header','v':1,'program':'ringleader 0.1.0','engine':'sim',"                          \
+    "{'type':'header','v':2,'program':'ringleader 0.1.0','engine':'sim',"                          \
     "'scenario':'a \\'quoted\\' name','nodes':['A','B','C','D','E'],'ring':['A','C','B','E','D']," \
     "'quorum':'active','seed':'18446744073709551615','timers_us':{'hop':2000,'hop_timeout':25000," \
-    "'heartbeat':220000,'lease':550000,'promise':555528,'stand':220000},'drift_ppm':5000,"         \
+    "'heartbeat':220000,'lease':550000,'promise':555528,'pre_vote_interval':220000},'drift_ppm':"  \
+    "5000,"                                                                                        \
     "'broken':['promise','need']}"
-#define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'LEADER','term':3,'origin':'A'"
+#define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'HEARTBEAT','term':3,'origin':'A'"
 #define WRITES "'node':'B','by_leader':true,'count':1616,'from_us':15960000,'until_us':51240000"
 
 static struct trace_header header;
@@ -100,27 +101,29 @@ TEST(events_of_the_election_are_read_written_and_said) {
     check("'stop','node':'B'", "B is dead");
     check("'stall','node':'B'", "B is stalled");
     check("'wake','node':'B'", "B wakes up");
-    check("'stand','node':'B','term':3", "B stands for election");
-    check("'sign','node':'B','term':1,'leader':'B','promise_until_us':1770000",
+    check("'pre_vote','node':'B','term':3", "B stands for election");
+    check("'vote','node':'B','term':1,'leader':'B','promise_until_us':1770000",
           "B votes for itself in term 1 (promised for 270 ms)");
-    check("'sign','node':'B','term':1,'leader':'A','promise_until_us':1490000",
+    check("'vote','node':'B','term':1,'leader':'A','promise_until_us':1490000",
           "B votes for A in term 1 without a promise");
-    check("'lease','node':'B','term':4,'until_us':1700000,'signatures':['B','D','E'],'list':2",
+    check("'lease','node':'B','term':4,'until_us':1700000,'votes':['B','D','E'],'membership_"
+          "version':2",
           "B holds the lease of term 4 for 200 ms, by the votes of BDE");
     check("'follow','node':'B','term':4,'leader':'A'", "B follows A in term 4");
     check("'release','node':'B','term':4,'leader':'D'", "B is free: D has resigned");
-    check("'duty','node':'B','term':4,'count':9", "B sends write 9 of term 4");
+    check("'leader_write','node':'B','term':4,'count':9", "B sends write 9 of term 4");
     check("'write','node':'B','term':4,'count':9,'accepted':false,'highest':5",
           "resource REFUSES B's write 9, fencing token 4 (it has seen 5)");
-    check("'send'," MESSAGE ",'direct':true,'signatures':['A','B'],'need':5,'sent_us':1400000,"
-          "'hop':1048577,'copy_of':16,'reordered':true,'why':'not signed: bound by a promise'",
+    check("'send'," MESSAGE ",'direct':true,'votes':['A','B'],'need':5,'sent_us':1400000,"
+          "'hop':1048577,'copy_of':16,'reordered':true,'why':'no vote: it has promised its vote to "
+          "another node'",
           "copy B > C direct heartbeat of A, term 3, votes of AB, needs term 5");
     check("'deliver'," MESSAGE, "B > C heartbeat of A, term 3 arrives");
     check("'drop'," MESSAGE ",'reason':'partition'",
           "B > C heartbeat of A, term 3 dropped: the link is cut");
-    check("'skip','node':'B','skipped':'D','message':'ELECTION','origin':'E'",
+    check("'skip','node':'B','skipped':'D','message':'PRE_VOTE','origin':'E'",
           "B skips D: no answer");
-    check("'list','version':3,'members':['A','B','D'],'pending':['+C','-B']",
+    check("'membership','version':3,'members':['A','B','D'],'pending':['+C','-B']",
           "active list 3: A B D; to join: C; to leave: B");
     check("'command','text':'partition A B | C D E'", "partition A B | C D E");
     check("'expect','text':'expect leader A','line':12,'met':true", "expect leader A: met");
@@ -145,13 +148,13 @@ TEST(so_are_the_events_of_programs_and_systems) {
     check("'store','node':'B','value':'[1]'", "B stores [1]");
     check("'error','node':'B','detail':'B ended','ended':true", "B ended");
     check("'ready'", "the cluster has started");
-    check("'confirm'," WRITES, "1,616 confirmed writes to B from 16.0 s to 51.2 s");
+    check("'acknowledged'," WRITES, "1,616 confirmed writes to B from 16.0 s to 51.2 s");
     check("'lost'," WRITES, "1,616 confirmed writes are GONE, written to B from 16.0 s to 51.2 s");
     check("'read','readers':['A','B'],'until_us':2000000",
           "the writes up to 2.0 s are read back, through A B");
     check("'log','node':'B','what':'leads','inferred':false,'earliest_us':1000000,'latest_us':"
           "1999999,"
-          "'other':null,'term':4,'own_term':true,'from':null,'stands':'leader','follows':null,"
+          "'other':null,'term':4,'own_term':true,'from':null,'status':'leader','follows':null,"
           "'in_term':4,'file':'n2.log','line':17,'text':'n2 leads'",
           "a log says: n2 leads");
 }
@@ -159,8 +162,8 @@ TEST(so_are_the_events_of_programs_and_systems) {
 TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     begin();
     const struct rule_set none = { 0 };
-    check("'role','node':'B','role':'elected','term':4,'list':2,"
-          "'why':'its ELECTION token came home with a quorum while it was free'",
+    check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
+          "'why':'its pre-vote returned with a quorum while it was free'",
           "B asks for votes, term 4: a quorum is free to vote for it");
     EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
                 "B asks for votes, term 4: its candidacy came back while it was free to "
@@ -178,7 +181,7 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
 TEST(the_list_version_is_written_only_with_active) {
     begin();
     header.elect.policy = QUORUM_MAJORITY;
-    event("'lease','node':'B','term':4,'until_us':1700000,'signatures':['B']");
+    event("'lease','node':'B','term':4,'until_us':1700000,'votes':['B']");
 }
 
 TEST(every_reason_is_read_back_as_itself) {
@@ -195,7 +198,7 @@ TEST(a_verdict_is_read_and_written) {
 #define VERDICT                                                                                    \
     "{'type':'verdict','exit':1,'events':900,'violations':2,"                                      \
     "'expectations':{'met':4,'failed':3},'elections':5,'messages':"
-    round_trip(VERDICT "{'ELECTION':10,'LEADER':20,'HOPACK':30}}");
+    round_trip(VERDICT "{'PRE_VOTE':10,'HEARTBEAT':20,'HOPACK':30}}");
     header.subject = SUBJECT_PROGRAM;
     round_trip(VERDICT "{'ask':3,'beat':1}}");
 }
@@ -299,16 +302,16 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                        "=> field `term` is -1; expected 0 to 4294967295\n"
                        "'follow','node':'A','term':4294967296,'leader':'B' "
                        "=> field `term` is 4294967296; expected 0 to 4294967295\n"
-                       "'sign','node':'A','term':1,'leader':null,'promise_until_us':5 "
+                       "'vote','node':'A','term':1,'leader':null,'promise_until_us':5 "
                        "=> field `leader` is null; expected a node's name\n"
-                       "'lease','node':'A','term':1,'until_us':9,'signatures':'A' "
-                       "=> field `signatures` is \"A\"; expected a list\n"
-                       "'lease','node':'A','term':1,'until_us':9,'signatures':[1] "
-                       "=> field `signatures` must be a list of strings\n"
-                       "'lease','node':'A','term':1,'until_us':9,'signatures':['D'] "
-                       "=> field `signatures` names `D`; expected a node, A to C\n"
+                       "'lease','node':'A','term':1,'until_us':9,'votes':'A' "
+                       "=> field `votes` is \"A\"; expected a list\n"
+                       "'lease','node':'A','term':1,'until_us':9,'votes':[1] "
+                       "=> field `votes` must be a list of strings\n"
+                       "'lease','node':'A','term':1,'until_us':9,'votes':['D'] "
+                       "=> field `votes` names `D`; expected a node, A to C\n"
                        "'lease','node':'A','term':1,'until_us':9223372036854775807,"
-                       "'signatures':[] => field `until_us` is 9223372036854775807; "
+                       "'votes':[] => field `until_us` is 9223372036854775807; "
                        "expected -2305843009213693951 to 2305843009213693951\n"
                        "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
                        "=> field `accepted` is 1; expected true or false\n"
@@ -318,12 +321,12 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                        "=> field `why` is `so`, which is unknown\n"
                        "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
                        "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
-                       "'drop','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
+                       "'drop','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
                        "'origin':'A','reason':'dog' "
                        "=> field `reason` is `dog`, which is unknown\n"
-                       "'list','version':2,'members':['A'],'pending':['B'] "
+                       "'membership','version':2,'members':['A'],'pending':['B'] "
                        "=> `pending` has `B`; expected +X or -X\n"
-                       "'list','version':2,'members':['A'],'pending':['+D'] "
+                       "'membership','version':2,'members':['A'],'pending':['+D'] "
                        "=> field `pending` names `D`; expected a node, A to C\n"
                        "'command','text':'explode A' "
                        "=> field `text` is `explode A`, which is not a statement\n"
@@ -354,15 +357,12 @@ TEST(text_that_is_too_long_is_refused) {
 }
 
 TEST(unknown_fields_are_ignored_and_those_that_are_not_promised_may_be_missing) {
-    STORY(parse_event, "'start','node':'A','term':0,'voted':null,'promise_until_us':0\n"
-                       "'stand','node':'A'\n"
-                       "'skip','node':'A','skipped':'B'\n"
-                       "'send','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
-                       "'origin':'A', 'signatures':[],'need':0,'sent_us':0,'hop':1\n"
-                       "'deliver','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
+    STORY(parse_event, "'pre_vote','node':'A','term':0\n"
+                       "'send','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
+                       "'origin':'A', 'votes':[],'need':0,'sent_us':0,'hop':1\n"
+                       "'deliver','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
                        "'origin':'A'\n"
-                       "'violation','property':'S1','detail':'','expected':false\n"
-                       "'lease','node':'A','term':1,'until_us':9,'signatures':['A']\n"
+                       "'lease','node':'A','term':1,'until_us':9,'votes':['A']\n"
                        "'stop','node':'B','mood':'bad','x':[{}]\n");
     assert_true(record.event.kind == EVENT_STOP && record.event.node == B);
 }
@@ -371,11 +371,11 @@ TEST(unknown_fields_are_ignored_and_those_that_are_not_promised_may_be_missing) 
 static void parse_header(const char *fields, struct text *out) {
     struct text line = text_local(1000);
     text_addf(&line, "{%s", fields);
-    FOR_EACH (good, "'v':1", "'program':'p'", "'engine':'sim'", "'scenario':''",
+    FOR_EACH (good, "'v':2", "'program':'p'", "'engine':'sim'", "'scenario':''",
               "'quorum':'majority'", "'nodes':['A','B','C']", "'ring':['A','B','C']", "'seed':'42'",
               "'drift_ppm':10000",
               "'timers_us':{'hop':1000,'hop_timeout':25000,'heartbeat':100000,'lease':228000,"
-              "'promise':232607,'stand':56000}",
+              "'promise':232607,'pre_vote_interval':56000}",
               "'broken':[]", "'type':'header'") {
         const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
         if (strstr(fields, name) == NULL)
@@ -394,7 +394,7 @@ TEST(a_header_is_read) {
 }
 
 TEST(a_bad_header_is_refused) {
-    STORY(parse_header, "'v':2 => header: schema version 2; this program reads version 1\n"
+    STORY(parse_header, "'v':3 => header: schema version 3; this program reads version 2\n"
                         "'quorum':'most' => header: field `quorum` is `most`, which is unknown\n"
                         "'engine':'steam' "
                         "=> header: field `engine` is `steam`, which is unknown\n"
@@ -418,6 +418,11 @@ TEST(a_bad_header_is_refused) {
                         "'timers_us':{'hop':0} "
                         "=> header: timers_us: field `hop` is 0; expected 1 to 1000000000000000\n");
     STORY(parse, "{'type':'header'} => header: field `v` is missing; expected an integer\n");
+}
+
+TEST(an_earlier_version_is_refused_wherever_the_header_names_it) {
+    STORY(parse_header, "'timers_us':{'stand':56000},'v':1 => this trace was written by an earlier "
+                        "ringleader, whose words have changed; record the run again\n");
 }
 
 TEST(a_bad_verdict_is_refused) {

@@ -148,7 +148,7 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
     static const int stops_ms[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
     record("");
     for (int i = 0; history->count < MANY; i++) {
-        const char *what = i % 7 == 0 ? event_name(EVENT_PRE_VOTE) : "sign";
+        const char *what = i % 7 == 0 ? event_name(EVENT_PRE_VOTE) : "vote";
         happen(text_temp("%dms %c %s", i, 'A' + i % 3, i % 50 == 0 ? "leads" : what));
     }
     for (size_t i = 0; i < COUNT_OF(stops_ms); i++) {
@@ -165,7 +165,7 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
 #define FAILOVER "10ms A leads, 20ms kill A, 20ms A stop, 30ms B leads, "
 
 TEST(the_playhead_goes_to_the_step_before_a_violation) {
-    record(FAILOVER "40ms C sign, 40ms C violation S1, 50ms C start");
+    record(FAILOVER "40ms C vote, 40ms C violation S1, 50ms C start");
     STORY(move, "before the violation => 30ms after B lease\n"
                 "next event           => 40ms after C violation\n");
     record("1ms kill A, 1ms A stop, 1ms violation S7");
@@ -175,10 +175,10 @@ TEST(the_playhead_goes_to_the_step_before_a_violation) {
 /* As in a path that `check` has found. */
 TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
     record("10ms A leads, "
-           "10ms C deliver 1 B, 10ms C send 2 B ack, 10ms B deliver 2 C ack, 10ms C sign, "
+           "10ms C deliver 1 B, 10ms C send 2 B ack, 10ms B deliver 2 C ack, 10ms C vote, "
            "10ms B deliver 3 C, 10ms B send 4 C ack, 10ms C deliver 4 B ack, 10ms B leads, "
-           "10ms violation S2, 10ms B duty");
-    STORY(move, "before the violation => 10ms after C sign\n"
+           "10ms violation S2, 10ms B leader_write");
+    STORY(move, "before the violation => 10ms after C vote\n"
                 "next mark            => 10ms after B lease\n"
                 "next mark            => 10ms after nobody violation\n");
 }
@@ -285,7 +285,7 @@ static void lanes(const char *line, struct text *out) {
 }
 
 TEST(a_lane_shows_a_lease_and_a_promise_until_they_expire_and_nothing_of_the_future) {
-    record("2ms A leads until 6ms, 2ms B sign until 5ms, 9ms C stop");
+    record("2ms A leads until 6ms, 2ms B vote until 5ms, 9ms C stop");
     STORY(lanes, "0 10ms at 12ms   => A ffLLLLllll, B ffpppfffff, C fffffffffx\n"
                  "8ms 12ms at 12ms => A llll, B ffff, C fxxx\n"
                  "8ms 12ms at 8ms  => A llll, B ffff, C ffff\n");
@@ -310,10 +310,10 @@ static void pick_on_lane_b(const char *line, struct text *out) {
 }
 
 TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
-    record("0 A send 1 B, 1ms B deliver 1 A, 1ms B sign, 1ms B send 9 A ack, 1ms B send 2 C, "
-           "2ms C deliver 2 B, 2ms C sign");
+    record("0 A send 1 B, 1ms B deliver 1 A, 1ms B vote, 1ms B send 9 A ack, 1ms B send 2 C, "
+           "2ms C deliver 2 B, 2ms C vote");
     STORY(pick_on_lane_b, "from the end up   => B send 2\n"
-                          "up                => B sign\n"
+                          "up                => B vote\n"
                           "down with acks    => B send 9\n"
                           "from the start up =>\n");
 }

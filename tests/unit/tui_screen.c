@@ -322,16 +322,16 @@ TEST(what_repeats_is_counted_in_one_line) {
     open_with_leader("nodes 3\nquorum majority");
     type(":isolate C\n");
     pass(10 * US_PER_S);
-    EXPECT_TEXT(strstr(logged(), "isolate"), "isolate C skip drop skip* stand* skip drop");
+    EXPECT_TEXT(strstr(logged(), "isolate"), "isolate C skip drop skip* pre_vote* skip drop");
 }
 
 TEST(the_active_list_is_logged_only_if_the_quorum_depends_on_it) {
     open_with_leader("quorum active");
     type(":kill C\n");
-    EXPECT_TEXT(logged(), "[...] kill C [...]list[...]");
+    EXPECT_TEXT(logged(), "[...] kill C [...]membership[...]");
     open_with_leader("quorum majority");
     type(":kill C\n");
-    assert_null(strstr(logged(), "list"));
+    assert_null(strstr(logged(), "membership"));
 }
 
 TEST(a_full_log_keeps_the_newest_lines) {
