@@ -159,7 +159,8 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
     struct event event;
     size_t at = *number;
     for (int looked = 0; looked < SCAN_MAX; looked++) {
-        if (forward ? at + 1 >= end : at <= history->first || at > end)
+        const bool at_limit = forward ? at + 1 >= end : at <= history->first || at > end;
+        if (at_limit)
             break;
 
         at = forward ? at + 1 : at - 1;

@@ -57,7 +57,7 @@ struct diagram {
 };
 
 /* Fills in arrows, marks and cells for the window given by top_us, row_us, now_us, rows and
- * acks. `cache` is for history_view(). */
+ * acks.  `cache` is for history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache);
 /* The message that the event sends, delivers or drops; NULL: none in the window. */

@@ -1,8 +1,8 @@
 /* The headline in the middle of the ring: who leads, or why nobody does.
  *
  * The nodes run either the built-in election or foreign "programs", which only report their
- * roles. In the built-in election a vote is also a promise not to vote for another node for some
- * time. `need` is the number of votes that make a quorum; 0 means that none are needed. */
+ * roles.  In the built-in election a vote is also a promise not to vote for another node for some
+ * time.  `need` is the number of votes that make a quorum; 0 means that none are needed. */
 #include "tui/pages/headline.h"
 
 #include <sys/stat.h>
@@ -148,6 +148,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_WARN;
     }
 
+    /* One healthy leader: its term, and since when it leads. */
     const uint32_t term = self->programs ? node->term : node->lease_term;
     if (self->programs)
         since = figure_time(self->now_us - node->changed_us);

@@ -42,7 +42,10 @@ static struct story logs_story(const struct dashboard *d) {
     const size_t shown = dashboard_shown_events(d);
     if (begun->count == 0)
         return *begun;
-    if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
+
+    const bool is_cached =
+        run == history->run && whole.step[0].first == begun->step[0].first && shown <= end;
+    if (is_cached)
         return whole;
 
     run = history->run;

@@ -154,6 +154,7 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     if (off_track || !(remarks || d->lesson.differs))
         return;
 
+    /* The remark goes above the request if it does not fit beside it and a row is spare. */
     if (spare >= rows && col + text_columns(remark) >= rect.cols) {
         rect.rows = row;
         const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
@@ -192,6 +193,7 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     if (fits)
         return;
 
+    /* Without any row for the text, the hint goes at the right end of the request. */
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
     cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);

@@ -302,6 +302,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
         draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
+    /* The rows at the bottom, for the legend and the log line. */
     const int words_rows = rect.rows >= TALL_ROWS ? SOURCE_ROWS + 1 : 0;
     struct lanes lanes = { .d = d,
                            .cells = cells,

@@ -430,6 +430,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     why_logs_situation(d->view, &names, d->now_us, &situation);
     strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
 
+    /* Several claim to lead, and one of them can act: then the third line matters, too. */
     const bool two = leaders_conflict(logs_claimants(logs)) && !set_is_empty(logs_actors(logs));
     if (situation.says[1][0] != '\0')
         strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);

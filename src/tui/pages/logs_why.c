@@ -1,6 +1,6 @@
 /* The "why?" sheet for log files: the log line that an event comes from, and what the logs say
  * of its member (node).  The answers are worked out when a key asks, and kept in `state` for
- * drawing. Events are known by their number in the history. */
+ * drawing.  Events are known by their number in the history. */
 #include <inttypes.h>
 
 #include "base/node.h"

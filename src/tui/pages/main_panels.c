@@ -290,7 +290,8 @@ static void put_line(const struct panel *panel, int line) {
     };
     const bool lease = panel->status == STATUS_LEADER && panel->state->lease_us != TIME_NEVER &&
                        !set_has(panel->scene->state->hung_disks, panel->node);
-    lines[panel->scene->programs ? 1 + lease : 0][line](panel);
+    const int kind = panel->scene->programs ? 1 + lease : 0; /* the row of lines[] */
+    lines[kind][line](panel);
 }
 
 /* ---- the frame ---- */
@@ -361,7 +362,7 @@ static enum style frame_style(const struct panel *panel, int side) {
     if (panel->status == STATUS_DOWN)
         return STYLE_DOWN;
     if (scene->sides > 1)
-        return (enum style)(STYLE_SIDE_1 + side % 4);
+        return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
 
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }

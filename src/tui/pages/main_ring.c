@@ -51,6 +51,9 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
     const struct stage *stage = &self->stage;
     const int cut = stage->cut[place];
     const struct stage_cell at = stage->path[cut];
+
+    /* A corner counts as the end of the edge before it.  Cells are tall, so a vertical gap has
+     * fewer of them. */
     const int edge = at.corner ? (at.edge + 3) % 4 : at.edge;
     const int gap = down[edge] != 0 && !at.corner ? 1 : 2;
 
@@ -123,7 +126,8 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     struct stage_route back;
     stage_along(stage, from, to, true, cut_forward, out);
     stage_along(stage, from, to, false, cut_back, &back);
-    const bool whole = out->first_cut < 0, back_whole = back.first_cut < 0;
+    const bool whole = out->first_cut < 0; /* the route has no cut */
+    const bool back_whole = back.first_cut < 0;
     if (whole == back_whole ? back.links < out->links : back_whole)
         *out = back;
 }
@@ -136,12 +140,15 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const int64_t whole_us = flight->due_us - flight->sent_us;
     const int64_t elapsed_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
+    /* A hop takes less than READABLE_US of real time. */
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
         return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;
+
+    /* It must have been sent, and its times must be fit for the arithmetic below. */
     if (elapsed_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000)
         return false;
     if (out->routine && too_fast)
@@ -158,6 +165,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (cut_off && route->first_cut > 0)
         stop = route->first_cut - 1;
 
+    /* It dies at its stop if that is short of the receiver, if it was dropped, or if a stalled
+     * receiver does not take it. */
     const bool held = self->state->node[flight->to].stalled && elapsed_us >= whole_us;
     out->at = (int)(time_min(elapsed_us, whole_us) * end / whole_us);
     out->dead = out->at >= stop && (stop < end || reason != DROP_COUNT || held);
@@ -171,7 +180,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
         out->style = look_of_status[self->status[flight->from]].style;
 
     if (!out->dead) {
-        /* A token may arrive although both ways round are cut; it is hidden between the cuts. */
+        /* It may arrive although both ways round are cut; then it is hidden between the cuts. */
         return self->programs || stop < end || out->at < route->first_cut ||
                out->at > route->last_cut;
     }
@@ -226,7 +235,7 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
                        const char *label, bool large) {
     const struct stage_cell at = message->route.cell[message->at];
     const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
-    const int margin = self->programs; /* a token may touch a panel: it comes out of it */
+    const int margin = self->programs; /* a built-in message may touch the panel it leaves */
     for (int i = 0; i <= 2 * reach; i++) {
         const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
         if (!is_clear(self, at.row, col, cols) ||

@@ -37,23 +37,26 @@ static struct {
     enum { BOTH_WAYS, TO_OTHER, FROM_OTHER, DIRECTIONS } direction;
 } cut;
 
-/* Writes the commands that cut the link from x to y (both directions unless `one_way`), or
+/* Writes the commands that cut the link from `from` to `to` (both directions unless `one_way`), or
  * restore it if it is cut already.  Returns their number.  `heal` restores both directions, so a
  * second command cuts the opposite one again if it is to stay cut. */
-static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool one_way,
+static int toggle_commands(const struct state *state, uint8_t from, uint8_t to, bool one_way,
                            struct command out[LINK_COMMANDS_MAX]) {
-    const bool there = state_reaches(state, x, y), back = state_reaches(state, y, x);
+    const bool there = state_reaches(state, from, to), back = state_reaches(state, to, from);
     const bool cuts = there || (back && !one_way);
-    out[0] = (struct command){
-        .kind = cuts ? COMMAND_CUT : COMMAND_HEAL, .from = x, .to = y, .one_way = cuts && one_way
-    };
-    out[1] = (struct command){ .kind = COMMAND_CUT, .from = y, .to = x, .one_way = true };
-    return one_way && !cuts && !back ? 2 : 1;
+    out[0] = (struct command){ .kind = cuts ? COMMAND_CUT : COMMAND_HEAL,
+                               .from = from,
+                               .to = to,
+                               .one_way = cuts && one_way };
+    out[1] = (struct command){ .kind = COMMAND_CUT, .from = to, .to = from, .one_way = true };
+
+    const bool back_stays_cut = one_way && !cuts && !back;
+    return back_stays_cut ? 2 : 1;
 }
 
-void links_toggle(struct dashboard *d, uint8_t x, uint8_t y) {
+void links_toggle(struct dashboard *d, uint8_t from, uint8_t to) {
     struct command commands[LINK_COMMANDS_MAX];
-    act_on_ring(d, commands, toggle_commands(d->view->state, x, y, true, commands));
+    act_on_ring(d, commands, toggle_commands(d->view->state, from, to, true, commands));
 }
 
 /* Writes the commands that the open dialog would carry out, and returns their number: 0 if none
@@ -115,13 +118,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                                ? "all reach one another again"
                                : "these groups will not reach one another");
     } else {
-        const char *x = node_name(commands[0].from), *y = node_name(commands[0].to);
+        const char *from = node_name(commands[0].from), *to = node_name(commands[0].to);
         const bool cuts = commands[0].kind == COMMAND_CUT, both = cut.direction == BOTH_WAYS;
-        text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", x, both ? " " : " > ", y);
+        text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", from, both ? " " : " > ", to);
         if (both)
             text_add(&meaning, cuts ? "neither hears the other" : "both hear each other again");
         else
-            text_addf(&meaning, "%s hears %s from %s", y, cuts ? "nothing" : "again", x);
+            text_addf(&meaning, "%s hears %s from %s", to, cuts ? "nothing" : "again", from);
     }
 
     draw_erase(cells, rect);

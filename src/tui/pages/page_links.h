@@ -13,5 +13,5 @@ extern uint8_t links_group[NODES_MAX]; /* of each node in the partition dialog, 
 
 /* What the dialog on top would do to the links.  Returns the number of commands. */
 int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]);
-/* Cuts the link from x to y, that way only, or restores it. */
-void links_toggle(struct dashboard *d, uint8_t x, uint8_t y);
+/* Cuts the link from `from` to `to`, that way only, or restores it. */
+void links_toggle(struct dashboard *d, uint8_t from, uint8_t to);

@@ -69,6 +69,8 @@ static void draw_story(const struct scene *self, struct rect rect) {
         const bool ahead = step->t_us > self->now_us;
         const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
         struct text time = text_local(24), text = text_local(64);
+
+        /* At most five columns: tenths below 10 s, seconds below 10000 s, and then hours. */
         if (tenths < 100)
             text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
         else if (tenths < 100000)
@@ -237,7 +239,9 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     enum { SIDE_BY_SIDE_COLS = 70 };
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
-    const int half = (cols - 5) / 4 * 2, upper = (rows - 1) / 2, nodes = d->view->nodes;
+    const int half = (cols - 5) / 4 * 2; /* an even width, without margins and the divider */
+    const int upper = (rows - 1) / 2;    /* the height of a world if they are stacked */
+    const int nodes = d->view->nodes;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
     const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);

@@ -1,6 +1,6 @@
 /* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
  * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
- * time. A menu with a `fill` function can be searched, and is filled again as the search
+ * time.  A menu with a `fill` function can be searched, and is filled again as the search
  * changes. */
 #include "tui/pages/page_menu.h"
 
@@ -23,6 +23,7 @@ enum {
     MENU_COLS = 116,
     HELP_COLS_MIN = 24, /* with less space beside the names, only names are listed */
     LIST_ROWS_MIN = 2,
+    SEARCH_COL = 11, /* of the typed text, behind "search /" in the title */
 };
 
 static struct {
@@ -37,7 +38,8 @@ static struct menu *const menu = &state.rows;
 /* Empties the menu and, if it is searchable, adds the rows that match the current search. */
 static void refill(struct dashboard *d) {
     (void)d;
-    menu->count = menu->at = 0;
+    menu->count = 0;
+    menu->at = 0;
     if (state.fill != NULL)
         state.fill(menu, state.search.text);
 }
@@ -130,7 +132,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect =
         draw_sheet(cells, at.outer, title, first + at.list_rows < menu->count ? "more ↓" : "");
     if (typing)
-        cells_mark(cells, at.outer, 0, 11 + state.search.cursor, 1, true);
+        cells_mark(cells, at.outer, 0, SEARCH_COL + state.search.cursor, 1, true);
 
     for (int i = 0; i < at.list_rows && first + i < menu->count; i++) {
         const struct menu_row *row = &menu->row[first + i];

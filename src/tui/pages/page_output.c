@@ -89,7 +89,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     sheet->inner.rows--;
     for (const char *at = tail; *at != '\0'; at += *at == '\n') {
         const int length = (int)strcspn(at, "\n");
-        /* formatting makes control characters harmless */
+        /* Drop the CR of a CRLF; formatting makes other control characters harmless. */
         text_format(line, sizeof line, "%.*s", length - (length > 0 && at[length - 1] == '\r'), at);
         sheet_line(sheet, STYLE_PLAIN, line);
         at += length;

@@ -186,7 +186,7 @@ static const struct prompt_word *find_word(const char *text) {
 
 /* Finds the completions for the argument of the own word `own`, of which the first `typed` bytes
  * of `rest` are before the cursor.  out->start becomes the offset in `rest` of the word to
- * complete. `nodes` is the size of the cluster. */
+ * complete.  `nodes` is the size of the cluster. */
 static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
                           uint8_t nodes, struct completion_words *out) {
     if (own->run == run_until) {
@@ -436,6 +436,7 @@ static bool run_line(struct dashboard *d) {
                         &error))
         return run_statement(d, &statement);
 
+    /* It is no statement.  It may begin with a time, as in a scenario, or be settings. */
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
     if (!has_time && !is_settings(text))

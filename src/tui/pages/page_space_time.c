@@ -132,8 +132,10 @@ static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas canvas = { .d = d };
     struct layout layout;
-    if (state.run != history->run)
-        state.held = state.picked = false;
+    if (state.run != history->run) {
+        state.held = false;
+        state.picked = false;
+    }
     if (!history_has(history, state.pick))
         state.picked = false;
 
@@ -149,6 +151,7 @@ static struct canvas lay_out(const struct dashboard *d) {
         cols -= DETAIL_COLS;
         canvas.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
+        /* The detail goes below the diagram, in four rows, two or none. */
         const int words = rows >= 14 ? 4 : 2 * (rows >= 9);
         rows -= words;
         canvas.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
@@ -430,7 +433,8 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
          rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
-            if (rank != (arrow->sent.routine ? 2 : !vote))
+            const int own_rank = arrow->sent.routine ? 2 : !vote;
+            if (rank != own_rank)
                 continue;
 
             const struct stroke stroke = stroke_of(canvas, arrow);
@@ -617,7 +621,8 @@ static void scroll(struct dashboard *d) {
 /* Makes the window follow the moment shown, and drops the picked event. */
 static void follow(struct dashboard *d) {
     (void)d;
-    state.held = state.picked = false;
+    state.held = false;
+    state.picked = false;
     state.newest = true;
 }
 
@@ -655,7 +660,8 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = dashboard_event(d, number).t_us;
     const struct canvas canvas = lay_out(d);
     state.top_us = canvas.top_us;
-    state.picked = state.held = true;
+    state.picked = true;
+    state.held = true;
     state.pick = number;
     const int64_t span_us = canvas.rect.rows * canvas.row_us,
                   margin_us = canvas.rect.rows > 6 ? 2 * canvas.row_us : 0;

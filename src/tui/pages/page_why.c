@@ -1,7 +1,7 @@
 /* The sheet that answers "why?": why a node leads or does not, and why an event happened.
  *
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
- * them. Events are known by their number in the history.  A link is a list of actions that
+ * them.  Events are known by their number in the history.  A link is a list of actions that
  * reproduces the screen.  The functions in `keys` handle the key in d->key. */
 #include "tui/pages/page_why.h"
 
@@ -50,7 +50,9 @@ static const char none_yet[] = "nothing has happened to this node yet";
 static void ask_status(struct dashboard *d, uint8_t node) {
     struct text question = text_in(state.question, sizeof state.question);
     const bool leads = state_leads(d->view->state, node, d->now_us);
-    state.node = d->selected = node;
+
+    d->selected = node;
+    state.node = node;
     state.shown_us = d->now_us;
     state.split = false;
     state.number = SIZE_MAX;

@@ -69,7 +69,9 @@ static bool open_wrong(struct dashboard *d) {
     search->past = &d->playhead->history;
     search->count = dashboard_shown_events(d);
     search->t_us = d->now_us;
-    struct event last = { .kind = EVENT_START }; /* a kill that does not show yet is left out */
+
+    /* If the last event is a fault that has had no effect yet, start before it. */
+    struct event last = { .kind = EVENT_START };
     if (search->count > search->past->first)
         (void)history_get(search->past, search->count - 1, &last);
     if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
@@ -121,7 +123,7 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
     }
 
     if (search->silent)
-        act_on_ring(d, &note, 1); /* the judges look at the time at each event */
+        act_on_ring(d, &note, 1); /* the judges notice a timeout only at an event */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (d->view->property[i].first_us == TIME_PAST || (search->ignored >> i & 1) != 0)
             continue;

@@ -45,8 +45,9 @@ bool save_scenario(struct dashboard *d, const char *path) {
     /* The scenario's name is one word: that of the file without folder and extension. */
     const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
     size_t length = strcspn(base, " \t#");
-    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0)
-        length -= 5;
+    const size_t extension = strlen(".ring");
+    if (length > extension && strncmp(base + length - extension, ".ring", extension) == 0)
+        length -= extension;
     if (length == 0)
         text_copy(name, sizeof name, "recorded");
     else

@@ -375,11 +375,14 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
 /* Draws the status line, and in the message row the answer to the last key or else the sentence. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    enum { TITLE_REST_COLS = 56 }; /* with fewer beside the name, the title may lose its clock */
     struct strip strip = { .separator = " · " };
     const int name_cols = text_columns(d->view->header.programs.system);
     /* Without a title, or beside a system's long name, there is no clock to say that time is
      * held. */
-    if (layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + 56)) {
+    const bool has_no_clock =
+        layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + TITLE_REST_COLS);
+    if (has_no_clock) {
         if (d->playhead->past)
             strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");

@@ -2,7 +2,7 @@
  *
  * Clients write to every node all the time.  A write is acknowledged ("confirmed" on the
  * screen), and lost ("gone") if it is missing later.  The writes are `ready` once the system has
- * started up. A strip is a row of items, each with a weight; a narrow screen leaves out the
+ * started up.  A strip is a row of items, each with a weight; a narrow screen leaves out the
  * lightest. */
 #include "tui/pages/system_parts.h"
 
@@ -150,7 +150,7 @@ int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) 
 }
 
 /* Adds the system's name and setup, such as "Redis 7.0.15, short timeouts", if a real system
- * runs. A long name is shortened until all of it fits. */
+ * runs.  A long name is shortened until all of it fits. */
 void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip) {
     if (d->view->header.programs.system[0] == '\0')
         return;
