@@ -19,6 +19,8 @@ struct completion_words {
 void completion_offer(struct completion_words *self, const char *word, const char *text,
                       size_t cursor);
 enum syntax { SYNTAX_STATEMENT, SYNTAX_CONDITION, SYNTAX_SETTINGS };
-/* Looks at the text before the cursor only. */
+
+/* Finds the completions for text of this syntax, in a run of `nodes` nodes.  It looks only at
+ * the text before the offset `cursor`. */
 void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
                      struct completion_words *out);

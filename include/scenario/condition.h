@@ -62,15 +62,22 @@ struct condition {
     struct duration span; /* of `for`, or else of `within` */
 };
 
+/* Parses `text` as the condition of a `wait`, for a run of `nodes` nodes.  On failure it returns
+ * false and fills in *error. */
 bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error);
-/* The canonical text, with `for D` but without `within`. */
+
+/* Adds the canonical text, with `for D` but without `within`. */
 void condition_print(const struct condition *self, struct text *out);
-/* A bit for each property whose violation it asks for. */
+
+/* Returns a bit for each property whose violation the condition asks for. */
 uint32_t condition_expected(const struct condition *self);
-/* The programs that may exit on their own, because it asks for them to be `down`. */
+
+/* Returns the programs that may exit on their own, because the condition asks for them to be
+ * `down`. */
 struct node_set condition_may_end(const struct condition *self);
-/* Must it hold until the run ends? */
+
+/* Must the condition hold until the run ends?  That is `never leader` without `for`. */
 static inline bool condition_is_endless(const struct condition *self) {
     return self->kind == CONDITION_NEVER && self->span.amount == 0;
 }
@@ -89,30 +96,39 @@ struct condition_watch {
 
 /* Starts a watch; only what happens from now on counts. */
 void condition_watch(struct condition_watch *self, const struct state *state);
+
+/* From now on only outages, or their parts, after from_us count. */
 void condition_forget_outages(struct condition_watch *self, int64_t from_us);
 /* Returns when the condition came true, its `for` included, or TIME_NEVER.  Call it before and
  * after each event, and at condition_again_us(); now_us must never decrease. */
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us);
-/* When the answer may change without an event; TIME_NEVER: never. */
+
+/* Returns when the answer of condition_look() may change without an event, or TIME_NEVER. */
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us);
 
-bool condition_read(struct reader *in, bool within, struct condition *out);
+/* Reads a condition; `in_expect` allows what only an `expect` may have.  On failure it returns
+ * false, and the error is in the reader. */
+bool condition_read(struct reader *in, bool in_expect, struct condition *out);
 
-/* Why these nodes cannot be asked for it, or NULL. */
+/* Returns why the nodes of this run cannot be asked for the condition (static storage), or NULL
+ * if they can. */
 const char *condition_unsuitable(const struct condition *self, const struct trace_header *run);
-/* Do the clients of a real system have to read back before it can be judged? */
+
+/* Do the clients of a real system have to read back before the condition can be judged? */
 bool condition_needs_read(const struct condition *self, const struct state *state);
 
 /* Call after each event: an outage may have ended. */
 void condition_event(struct condition_watch *self, const struct state *state);
-/* Begins to watch another condition. */
+
+/* Prepares the watch for another condition; what counts from its start goes on counting. */
 void condition_next(struct condition_watch *self);
 /* If these words depend on a leader and there is one, pins them to it from now on. */
 void condition_pin(struct condition_watch *self, const struct unresolved *words,
                    const struct state *state, int64_t now_us);
-/* Can it no longer come true? */
+
+/* Is it certain that the condition can no longer come true? */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us);
 /* Adds " (A leads in term 3; B is stalled)", or if it was met any caveat that applies. */

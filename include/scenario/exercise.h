@@ -46,6 +46,7 @@ struct exercise {
     struct points points[CRITERION_COUNT];
 };
 
+/* Returns how many points these are worth: one, unless a `points` line says otherwise. */
 static inline int points_count(const struct points *self) {
     return self->line > 0 ? self->count : 1;
 }

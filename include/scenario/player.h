@@ -88,13 +88,21 @@ struct player {
 /* Plays lines[0..count) from now on, or from the moment a real system is ready. */
 void player_begin(struct player *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us);
+
+/* Tells the player that time has reached now_us.  Call it before the state takes in an event. */
 void player_time(struct player *self, int64_t now_us);
+
+/* Tells the player of an event.  Call it after the state has taken it in. */
 void player_event(struct player *self, const struct event *event);
-/* All events up to now_us must have been passed in; now_us must never decrease. */
+
+/* Sets *out to what the caller is to do next.  All events up to now_us must have been passed in;
+ * now_us must never decrease. */
 void player_next(struct player *self, int64_t now_us, struct player_action *out);
 /* The run ends while an endless condition is being watched: reports it as met. */
 void player_end(struct player *self, int64_t now_us, struct player_action *out);
-/* The text of the next `say` that has been played since the last call, or NULL. */
+
+/* Returns the text of the next `say` that has been played since the last call (borrowed from the
+ * scenario), or NULL. */
 const char *player_next_text(struct player *self);
 
 /* What a page waits for, and what its `text` is then. */
@@ -117,7 +125,7 @@ struct player_page {
     int64_t due_us; /* may be TIME_NEVER */
 };
 
-/* What to show the reader now.  False: no scenario is playing. */
+/* Fills *out with what to show the reader now.  Returns false if no scenario is playing. */
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out);
 /* Will it go on only when the reader turns the page? */
 bool player_waits_for_turning(const struct player *self);
@@ -126,9 +134,12 @@ bool player_page_has_key(const struct player *self, const char *name);
 /* Returns true if the scenario was waiting for this key.  Enter turns the page, carries out an
  * `ask`, or ends a `wait`. */
 bool player_key(struct player *self, const char *name);
-/* The commands that the reader is asked for now; returns how many. */
+
+/* Fills `out` with the commands that the reader is asked for now, and returns how many. */
 int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]);
-/* Is this command of the reader's a step towards those, or does a `wait` allow anything? */
+
+/* May the reader give this command?  True if it disturbs nothing, if it is a step towards what
+ * is asked, or during a `wait`. */
 bool player_allows(const struct player *self, const struct command *command);
 /* Copies `from` for a branch in which the reader does what the page does not allow.  The copy stays
  * on its page; it only watches a riddle, and stops being a detour once that is solved. */

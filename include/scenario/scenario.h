@@ -64,27 +64,37 @@ struct scenario {
     struct scenario_line line[SCENARIO_LINES_MAX];
 };
 
-/* These store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if the
- * file gives none, and accepts all of A to J, because the size of the ring may be overridden.
- * scenario_suits() checks the lines against the subject, the clients and the number of nodes
- * of a run, and reads nothing else of its header. */
+/* Parses a file.  Stores up to `max` (at least 1) errors, and returns how many.  `name` is used
+ * if the file gives none.  All of A to J are accepted, because the number of nodes may be
+ * overridden. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors, int max);
+
+/* Checks the lines against the subject, the clients and the number of nodes of a run, and reads
+ * nothing else of its header.  Stores up to `max` errors, and returns how many. */
 int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors, int max);
 
-/* condition_expected() and condition_may_end() of all lines, except for nodes that it kills. */
+/* Returns a bit for each property whose violation some line asks for. */
 uint32_t scenario_expected(const struct scenario *self);
+
+/* Returns the programs that may exit on their own: some line asks for them to be `down`, and
+ * none kills them. */
 struct node_set scenario_may_end(const struct scenario *self);
-/* The length of the page of consecutive `say` lines that begins at lines[from]. */
+
+/* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for
+ * any other statement. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from);
 
-/* What separates lines in a command-line argument: a newline if it has one, or else `;`. */
+/* Returns what separates the lines in a command-line argument: a newline if it has one, or else
+ * `;`. */
 char scenario_line_end(const char *word);
 /* Adds the line that begins at `at`, with `\;` unescaped; returns the start of the next. */
 const char *scenario_next_line(const char *at, char end, struct text *out);
 
-/* How many `choice` lines there are in a row from lines[from] on. */
+/* Returns how many `choice` lines there are in a row from lines[from] on. */
 int scenario_choices(const struct scenario_line *lines, int count, int from);
-/* The next `expect` of a riddle's condition, which ends its solution; -1: none. */
+
+/* Returns the index of the next `expect` with the condition of lines[riddle], which ends its
+ * solution; -1 if there is none. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle);

@@ -101,21 +101,26 @@ struct settings {
     int64_t max_outage_us; /* 0: no limit */
 };
 
+/* Was this setting chosen, rather than left at its default? */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
     return (self->given >> setting & 1u) != 0;
 }
+
+/* Do the nodes run a program or a real system, rather than the built-in election? */
 static inline bool settings_run_program(const struct settings *self) {
     return self->programs.command[0] != '\0';
 }
 
+/* Returns the setting's name in files and options, such as "hop-timeout". */
 const char *setting_word(enum setting setting);
 enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
 /* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others. */
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
 
-/* The defaults. */
+/* Sets the defaults; no setting counts as given. */
 void settings_init(struct settings *self);
-/* All settings of a run, so that the defaults of a later version do not matter. */
+
+/* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
 void settings_of_run(const struct trace_header *header, struct settings *out);
 /* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up.  The
  * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
@@ -127,15 +132,24 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
 /* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
 void settings_override(struct settings *self, const struct settings *over);
-/* Does `ring` name exactly the nodes that there are? */
+
+/* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills
+ * in *error. */
 bool settings_check(const struct settings *self, struct statement_error *error);
-/* `nodes 5`, without a newline. */
+
+/* Adds one setting, such as `nodes 5`, without a newline. */
 void setting_print(const struct settings *self, enum setting setting, struct text *out);
-/* A line for each that is given, except shell commands. */
+
+/* Adds a line for each setting that is given, except shell commands. */
 void settings_print(const struct settings *self, struct text *out);
-/* The options that repeat a run, but for its program: " --quorum majority --nodes 3". */
+
+/* Adds the options that repeat a run, but for its program: " --quorum majority --nodes 3". */
 void settings_print_options(const struct settings *self, struct text *out);
-/* What ends such a command line, after all operands: " -- ./raft", or nothing. */
+
+/* Adds what ends a command line that repeats a run, after all operands: " -- ./raft", or nothing
+ * for the built-in election. */
 void settings_print_program(const struct settings *self, struct text *out);
 
+/* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it
+ * returns false, and the error is in the reader. */
 bool settings_read(struct settings *self, struct reader *in, uint32_t line);

@@ -1,4 +1,5 @@
-/* Statements: a command, an expectation, or a step of a lesson. */
+/* Statements: a command, an expectation, or a step of a lesson.  Functions that take a `struct
+ * statement_error` return false after they have filled it in. */
 #pragma once
 
 #include <stdbool.h>
@@ -42,20 +43,27 @@ struct statement {
     uint16_t name_column[NODES_MAX]; /* where each node is first named, from 1; 0: nowhere */
 };
 
-/* Parses one statement, without its time, for a ring of `nodes`.  text need not end with a NUL. */
+/* Parses one statement, without its time, for a run of `nodes` nodes.  `text` need not end with
+ * a NUL. */
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error);
-/* The same from the rest of a line, without statement_check().  Errors are in the reader. */
+
+/* Reads one statement from the rest of a line, without statement_check().  On failure it returns
+ * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 /* Is the text a command for nodes under another tool's name, such as `stop A` or `restart leader`?
  * Then statement_parse() fails, and its message names our word. */
 bool statement_is_misnamed_command(const char *text);
-/* Does a ring of this size have the nodes that it names? */
+
+/* Checks that a run of `nodes` nodes has all that the statement names, and that none of its
+ * words stands for nobody. */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
-/* Does it apply to the subject and the clients of this run?  If not, `error` says why. */
+
+/* Checks that the statement applies to the subject and the clients of this run. */
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error);
-/* The canonical text, which parses to the same statement. */
+
+/* Adds the canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);
 /* Syntax and help of each item of the language, except settings; then NULLs. */
 extern const char *const statement_help[][2];
@@ -66,20 +74,26 @@ struct who_context {
     uint8_t leader; /* for `leader` */
     uint8_t first;  /* for `next`, `others`, `minority`, `majority`: who led at their first use */
 };
-/* words: a bit per enum who. */
+
+/* Returns the nodes that `words`, a bit for each enum who, stand for.  `minority` and `majority`
+ * are computed from the number of nodes: all nodes count as voters. */
 struct node_set who_nodes(const struct who_context *self, uint8_t words);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
-/* Resolves a COMMAND or an ASK into one command, or one per link.  Returns how many; 0: it needs a
- * leader and there is none, or it names no link. */
+
+/* Resolves a COMMAND or an ASK into one command, or one for each link.  Returns how many.  That
+ * is 0 if it needs a leader and there is none, if it names no link, or if a group would be
+ * empty. */
 int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]);
 
+/* The format of an error; its arguments are the unknown name and the name of the last node. */
 #define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"
 
 /* Fills in *error and returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Does the next word begin a statement for the reader? */
+/* Does the current word begin a step of a lesson, such as `say`?  Such a line needs no time in
+ * front.  Nothing is consumed. */
 bool statement_needs_no_time(const struct reader *in);

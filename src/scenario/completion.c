@@ -1,4 +1,5 @@
-/* Completion at the prompt. */
+/* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser
+ * on the text before the word under the cursor, and offers what the parser wanted next. */
 #include "scenario/completion.h"
 
 #include <string.h>
@@ -10,6 +11,8 @@
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 
+/* Adds `word` if it begins with what has been typed of it, text[self->start..cursor), and the
+ * list has space. */
 void completion_offer(struct completion_words *self, const char *word, const char *text,
                       size_t cursor) {
     if (self->count < COMPLETION_WORDS_MAX &&
@@ -17,22 +20,27 @@ void completion_offer(struct completion_words *self, const char *word, const cha
         self->word[self->count++] = word;
 }
 
+/* Returns the offset just after the last of the `separators` before the cursor, or 0 if there is
+ * none. */
 static size_t word_start(const char *text, size_t cursor, const char *separators) {
     while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL)
         cursor--;
     return cursor;
 }
 
+/* Fills *out with the words that could stand at the cursor, and with a hint that describes them. */
 void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
                      struct completion_words *out) {
     struct reader in;
     struct statement statement;
     const bool settings = syntax == SYNTAX_SETTINGS;
+
+    /* Settings are separated by commas, and only the last one matters. */
     const size_t from = settings ? word_start(text, cursor, ",") : 0;
     *out =
         (struct completion_words){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
     if (memchr(text, '#', out->start) != NULL)
-        return;
+        return; /* the cursor is in a comment */
 
     reader_init(&in, text + from, out->start - from, nodes);
     if (settings)
@@ -42,6 +50,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     else if (condition_read(&in, false, &statement.condition))
         (void)reader_end(&in);
 
+    /* Nothing fits if the text is wrong already before the cursor's word. */
     if (reader_more(&in) || (in.failed && in.wanted_count == 0))
         return;
 

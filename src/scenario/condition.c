@@ -1,4 +1,16 @@
-/* Conditions: their syntax, whether they hold, and why not. */
+/* Conditions such as `leader in A B` or `lease < 200ms`: their syntax, whether they hold, and
+ * why not.
+ *
+ * A condition has up to two lists of nodes, WHO and AMONG (`in ...`).  Each consists of names,
+ * and of words such as `leader` that are resolved when it is checked.  Its span is the D of `for
+ * D` (it is then "lasting") or of `within D`.  A watch is the state of one wait for a condition;
+ * `state` is the cluster as the events so far describe it.
+ *
+ * An outage is a time in which nobody can act: no node leads or, if a real system has clients,
+ * no write succeeds.  Those clients can be told to read back all acknowledged writes.
+ *
+ * The read_...() functions take words from a `struct reader`, and return false on a syntax
+ * error. */
 #include "scenario/condition.h"
 
 #include <string.h>
@@ -57,30 +69,39 @@ static const struct {
 
 enum { WHO, AMONG }; /* indexes into a condition's `words` */
 
-static bool is_given(const struct condition *self, int i) {
-    return self->words.who[i] != 0 || !set_is_empty(i == WHO ? self->who : self->among);
+/* Does the condition have any name or word in this list, which is WHO or AMONG? */
+static bool is_given(const struct condition *self, int list) {
+    return self->words.who[list] != 0 || !set_is_empty(list == WHO ? self->who : self->among);
 }
 
+/* Is this a `role` condition that asks for exactly this status? */
 static bool asks_for(const struct condition *self, enum node_status status) {
     return self->kind == CONDITION_ROLE && roles[self->role].statuses == 1u << status;
 }
 
+/* Returns a bit for each property that a `violation` condition accepts: all, if it names none. */
 uint32_t condition_expected(const struct condition *self) {
     if (self->kind != CONDITION_VIOLATION)
         return 0;
     return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
 }
 
+/* Returns the nodes of `role WHO down`, if WHO is names or `all`.  Their programs may exit
+ * without failing the run. */
 struct node_set condition_may_end(const struct condition *self) {
     if (!asks_for(self, STATUS_DOWN))
         return SET_EMPTY;
     return (self->words.who[WHO] >> WHO_ALL & 1) != 0 ? set_all(NODES_MAX) : self->who;
 }
 
+/* Tells whether the condition is about the clients' writes, so that they must be read back
+ * first. */
 bool condition_needs_read(const struct condition *self, const struct state *state) {
     return state->has_clients && (self->kind == CONDITION_KEPT || self->kind == CONDITION_OUTAGE);
 }
 
+/* Returns why the nodes of this run cannot be asked for the condition, or NULL if they can.  The
+ * built-in election, whose rules are known, supports everything that is checked here. */
 const char *condition_unsuitable(const struct condition *self, const struct trace_header *run) {
     if (subject_info[run->subject].has_known_rules)
         return NULL;
@@ -100,7 +121,8 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
 
 /* ---- reading and printing -------------------------------------------------------------------- */
 
-/* Names, or a single word: a second `leader` would be the role. */
+/* Reads WHO: a node's name, or more than one if `several`, or else a single word.  A second word
+ * is left alone, for in `role leader leader` it is the role.  Returns false if there is no WHO. */
 static bool read_who(struct reader *in, bool several, struct condition *out) {
     uint8_t node;
     while ((several || set_is_empty(out->who)) && reader_node(in, &node))
@@ -114,6 +136,7 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     return who >= 0;
 }
 
+/* Reads what follows the condition's keyword, according to the shape of out->kind. */
 static bool read_arguments(struct reader *in, struct condition *out) {
     int64_t term;
     switch (rows[out->kind].shape) {
@@ -144,6 +167,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case TAKES_LIMIT:
         return reader_word(in, "<") && reader_counted(in, &out->limit);
     case TAKES_PROPERTY:
+        /* Without a name this ends at PROPERTY_COUNT, which means any property. */
         while (out->property < PROPERTY_COUNT && !reader_word(in, property_name(out->property)))
             out->property++;
         return true;
@@ -154,12 +178,14 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     UNREACHABLE();
 }
 
-/* `for D` or `within D`. */
-static bool read_span(struct reader *in, bool within, struct condition *out) {
+/* Reads the trailing `for D` or `within D`.  `in_expect` says that the condition belongs to an
+ * `expect`, which alone may have `within`.  An `expect` needs one of the two, and `stable` needs
+ * `for`.  `outage below`, `nothing lost` and `never leader` have rules of their own. */
+static bool read_span(struct reader *in, bool in_expect, struct condition *out) {
     if (out->kind == CONDITION_OUTAGE)
         return true;
     if (out->kind == CONDITION_KEPT) {
-        out->span = (struct duration){ 20000, DURATION_PROMISE };
+        out->span = (struct duration){ 20000, DURATION_PROMISE }; /* 20 P, in thousandths */
         return !reader_word(in, "within") || reader_counted(in, &out->span);
     }
 
@@ -171,36 +197,38 @@ static bool read_span(struct reader *in, bool within, struct condition *out) {
                (out->span.amount > 0 || reader_fail_with(in, "expected a time longer than 0"));
     }
 
-    if (!within && reader_is(in, "within"))
+    if (!in_expect && reader_is(in, "within"))
         return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
 
-    const bool hard_state = out->kind == CONDITION_STABLE;
-    if (within && !hard_state && reader_word(in, "within"))
+    const bool is_stable = out->kind == CONDITION_STABLE;
+    if (in_expect && !is_stable && reader_word(in, "within"))
         return reader_counted(in, &out->span);
 
     out->lasting = reader_word(in, "for");
-    return out->lasting ? reader_counted(in, &out->span) : !within && !hard_state;
+    return out->lasting ? reader_counted(in, &out->span) : !in_expect && !is_stable;
 }
 
-bool condition_read(struct reader *in, bool within, struct condition *out) {
+/* Reads a condition: its keyword, its arguments and its span. */
+bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
     memset(out, 0, sizeof *out);
     for (unsigned kind = 1; kind < CONDITION_COUNT; kind++) {
-        if ((rows[kind].expect_only && !within) || !reader_word(in, rows[kind].words))
+        if ((rows[kind].expect_only && !in_expect) || !reader_word(in, rows[kind].words))
             continue;
         out->kind = (enum condition_kind)kind;
-        return (read_arguments(in, out) && read_span(in, within, out)) || reader_fail(in);
+        return (read_arguments(in, out) && read_span(in, in_expect, out)) || reader_fail(in);
     }
 
-    /* `A leads` is the same as `leader A` */
+    /* `A leads` is another way to write `leader A`.  A node's name is one letter long. */
     uint8_t node;
     if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
         return reader_fail(in);
 
     out->kind = CONDITION_LEADER;
     out->who = set_of(node);
-    return read_span(in, within, out) || reader_fail(in);
+    return read_span(in, in_expect, out) || reader_fail(in);
 }
 
+/* Parses a whole text as the condition of a `wait`, and checks it against the number of nodes. */
 bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error) {
     struct reader in;
@@ -212,6 +240,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     return read && statement_check(&statement, nodes, error);
 }
 
+/* Writes the condition in the form that condition_read() reads back, except for `within D`. */
 void condition_print(const struct condition *self, struct text *out) {
     const enum condition_shape shape = rows[self->kind].shape;
     text_add(out, rows[self->kind].words);
@@ -237,6 +266,8 @@ void condition_print(const struct condition *self, struct text *out) {
 
 /* ---- watching -------------------------------------------------------------------------------- */
 
+/* Starts a watch.  It remembers the counts of refused writes and of violations, so that only
+ * later ones count. */
 void condition_watch(struct condition_watch *self, const struct state *state) {
     *self = (struct condition_watch){ .first = NODE_NONE,
                                       .refused = state->refused,
@@ -245,11 +276,15 @@ void condition_watch(struct condition_watch *self, const struct state *state) {
     condition_next(self);
 }
 
+/* Resets the watch for another condition.  The pinned leader, the counts and the outages are
+ * kept. */
 void condition_next(struct condition_watch *self) {
     self->leader = NODE_NONE;
     self->since_us = self->again_us = self->begun_us = TIME_NEVER;
 }
 
+/* Keeps the latest outage if it is the longest so far.  Only its part from self->outages_from_us
+ * on counts. */
 void condition_event(struct condition_watch *self, const struct state *state) {
     struct outage last = state->availability.last;
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
@@ -264,6 +299,8 @@ void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
     self->outage = (struct outage){ 0 };
 }
 
+/* Remembers the current leader as self->first, the node that `next`, `others` and the like refer
+ * to.  It does so only if none is remembered yet, and there is a word other than `all`. */
 void condition_pin(struct condition_watch *self, const struct unresolved *words,
                    const struct state *state, int64_t now_us) {
     for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
@@ -272,26 +309,29 @@ void condition_pin(struct condition_watch *self, const struct unresolved *words,
     }
 }
 
-/* The nodes that WHO or AMONG stands for now; all, if it is not given. */
-static struct node_set resolve(const struct condition *self, int i,
+/* Returns the nodes that the list, WHO or AMONG, stands for now.  A list that is not given means
+ * all nodes. */
+static struct node_set resolve(const struct condition *self, int list,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
-    if (!is_given(self, i))
+    if (!is_given(self, list))
         return set_all(state->elect.nodes);
     const struct who_context context = { &state->elect, state_leader(state, now_us), watch->first };
-    return set_or(i == WHO ? self->who : self->among, who_nodes(&context, self->words.who[i]));
+    return set_or(list == WHO ? self->who : self->among,
+                  who_nodes(&context, self->words.who[list]));
 }
 
-/* Before the common start a node counts as a follower, not as down. */
+/* Returns the node's status.  Before its first start it counts as a follower, not as down. */
 static enum node_status status_of(const struct state *state, uint8_t node, int64_t now_us) {
     return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
 }
 
+/* Have the clients read their writes back since this condition was first checked? */
 static bool is_read_back(const struct condition_watch *watch, const struct state *state) {
     return state->writes.checked_us >= watch->begun_us;
 }
 
-/* The longest of the outages that count, including one that still goes on. */
+/* Returns the longest outage since watch->outages_from_us, including one that still goes on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
     if (state->has_clients)
@@ -307,8 +347,9 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
     return open.length_us > watch->outage.length_us ? open : watch->outage;
 }
 
-/* Does it hold now?  Sets watch->again_us if time alone may change that at a moment that
- * state_next_change() does not know. */
+/* Tells whether the condition is true at this instant, regardless of its span.  Sets
+ * watch->again_us if time alone may change the answer at a moment that state_next_change() does
+ * not know. */
 static bool holds(const struct condition *self, struct condition_watch *watch,
                   const struct state *state, int64_t now_us) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
@@ -329,6 +370,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return watch->leader != NODE_NONE && state_leads(state, watch->leader, now_us);
     case CONDITION_AGREEMENT: {
         const uint8_t leader = state_leader(state, now_us);
+
+        /* Programs that never report a leader are taken to agree once the news can have reached
+         * them. */
         if (leader != NODE_NONE && !set_is_empty(state_silent(state, now_us)))
             watch->again_us = state_announced_us(state, leader);
         return state_agreed(state, among, now_us) != NODE_NONE;
@@ -346,12 +390,14 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
             if (set_has(who, node) && term != TERM_NONE && term >= self->term)
                 found = set_with(found, node);
         }
+
+        /* With WHO, each of them must have reached the term; without it, any node will do. */
         return !set_is_empty(found) && (!is_given(self, WHO) || set_equal(found, who));
     case CONDITION_LEASE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const int64_t lease_us = state->node[node].lease_us;
             if (lease_us == TIME_PAST || lease_us == TIME_NEVER)
-                continue;
+                continue; /* it has no lease, or one without an end */
             if (lease_us - now_us < limit_us)
                 return true;
             watch->again_us = time_min(watch->again_us, lease_us - limit_us + 1);
@@ -378,7 +424,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         if (!set_is_empty(current.leaders))
             return watch->outage.length_us < limit_us;
 
-        /* the outage goes on, and may yet become too long */
+        /* The outage goes on, and may yet become too long. */
         watch->again_us = time_plus(time_max(current.since_us, watch->outages_from_us), limit_us);
         return false;
     }
@@ -390,17 +436,23 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     UNREACHABLE();
 }
 
+/* Checks the condition at now_us.  Returns the time at which it had held for the whole of its
+ * `for` (without one, when it began to hold), or TIME_NEVER if that has not happened yet. */
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     int64_t for_us =
         condition->lasting ? timers_duration_us(&state->elect.timers, condition->span) : 0;
     if (condition_is_endless(condition))
         for_us = TIME_NEVER;
+
     condition_pin(self, &condition->words, state, now_us);
     if (self->begun_us == TIME_NEVER)
         self->begun_us = now_us;
 
-    int64_t true_us = time_plus(self->since_us, for_us); /* it has held until now */
+    /* It has held from since_us until now, so a stretch that is complete by now counts even if the
+     * condition has just become false.  Otherwise a new stretch may begin, with the current leader.
+     */
+    int64_t true_us = time_plus(self->since_us, for_us);
     if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
         self->since_us = holds(condition, self, state, now_us) ? now_us : TIME_NEVER;
@@ -415,6 +467,8 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
     return TIME_NEVER;
 }
 
+/* Tells whether waiting is pointless: an acknowledged write is lost, or an outage has reached
+ * the limit already. */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     if (condition->kind == CONDITION_KEPT)
@@ -424,6 +478,8 @@ bool condition_is_lost(const struct condition_watch *self, const struct conditio
                timers_duration_us(&state->elect.timers, condition->limit);
 }
 
+/* Returns the next time at which the answer may change without an event: the watch's own, if
+ * that is still to come, or the state's. */
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us) {
     const int64_t change_us = state_next_change(state, now_us);
@@ -432,6 +488,9 @@ int64_t condition_again_us(const struct condition_watch *self, const struct stat
 
 /* ---- why not? -------------------------------------------------------------------------------- */
 
+/* Adds the details of an `agreement` among these nodes.  If it was met, they name the silent
+ * nodes, which never report whom they follow and were taken to agree.  If not, they name the
+ * nodes that do not acknowledge the leader. */
 static void explain_agreement(struct node_set among, bool met, const struct state *state,
                               int64_t now_us, struct text *out) {
     const struct node_set silent = set_and(among, state_silent(state, now_us));
@@ -460,6 +519,8 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
         text_addf(out, "; not acknowledged by %s", short_set(asked).data);
 }
 
+/* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,
+ * only `agreement` may have something to add. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
@@ -491,18 +552,19 @@ void condition_explain(const struct condition *self, const struct condition_watc
     }
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const struct state_node *n = &state->node[node];
+        const struct state_node *node_state = &state->node[node];
         const char *name = node_name(node);
         if (!set_has(who, node))
             continue;
-        if (self->kind == CONDITION_LEASE && set_has(leaders, node) && n->lease_us != TIME_NEVER)
-            text_addf(out, "; its lease lasts %s", short_time(n->lease_us - now_us).data);
+        if (self->kind == CONDITION_LEASE && set_has(leaders, node) &&
+            node_state->lease_us != TIME_NEVER)
+            text_addf(out, "; its lease lasts %s", short_time(node_state->lease_us - now_us).data);
         else if (self->kind == CONDITION_ROLE)
             text_addf(out, "; %s is %s", name, status_word(status_of(state, node, now_us)));
-        else if (self->kind == CONDITION_TERM && n->term == TERM_NONE)
+        else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
             text_addf(out, "; %s tells no term", name);
         else if (self->kind == CONDITION_TERM)
-            text_addf(out, "; %s is in term %s", name, short_term(n->term).data);
+            text_addf(out, "; %s is in term %s", name, short_term(node_state->term).data);
     }
 
     text_add_char(out, ')');

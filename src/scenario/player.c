@@ -1,5 +1,16 @@
-/* Plays a scenario line by line.  The functions that advance it return true when they have set
- * *out, and false when the line is done and the next one can be tried. */
+/* Plays a scenario line by line, and judges its expectations.
+ *
+ * The player does nothing itself: player_next() hands its caller one action at a time in *out.
+ * The static functions that advance it return true when they have set *out, and false when the
+ * line is done and the next one can be tried. self->stage says what the current line waits for.
+ *
+ * A lesson is a scenario for a person, the "reader".  Its `say` lines form pages, `ask` has the
+ * reader give a command, and a riddle has the reader make a condition true.  A detour is a copy
+ * of the player in a branch of the run, where the reader tries something that the page does not
+ * allow.
+ *
+ * P is the promise timer, about the time of a failover.  Only the built-in election "has known
+ * rules"; other nodes are the user's programs or a real system. */
 #include "scenario/player.h"
 
 #include <string.h>
@@ -22,26 +33,33 @@
 
 enum { PATIENCE_PROMISES = 20 }; /* without a reader, a `wait` gives up after this many times P */
 
+/* Returns the statement of the line that is being played. */
 static const struct statement *current(const struct player *self) {
     return &self->line[self->index].statement;
 }
 
+/* Converts a duration, which may be counted in timers (`2P`), to microseconds. */
 static int64_t length_us(const struct player *self, struct duration duration) {
     return timers_duration_us(&self->state->elect.timers, duration);
 }
 
+/* Returns when the current line is to begin: its time counts from the end of the previous line
+ * if it is relative, and otherwise from the start of the scenario. */
 static int64_t due_us(const struct player *self) {
     const struct scenario_line *line = &self->line[self->index];
     return (line->relative ? self->done_us : self->began_us) + length_us(self, line->time);
 }
 
+/* Resolves the current statement into commands, with this node as `leader`.  Returns how many; 0
+ * if it cannot be resolved yet. */
 static int commands_of(const struct player *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const struct who_context context = { &self->state->elect, leader, self->watch.first };
     return statement_commands(current(self), &context, out);
 }
 
-/* The event with which a node obeys a command; EVENT_COUNT: the command takes effect at once. */
+/* Returns the kind of event with which a node obeys such a command, or EVENT_COUNT if the
+ * command takes effect at once. */
 static enum event_kind effect_of(enum command_kind kind) {
     switch (kind) {
     case COMMAND_KILL:
@@ -60,6 +78,7 @@ static enum event_kind effect_of(enum command_kind kind) {
     }
 }
 
+/* Do the two commands have the same canonical text? */
 static bool is_same(const struct command *a, const struct command *b) {
     struct text text_a = text_local(EVENT_TEXT_BYTES), text_b = text_local(EVENT_TEXT_BYTES);
     command_print(a, &text_a);
@@ -67,14 +86,17 @@ static bool is_same(const struct command *a, const struct command *b) {
     return text_equal(text_a.data, text_b.data);
 }
 
+/* Is the player waiting for the reader to solve a riddle? */
 static bool is_riddle(const struct player *self) {
     return self->stage == STAGE_WATCH && current(self)->kind == STATEMENT_RIDDLE;
 }
 
+/* Does the player ignore the run?  On a detour it does, unless it watches a riddle. */
 static bool is_suspended(const struct player *self) {
     return self->detour && !is_riddle(self);
 }
 
+/* Starts to play the lines at now_us, as yet without a reader. */
 void player_begin(struct player *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us) {
     *self = (struct player){
@@ -83,6 +105,7 @@ void player_begin(struct player *self, const struct scenario_line *lines, int co
     condition_watch(&self->watch, state);
 }
 
+/* Makes a copy of `from` that watches the state of a branch, from now_us on. */
 void player_detour(struct player *self, const struct player *from, const struct state *state,
                    int64_t now_us) {
     *self = *from;
@@ -94,11 +117,14 @@ void player_detour(struct player *self, const struct player *from, const struct 
 
 /* ---- following the run ----------------------------------------------------------------------- */
 
-/* The last instant at which the current condition may come true. */
+/* Returns the last instant at which the current condition may come true.  "No deadline" is
+ * TIME_NEVER - 1, so that callers can add 1. */
 static int64_t deadline_us(const struct player *self) {
     const struct condition *condition = &current(self)->condition;
     const int64_t end_us = self->start_us + length_us(self, condition->span);
     const int64_t patience_us = PATIENCE_PROMISES * self->state->elect.timers.promise_us;
+
+    /* The clients have to read back first, which may never succeed. */
     if (condition->kind == CONDITION_OUTAGE && self->state->has_clients)
         return end_us + length_us(self, condition->limit) + patience_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
@@ -109,7 +135,8 @@ static int64_t deadline_us(const struct player *self) {
     return self->reader ? TIME_NEVER - 1 : end_us + patience_us;
 }
 
-/* After the deadline, only what was true at the deadline counts. */
+/* Checks the current line's condition, if it is still waited for, and sets self->held_us once it
+ * has come true.  After the deadline, only what was true at the deadline counts. */
 static void watch(struct player *self, int64_t now_us) {
     if (self->stage != STAGE_WATCH || self->held_us != TIME_NEVER)
         return;
@@ -122,8 +149,9 @@ static void watch(struct player *self, int64_t now_us) {
                                    time_min(now_us, end_us));
 }
 
-/* Has the reader done what is asked?  The result counts, however it came about; so does the very
- * command, if it takes effect at once.  event: what has just happened, or NULL. */
+/* Has the reader done all that the current `ask` asks for?  It counts if the result is in place,
+ * however it came about.  The very command counts too, unless a node will soon obey it with an
+ * event of its own.  `event` is what has just happened, or NULL. */
 static bool reader_has_acted(const struct player *self, const struct event *event) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     const int count = player_asked(self, asked);
@@ -139,6 +167,7 @@ static bool reader_has_acted(const struct player *self, const struct event *even
     return count > 0;
 }
 
+/* Lets time pass until now_us, before the event of that instant changes the state. */
 void player_time(struct player *self, int64_t now_us) {
     if (is_suspended(self))
         return;
@@ -147,17 +176,21 @@ void player_time(struct player *self, int64_t now_us) {
     if (self->stage != STAGE_ASK)
         return;
 
-    /* `leader` means who led before the event, which may be its kill */
+    /* In an `ask`, `leader` means who led before the event, which may be that node's kill. */
     const uint8_t leader = state_leader(self->state, now_us);
     if (leader != NODE_NONE)
         self->asked_leader = leader;
     condition_pin(&self->watch, &current(self)->words, self->state, now_us);
 }
 
+/* Checks whether the event, which the state already includes, is what the current line waits
+ * for. */
 void player_event(struct player *self, const struct event *event) {
     const struct state *state = self->state;
     if (is_suspended(self))
         return;
+
+    /* A real system has finished starting; the scenario's time counts from here. */
     if (event->kind == EVENT_READY) {
         self->began_us = self->done_us = event->t_us;
         condition_forget_outages(&self->watch, event->t_us);
@@ -172,20 +205,23 @@ void player_event(struct player *self, const struct event *event) {
 
     if (event->kind == EVENT_COMMAND && event->command.kind == self->submitted) {
         self->pending--;
-        /* only now is it known who will resign; a program need not */
+
+        /* Only now is it known who will resign.  A program is free to ignore the request. */
         if (self->submitted == COMMAND_RESIGN && subject_info[state->subject].has_known_rules) {
             const struct node_set leaders = set_and(state_claimants(state), state_awake(state));
             self->awaited = set_or(self->awaited, set_and(event->command.who, leaders));
         }
     }
 
-    /* a node that has stopped, for whatever reason, will have no more events */
+    /* A node that has stopped, for whatever reason, will have no more events. */
     if (event->kind == effect_of(self->submitted) || event->kind == EVENT_STOP)
         self->awaited = set_without(self->awaited, event->node);
 }
 
 /* ---- playing a line -------------------------------------------------------------------------- */
 
+/* Ends the current line at done_us and moves on.  A new step of an exercise forgets which leader
+ * `others` and the like referred to.  Always returns false: there is no action yet. */
 static bool next_line(struct player *self, int64_t done_us) {
     self->stage = STAGE_NEXT;
     self->index++;
@@ -195,17 +231,22 @@ static bool next_line(struct player *self, int64_t done_us) {
     return false;
 }
 
+/* Sets *out to a wait until until_us.  Always returns true: there is an action. */
 static bool wait_until(int64_t until_us, struct player_action *out) {
     out->kind = PLAYER_WAIT;
     out->until_us = until_us;
     return true;
 }
 
+/* Sets the remark that is shown with the current page to prefix + text; `failed` marks it as bad
+ * news. */
 static void remark(struct player *self, bool failed, const char *prefix, const char *text) {
     self->this_page.failed = failed;
     text_format(self->this_page.remark, sizeof self->this_page.remark, "%s%s", prefix, text);
 }
 
+/* Sets *out to the result of the current line, explained by the state at now_us, and ends the
+ * line as of done_us.  Always returns true. */
 static bool report(struct player *self, bool met, int64_t now_us, int64_t done_us,
                    struct player_action *out) {
     const struct condition *condition = &current(self)->condition;
@@ -221,6 +262,8 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
         self->eventful = true;
     }
 
+    /* Later lines count only the writes that are refused, and the outages that come, after this
+     * one. */
     self->watch.refused = self->state->refused;
     if (condition->kind == CONDITION_OUTAGE)
         condition_forget_outages(&self->watch, now_us);
@@ -233,7 +276,8 @@ void player_end(struct player *self, int64_t now_us, struct player_action *out) 
     (void)report(self, true, now_us, now_us, out);
 }
 
-/* All programs have ended and nobody will start them: waiting can only lengthen an outage. */
+/* Is waiting pointless, because all programs have ended and there is no reader to start them
+ * again?  An `outage below` is waited for even then, since the outage grows until it fails. */
 static bool is_hopeless(const struct player *self) {
     const struct state *state = self->state;
     if (!subject_info[state->subject].runs_command || self->reader ||
@@ -246,8 +290,9 @@ static bool is_hopeless(const struct player *self) {
     return started && set_is_empty(state_live(state));
 }
 
-/* Events at the deadline still count, so a line fails only after it; but a `for` fails as soon as
- * it is interrupted.  A `wait` never fails. */
+/* Advances a line that watches a condition: waits on, or ends the line.  Events at the deadline
+ * still count, so an `expect` fails only after it; but one with `for` fails as soon as it is
+ * interrupted.  A `wait` or a riddle never fails, and the reader can skip it with Enter. */
 static bool judge(struct player *self, int64_t now_us, struct player_action *out) {
     watch(self, now_us);
     const struct condition *condition = &current(self)->condition;
@@ -262,6 +307,8 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     }
 
     const int64_t done_us = met ? self->held_us : time_min(now_us, end_us);
+
+    /* If the wait took time, the reader has had something to watch, and the page must stay. */
     self->eventful = !self->pressed && (self->eventful || done_us > self->start_us);
     if (met && is_riddle(self)) { /* skip its solution */
         remark(self, false, "✓ solved, well done!", "");
@@ -273,6 +320,8 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     return expects ? report(self, met, now_us, done_us, out) : next_line(self, done_us);
 }
 
+/* Starts to watch the current line's condition.  If it is about the writes of a real system's
+ * clients, the first action is to have them read back. */
 static bool begin_watch(struct player *self, int64_t now_us, struct player_action *out) {
     self->stage = STAGE_WATCH;
     condition_next(&self->watch);
@@ -285,32 +334,38 @@ static bool begin_watch(struct player *self, int64_t now_us, struct player_actio
     return true;
 }
 
-/* The nodes that will obey the command with an event, and soon. */
+/* Returns the nodes that will soon obey the command with an event: those that are not yet in the
+ * state it asks for.  A midway command acts only during some later write or answer, so nobody is
+ * waited for. */
 static struct node_set affected_by(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes && !command_is_midway(command); node++) {
-        const struct state_node *n = &state->node[node];
-        const bool live = n->live || !n->started; /* all start before the clock leaves 0 */
+        const struct state_node *node_state = &state->node[node];
+        const bool live =
+            node_state->live || !node_state->started; /* all start before the clock leaves 0 */
         if ((command->kind == COMMAND_KILL && live) || (command->kind == COMMAND_REVIVE && !live) ||
-            (command->kind == COMMAND_STALL && live && !n->frozen) ||
-            (command->kind == COMMAND_WAKE && n->frozen))
+            (command->kind == COMMAND_STALL && live && !node_state->frozen) ||
+            (command->kind == COMMAND_WAKE && node_state->frozen))
             affected = set_with(affected, node);
     }
 
     return set_and(affected, command->who);
 }
 
+/* Sets *out to the commands of the current line, and notes which events will show their effect.
+ * If they need a leader and there is none, it waits for one as long as an election may take, and
+ * then reports a failure. */
 static bool submit(struct player *self, int64_t now_us, struct player_action *out) {
     const struct state *state = self->state;
     condition_pin(&self->watch, &current(self)->words, state, now_us);
     out->command_count = commands_of(self, state_leader(state, now_us), out->command);
     if (out->command_count == 0) {
         /* It needs a leader.  The bound of the built-in election does not hold for programs. */
-        const struct timers *t = &state->elect.timers;
-        const int64_t bound_us =
-            t->lease_us + t->promise_us + t->pre_vote_interval_us + 4 * t->ring_us;
+        const struct timers *timers = &state->elect.timers;
+        const int64_t bound_us = timers->lease_us + timers->promise_us +
+                                 timers->pre_vote_interval_us + 4 * timers->ring_us;
         const int64_t end_us = self->start_us + (!subject_info[state->subject].has_known_rules
-                                                     ? PATIENCE_PROMISES * t->promise_us
+                                                     ? PATIENCE_PROMISES * timers->promise_us
                                                      : bound_us);
         self->stage = STAGE_LEADER;
         if (now_us <= end_us && !is_hopeless(self))
@@ -328,7 +383,8 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
     return true;
 }
 
-/* ASK, KEY and CHOICE. */
+/* Advances an `ask`, a `wait key` or a question: waits until the reader has acted or pressed a
+ * key. */
 static bool await_reader(struct player *self, int64_t now_us, struct player_action *out) {
     const bool done = self->held_us != TIME_NEVER;
     if (!done && !self->pressed)
@@ -337,13 +393,15 @@ static bool await_reader(struct player *self, int64_t now_us, struct player_acti
     self->read = true;
     self->eventful = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
-        return submit(self, now_us, out); /* Enter: do it for me */
+        return submit(self, now_us, out); /* the reader pressed Enter to have it done */
     if (self->stage == STAGE_CHOICE)
         self->index += scenario_choices(self->line, self->count, self->index) - 1;
 
     return next_line(self, now_us);
 }
 
+/* Starts the current line, whose time has come.  Without a reader, an `ask` is carried out, and
+ * riddles, keys and questions are passed over. */
 static bool begin_line(struct player *self, int64_t now_us, struct player_action *out) {
     const struct statement *statement = current(self);
     self->start_us = now_us;
@@ -360,6 +418,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             return begin_watch(self, now_us, out);
         break;
     case STATEMENT_EXPECT:
+        /* `never leader` gets a player of its own, so that the lines below go on meanwhile. */
         if (self->in_background || statement->condition.kind != CONDITION_NEVER)
             return begin_watch(self, now_us, out);
         out->kind = PLAYER_BACKGROUND;
@@ -415,6 +474,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
     return next_line(self, now_us);
 }
 
+/* Does the line follow the previous one without a delay? */
 static bool is_immediate(const struct scenario_line *line) {
     return line->relative && line->time.amount == 0;
 }
@@ -425,6 +485,8 @@ static bool page_ends(const struct player *self) {
            current(self)->kind == STATEMENT_END;
 }
 
+/* Tells whether the next line is held back until the reader presses Enter.  A page is not
+ * replaced before the reader has responded to it, nor if something has happened since. */
 bool player_waits_for_turning(const struct player *self) {
     if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0)
         return false;
@@ -438,6 +500,8 @@ bool player_waits_for_turning(const struct player *self) {
     return !self->read && !shown_below;
 }
 
+/* Waits until the page is turned and the current line is due, and then begins it.  A line that
+ * is marked `built-in` is skipped if the nodes are not the built-in election. */
 static bool await_line(struct player *self, int64_t now_us, struct player_action *out) {
     const struct elect_config *elect = &self->state->elect;
     if (player_waits_for_turning(self))
@@ -472,6 +536,8 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
     return wait_until(due_us(self), out);
 }
 
+/* Advances through lines and stages until there is an action for the caller.  Nothing is played
+ * before a real system is ready. */
 void player_next(struct player *self, int64_t now_us, struct player_action *out) {
     bool decided = false;
     if (!writes_ready(&self->state->writes) || is_suspended(self))
@@ -502,6 +568,7 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
     }
 }
 
+/* Returns the text of the next `say` that has been played but not yet returned, or NULL. */
 const char *player_next_text(struct player *self) {
     while (self->printed < self->index) {
         const struct statement *statement = &self->line[self->printed++].statement;
@@ -513,12 +580,16 @@ const char *player_next_text(struct player *self) {
 
 /* ---- the reader ------------------------------------------------------------------------------ */
 
+/* Fills *out with what the reader sees: the number of the page, its text, and what it waits for.
+ * Returns false once the scenario is over. */
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {
     const bool turning = player_waits_for_turning(self);
     if (self->index == self->count && !turning)
         return false;
 
     *out = (struct player_page){ .due_us = TIME_NEVER };
+
+    /* Count the pages, and find the current one.  A scenario without pages counts its lines. */
     for (int i = 0; i < self->count; i += scenario_page_lines(self->line, self->count, i)) {
         if (self->line[i].statement.kind != STATEMENT_SAY)
             continue;
@@ -544,7 +615,8 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         out->due_us = due_us(self);
     } else if (self->stage == STAGE_ASK) {
         out->wants = PAGE_COMMAND;
-        /* show a partition with the names that the reader is going to see */
+
+        /* Show a partition with the names that the reader is going to see. */
         if (current(self)->command.kind == COMMAND_PARTITION && player_asked(self, asked) == 1)
             command_print(&asked[0], &text);
         else
@@ -569,6 +641,8 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
     return true;
 }
 
+/* Tells whether a `wait key` for the key with this name comes between the page on display and
+ * the next. */
 bool player_page_has_key(const struct player *self, const char *name) {
     for (int i = self->page + self->page_lines; i < self->count; i++) {
         const struct statement *statement = &self->line[i].statement;
@@ -581,6 +655,8 @@ bool player_page_has_key(const struct player *self, const char *name) {
     return false;
 }
 
+/* Offers the reader's key to the current line, and returns true if the line takes it.  Enter
+ * turns the page or skips what is waited for, except an `expect`.  A digit answers a question. */
 bool player_key(struct player *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
@@ -619,10 +695,14 @@ bool player_key(struct player *self, const char *name) {
     return self->pressed;
 }
 
+/* Resolves the `ask` that is being waited for into `out`.  Returns the number of commands; 0 if
+ * nothing is asked. */
 int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]) {
     return self->stage == STAGE_ASK ? commands_of(self, self->asked_leader, out) : 0;
 }
 
+/* Tells whether the reader may give this command without leaving the lesson.  It must be
+ * harmless, come during a `wait`, or do a part of what the current `ask` asks for. */
 bool player_allows(const struct player *self, const struct command *command) {
     if (!command_disturbs(command->kind))
         return true;
@@ -631,10 +711,13 @@ bool player_allows(const struct player *self, const struct command *command) {
 
     struct command asked[STATEMENT_COMMANDS_MAX];
     const int count = player_asked(self, asked);
+
+    /* The cut links as they would be after the reader's command, and after those asked for.
+     * cuts_command() applies a command, and returns false if it is not about cuts. */
     struct cuts given = self->state->cuts, wanted = given;
 
     for (int i = 0; i < count; i++) {
-        struct command part = asked[i]; /* the same for only some of its nodes */
+        struct command part = asked[i]; /* what is asked, for only some of its nodes */
         part.who = set_and(part.who, command->who);
         if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command))
             return true;
@@ -643,7 +726,8 @@ bool player_allows(const struct player *self, const struct command *command) {
     if (count == 0 || !cuts_command(&wanted, &asked[0]) || !cuts_command(&given, command))
         return false;
 
-    for (uint8_t i = 0; i < given.nodes; i++) { /* it may change only links that are to change */
+    /* The command may change only links that the `ask` would change. */
+    for (uint8_t i = 0; i < given.nodes; i++) {
         const unsigned now = self->state->cuts.blocked[i].bits;
         if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0)
             return false;

@@ -1,4 +1,12 @@
-/* A scenario file: parsing it line by line, and checking it as a whole. */
+/* A scenario file: parsing it line by line, and checking it as a whole.
+ *
+ * A file has a header of settings (`nodes 5`) and then timed lines (`2s kill leader`).  The
+ * steps of a lesson (`say`, `choice`, `riddle`) are timed lines too, but may omit their time.
+ * Consecutive `say` lines are a page.  `step` and `points` divide an exercise for `grade`.
+ *
+ * A `struct reader` is a cursor over the words of one line.  The read_...() functions return
+ * false on an error, which is then in the reader.  Their `line` is the line's number in the
+ * file. */
 #include "scenario/scenario.h"
 
 #include <string.h>
@@ -17,24 +25,28 @@
 #include "trace/subject.h"
 
 struct errors {
-    struct statement_error *at;
-    int count, max; /* further ones are dropped */
+    struct statement_error *data;
+    int count, max; /* errors beyond `max` are dropped */
 };
 
+/* Appends an error at this position of the file, unless the list is full. */
 static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
     if (errors->count == errors->max)
         return;
-    (void)statement_fail(&errors->at[errors->count], column, "%s", message);
-    errors->at[errors->count++].line = line;
+    (void)statement_fail(&errors->data[errors->count], column, "%s", message);
+    errors->data[errors->count++].line = line;
 }
 
 /* ---- one line -------------------------------------------------------------------------------- */
 
-/* Like reader_word(), but the word is not listed in error messages. */
+/* Consumes the current word if it is `word`, and tells whether it was.  Unlike with
+ * reader_word(), a mismatch does not add it to the expected words that an error message lists. */
 static bool take(struct reader *in, const char *word) {
     return reader_is(in, word) && reader_word(in, word);
 }
 
+/* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
+ * it follows the previous line at once. */
 static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (out->count > 0 && out->line[out->count - 1].statement.kind == STATEMENT_END)
         return reader_fail_with(in, "nothing can come after `end`");
@@ -56,6 +68,8 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     return true;
 }
 
+/* Reads the rest of `points N [CRITERION]`.  Without a criterion, the points are for the current
+ * step. */
 static bool read_points(struct reader *in, uint32_t line, struct exercise *self) {
     int64_t count;
     if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count))
@@ -77,10 +91,12 @@ static bool read_points(struct reader *in, uint32_t line, struct exercise *self)
     return true;
 }
 
+/* Reads one line of the header: `program NAME`, `beside SETTINGS` (a second run to show next to
+ * the first), or any other setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->header;
     if (!settings_have(header, SETTING_PROGRAM) && take(in, "program")) {
-        /* a bare name: nothing in a file may become a command's argument */
+        /* Only a bare name is accepted: nothing in a file may become a command's argument. */
         header->given |= 1u << SETTING_PROGRAM;
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
@@ -98,7 +114,9 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_text(in, out->beside, sizeof out->beside);
 }
 
-/* A line without a time.  late: a timed line has come before it. */
+/* Reads a line that is not timed: a speaker's note, `step`, `points`, `needs`, `suits`, or a
+ * line of the header.  `late` says that a timed line has come before it, which only the header
+ * forbids. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
     struct exercise *exercise = &out->exercise;
     if (reader_is(in, "speaker")) {
@@ -113,6 +131,8 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
     if (reader_is(in, "step")) {
         if (exercise->step_count == STEPS_MAX)
             return reader_fail_with(in, "at most 16 steps");
+
+        /* Step 0 is what comes before the first `step`; it cannot earn points beside real steps. */
         if (exercise->step[0].points.line > 0)
             return reader_fail_with(in, "`points N` must come after its `step`");
 
@@ -131,6 +151,7 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
     if (reader_word(in, "suits"))
         return reader_text(in, out->suits, sizeof out->suits);
 
+    /* Read it even if it is late, so that an unknown word is reported as unknown. */
     const struct reader before = *in;
     if (!read_header(in, line, out))
         return false;
@@ -143,6 +164,8 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
 
 /* ---- pages, questions and riddles ------------------------------------------------------------ */
 
+/* Counts the lines of the page that begins at lines[from]. A page goes on as long as `say` lines
+ * are adjacent in the file and have no delay.  Any other statement counts as one line. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
     int end = from + 1;
     for (; end < count && end - from < PAGE_LINES_MAX; end++) {
@@ -155,6 +178,7 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from) 
     return end - from;
 }
 
+/* Counts the consecutive `choice` lines from lines[from] on. */
 int scenario_choices(const struct scenario_line *lines, int count, int from) {
     int end = from;
     while (end < count && lines[end].statement.kind == STATEMENT_CHOICE)
@@ -162,6 +186,8 @@ int scenario_choices(const struct scenario_line *lines, int count, int from) {
     return end - from;
 }
 
+/* Finds the first `expect` below the riddle with the same condition, by comparing their
+ * canonical texts.  Returns its index, or -1. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
     struct text wanted = text_local(EVENT_TEXT_BYTES);
     condition_print(&lines[riddle].statement.condition, &wanted);
@@ -177,6 +203,8 @@ int scenario_solution(const struct scenario_line *lines, int count, int riddle) 
     return -1;
 }
 
+/* Adds an error for each `choice`, `answer` or `riddle` that lacks the other lines it depends
+ * on. */
 static void check_questions(const struct scenario *self, struct errors *errors) {
     bool has_page = false;
     for (int i = 0, choices = 0; i < self->count; i++) {
@@ -219,30 +247,33 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
+/* Parses a whole file into *out.  After an error it goes on with the next line, until it has
+ * `max` errors.  Returns their number. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors_out, int max) {
-    struct errors errors = { .at = errors_out, .max = max };
+    struct errors errors = { .data = errors_out, .max = max };
     REQUIRE(max >= 1);
 
     memset(out, 0, sizeof *out);
     settings_init(&out->header);
 
-    /* the name becomes part of other files' names */
+    /* The name becomes part of file names, so replace what is special in a path or its pattern. */
     text_copy(out->header.name, sizeof out->header.name, name);
     for (char *c = out->header.name; *c != '\0'; c++) {
         if (strchr("/\\%\x7f", *c) != NULL || (unsigned char)*c < ' ')
             *c = '_';
     }
 
-    bool late = false;
-    const char *at = bytes + (length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0);
+    const bool has_byte_order_mark = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0;
+    const char *at = bytes + (has_byte_order_mark ? 3 : 0);
+    bool late = false; /* a timed line has been seen */
     for (uint32_t line = 1; at < bytes + length && errors.count < max; line++) {
         struct reader in;
         size_t size;
         const char *text = text_next_line(&at, bytes + length, &size);
         reader_init(&in, text, size, NODES_MAX);
         if (!in.failed && !reader_more(&in))
-            continue;
+            continue; /* the line is empty or a comment */
 
         const bool timed = reader_starts(&in, "0123456789+-.") || statement_needs_no_time(&in);
         if (!in.failed) {
@@ -254,7 +285,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         (void)reader_fail(&in);
         add_error(&errors, line, in.error.column, in.error.message);
         if (timed && out->count == SCENARIO_LINES_MAX)
-            break;
+            break; /* each further line would get the same error */
     }
 
     if (errors.count == 0)
@@ -262,9 +293,12 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
+/* Checks that the scenario can be played in this run, and returns the number of errors.  Only
+ * the built-in election "has known rules".  Other nodes cannot play a scenario that `needs` it,
+ * and they skip the lines marked `built-in`. */
 int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors_out, int max) {
-    struct errors errors = { .at = errors_out, .max = max };
+    struct errors errors = { .data = errors_out, .max = max };
     struct statement_error error;
     if (!subject_info[run->subject].has_known_rules && self->needs_line > 0) {
         add_error(&errors, self->needs_line, 1,
@@ -281,6 +315,8 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
         const bool skipped = !subject_info[run->subject].has_known_rules && line->built_in;
         if (!statement_check(&line->statement, run->elect.nodes, &error) ||
             (!skipped && !statement_suits(&line->statement, run, &error)))
+
+            /* Column 1 means the statement as a whole. */
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }
@@ -288,6 +324,7 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     return errors.count;
 }
 
+/* Returns a bit for each property whose violation some line asks for. */
 uint32_t scenario_expected(const struct scenario *self) {
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++)
@@ -295,6 +332,8 @@ uint32_t scenario_expected(const struct scenario *self) {
     return expected;
 }
 
+/* Returns the nodes whose programs may exit on their own: those that the scenario expects to be
+ * `down`, although it does not kill them. */
 struct node_set scenario_may_end(const struct scenario *self) {
     struct node_set may_end = SET_EMPTY, killed = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
@@ -304,7 +343,7 @@ struct node_set scenario_may_end(const struct scenario *self) {
         if (!acts || statement->command.kind != COMMAND_KILL)
             continue;
         if (statement->words.who[0] != 0)
-            return SET_EMPTY; /* it may hit any node */
+            return SET_EMPTY; /* a word such as `leader` may mean any node */
         killed = set_or(killed, statement->command.who);
     }
 
@@ -315,6 +354,8 @@ char scenario_line_end(const char *word) {
     return strchr(word, '\n') != NULL ? '\n' : ';';
 }
 
+/* Copies one line of a scenario that was given as an argument.  `end` separates the lines; if
+ * that is `;`, a backslash escapes it.  Returns the start of the next line. */
 const char *scenario_next_line(const char *at, char end, struct text *out) {
     for (; *at != '\0' && *at != end; at++) {
         if (end == ';' && at[0] == '\\' && at[1] == ';')

@@ -1,4 +1,10 @@
-/* Settings: reading, overriding and printing them by the table SETTINGS. */
+/* Settings: reading, overriding and printing them by the table SETTINGS.
+ *
+ * The same setting can come from a scenario's header (`nodes 5`), an option (`--nodes 5`) or a
+ * list (`nodes=5,quorum=none`).  In struct settings, `given` has a bit for each that was chosen,
+ * and `line` says where in a file; 0 is the command line.  `break` switches off rules of the
+ * built-in election on purpose.  The read_...() functions take words from a `struct reader`, and
+ * return false on an error, which the reader keeps. */
 #include "scenario/setting.h"
 
 #include <ctype.h>
@@ -40,6 +46,8 @@ const char *setting_word(enum setting setting) {
     return rows[setting].word;
 }
 
+/* Fills `words` with the values that this setting can take, in the order of their enum.  Returns
+ * how many; 0 if it is not a choice of words. */
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
     int count = 0;
     if (setting == SETTING_QUORUM) {
@@ -68,13 +76,18 @@ void settings_init(struct settings *self) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
+/* Reads the rest of the line as names of rules to break.  `none` restores all rules that were
+ * broken before it. */
 static bool read_rules(struct reader *in, struct settings *self) {
     const char *words[SETTING_WORDS_MAX];
     const int count = setting_words(SETTING_BREAK, words);
-    int choice;
 
-    while ((choice = reader_choice(in, words, count)) >= 0) {
-        self->break_none |= choice == RULE_COUNT;
+    for (;;) {
+        const int choice = reader_choice(in, words, count);
+        if (choice < 0)
+            break;
+
+        self->break_none |= choice == RULE_COUNT; /* `none` comes after the rules */
         if (choice == RULE_COUNT)
             self->broken = (struct rule_set){ 0 };
         else
@@ -83,7 +96,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
             return true;
     }
 
-    /* there are too many to list */
+    /* There are too many rules to list them in the message. */
     if (!reader_more(in))
         return reader_fail_with(in, "expected a rule (ringleader list rules)");
 
@@ -94,6 +107,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
 
+/* Reads the value of a setting of TYPE_OTHER, each of which has its own syntax. */
 static bool read_other(struct reader *in, enum setting setting, struct settings *self) {
     int64_t number;
     uint8_t node;
@@ -126,14 +140,16 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     }
 }
 
-/* Letters, and then the number of the first node, as in "n0". */
+/* Can this be what programs call the first node?  It must begin with a letter and end with the
+ * number 0, as "n0" does and "n10" does not. */
 static bool is_first_name(const char *name) {
     const size_t length = strlen(name);
     return isalpha((unsigned char)name[0]) && name[length - 1] == '0' &&
            (length < 3 || name[length - 2] > '9');
 }
 
-/* Reads the rest of the line as the value of a setting. */
+/* Reads the rest of the line as the value of this setting, and stores it in its member of *self.
+ * An error about the value points at its beginning. */
 static bool read_value(struct reader *in, enum setting setting, struct settings *self) {
     const struct reader before = *in;
     void *member = (char *)self + rows[setting].offset;
@@ -179,6 +195,8 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     return reader_fail_with(in, problem);
 }
 
+/* Reads one `NAME VALUE`, which stands on this line of a file.  Only `break` may be given more
+ * than once. */
 bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         const bool again = settings_have(self, (enum setting)i);
@@ -194,7 +212,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         return read_value(in, (enum setting)i, self);
     }
 
-    /* the commonest mistake in a header is a statement without its time */
+    /* It is no setting.  The commonest mistake in a header is a statement without its time. */
     struct text word = text_local(16);
     text_add_n(&word, in->text + in->at, in->end - in->at);
     if (!text_equal(word.data, "expect") && command_by_word(word.data) == COMMAND_COUNT)
@@ -206,6 +224,9 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
                         word.data, word.data, word.data);
 }
 
+/* Stores a setting that is a shell command, without the blanks around it.  The program `none` is
+ * stored as "", the built-in election.  Returns false, with *error, if the command is empty or
+ * too long. */
 static bool set_command(struct settings *self, enum setting setting, const char *command,
                         struct statement_error *error) {
     struct text text = text_in((char *)self + rows[setting].offset, rows[setting].bytes);
@@ -229,6 +250,7 @@ static bool set_command(struct settings *self, enum setting setting, const char 
 
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
 
+/* Sets one setting from the value of a command-line option, using the parser for files. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
@@ -243,6 +265,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
 
     struct reader in;
     reader_init(&in, copy.data, copy.length, NODES_MAX);
+
+    /* The reader would take the rest for a comment, and silently ignore it. */
     if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
     if (copy.cut)
@@ -258,6 +282,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     return true;
 }
 
+/* Reads a list such as `quorum=none,break=need+promise`, by rewriting each item into the syntax
+ * of a file.  `program` takes all the rest, since a command may contain commas. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
     text_add(&copy, line);
@@ -288,6 +314,8 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
 /* ---- combining and printing ------------------------------------------------------------------ */
 
+/* Copies each setting that `over` gives into *self.  Broken rules add up, unless `over` has
+ * `break none`. */
 void settings_override(struct settings *self, const struct settings *over) {
     const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
@@ -302,6 +330,7 @@ void settings_override(struct settings *self, const struct settings *over) {
     self->given |= over->given;
 }
 
+/* Checks that `ring`, if it is given, names each node and no others. */
 bool settings_check(const struct settings *self, struct statement_error *error) {
     const struct ring_order *ring = &self->ring;
     struct node_set missing = set_all(self->nodes);
@@ -321,6 +350,7 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
                           short_set(missing).data);
 }
 
+/* Recovers from a run's header the settings that would repeat it. */
 void settings_of_run(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
     settings_init(out);
@@ -349,6 +379,7 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
         out->given &= ~SETTINGS_OF_ELECTION;
 }
 
+/* Writes one setting as a scenario's header has it: `nodes 5`. */
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     const void *member = (const char *)self + rows[setting].offset;
     text_add(out, rows[setting].word);
@@ -399,6 +430,8 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
     }
 }
 
+/* Writes the given settings as the header of a scenario.  Shell commands are left out, because a
+ * file may not contain them. */
 void settings_print(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         if (!settings_have(self, (enum setting)i) || rows[i].type == TYPE_COMMAND)
@@ -408,7 +441,7 @@ void settings_print(const struct settings *self, struct text *out) {
     }
 }
 
-/* Turns every blank but the first into a plus. */
+/* Turns every blank but the first into a plus: "ring A C B" becomes "ring A+C+B". */
 static void join_values(char *line) {
     bool is_value = false;
     for (char *at = line; *at != '\0'; at++) {
@@ -420,6 +453,8 @@ static void join_values(char *line) {
     }
 }
 
+/* Writes the given settings as command-line options.  The program is left out, because it comes
+ * last, after `--`. */
 void settings_print_options(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM)

@@ -1,4 +1,12 @@
-/* One statement: reading, checking, printing, resolving and completing it. */
+/* One statement of a scenario or of the dashboard's prompt: reading, checking, printing and
+ * resolving it.
+ *
+ * A statement is a command (`kill A`), an expectation (`expect leader within 2s`) or a step of a
+ * lesson (`say`, `ask`).  It refers to nodes by name (A, B) or by a word (`leader`, `others`,
+ * `minority`).  A set of such words is a bit mask of enum who, and is resolved to nodes only
+ * when the statement runs.  A `struct reader` is a cursor over the words of one line, which also
+ * keeps the first error.  The subject of a run is what it tests: the built-in election, the
+ * user's programs, or a real system such as etcd. */
 #include "scenario/statement.h"
 
 #include <stdarg.h>
@@ -93,7 +101,7 @@ static const struct synonym {
     { "restart", COMMAND_REVIVE }, { "crash", COMMAND_KILL },  { "stop", COMMAND_KILL },
 };
 
-/* The synonym that the current word is, or NULL. */
+/* Returns the entry of `synonyms` for the reader's current word, or NULL if there is none. */
 static const struct synonym *find_synonym(const struct reader *in) {
     for (size_t i = 0; i < COUNT_OF(synonyms); i++) {
         if (reader_is(in, synonyms[i].word))
@@ -109,7 +117,7 @@ static bool nodes_follow(const struct reader *in) {
     struct node_set names;
     const char *skipped;
 
-    ahead.nodes = NODES_MAX; /* also a name that this ring lacks shows what was meant */
+    ahead.nodes = NODES_MAX; /* even a node that this run lacks shows what was meant */
     (void)reader_any(&ahead, &skipped);
     return who_read(&ahead, 0, &words, &names);
 }
@@ -136,6 +144,8 @@ bool statement_is_misnamed_command(const char *text) {
 
 /* ---- reading and printing -------------------------------------------------------------------- */
 
+/* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait`
+ * that is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error. */
 static bool read_arguments(struct reader *in, struct statement *out) {
     char *text = out->text;
     int64_t number = 0;
@@ -176,12 +186,14 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     return read;
 }
 
+/* Tries to read a command first, and then each keyword in turn. */
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
     refuse_synonym(in);
 
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
+        /* `wait key` is read as a `wait`, and told apart by its arguments. */
         if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind]))
             continue;
         out->kind = (enum statement_kind)kind;
@@ -195,6 +207,8 @@ bool statement_read(struct reader *in, struct statement *out) {
     return read ? reader_end(in) : reader_fail(in);
 }
 
+/* Tells whether the current word begins a step of a lesson; those are the kinds from
+ * STATEMENT_SAY on. */
 bool statement_needs_no_time(const struct reader *in) {
     for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
         if (reader_is(in, keywords[kind]))
@@ -203,16 +217,19 @@ bool statement_needs_no_time(const struct reader *in) {
     return false;
 }
 
+/* Reads a statement from text, and checks it against the number of nodes. */
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error) {
     struct reader in;
     reader_init(&in, text, length, nodes);
     if (statement_read(&in, out))
         return statement_check(out, nodes, error);
+
     *error = in.error;
     return false;
 }
 
+/* Writes the statement in the form that statement_parse() reads back. */
 void statement_print(const struct statement *self, struct text *out) {
     const struct condition *condition = &self->condition;
     if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
@@ -233,6 +250,8 @@ void statement_print(const struct statement *self, struct text *out) {
     text_add(out, self->text);
     if (condition->kind != CONDITION_NONE)
         condition_print(condition, out);
+
+    /* condition_print() has written any `for D`, and `outage below D` has no deadline. */
     if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
         condition->kind != CONDITION_OUTAGE)
         text_addf(out, " within %s", short_counted(condition->span).data);
@@ -240,17 +259,21 @@ void statement_print(const struct statement *self, struct text *out) {
 
 /* ---- from words to nodes --------------------------------------------------------------------- */
 
+/* Is this word in the bit mask `words`? */
 static bool has(uint8_t words, enum who who) {
     return (words >> who & 1u) != 0;
 }
 
+/* Returns the nodes that the words stand for.  It walks the ring from self->first, the leader at
+ * place 0.  The minority is the first (nodes - 1) / 2 places, and the majority is the rest.
+ * This counts all nodes as voters, whatever the quorum policy, the membership or their health. */
 struct node_set who_nodes(const struct who_context *self, uint8_t words) {
     const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
     struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
     if (has(words, WHO_LEADER) && self->leader != NODE_NONE)
         found = set_with(found, self->leader);
-    uint8_t node = self->first;
 
+    uint8_t node = self->first;
     for (int place = 0; place < nodes && node != NODE_NONE; place++) {
         if ((has(words, WHO_NEXT) && place == 1) || (has(words, WHO_OTHERS) && place > 0) ||
             has(words, place < minority ? WHO_MINORITY : WHO_MAJORITY))
@@ -261,7 +284,10 @@ struct node_set who_nodes(const struct who_context *self, uint8_t words) {
     return found;
 }
 
-/* One command per link, or per pair of nodes if it acts in both directions. */
+/* Expands a command on links, such as `cut leader others`, into `out`: one command for each
+ * link, or for each pair of nodes if it acts in both directions. words[0] stands for the senders
+ * and words[1] for the receivers, where the command names no node.  Returns the number of
+ * commands. */
 static int resolve_links(const struct command *command, const uint8_t words[2],
                          const struct who_context *context, struct command *out) {
     const struct node_set from =
@@ -269,31 +295,37 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
     const struct node_set to =
         command->to != NODE_NONE ? set_of(command->to) : who_nodes(context, words[1]);
     const enum command_shape shape = command_info[command->kind].shape;
-    const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
+    const bool both_directions = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
 
-    for (uint8_t x = 0; x < NODES_MAX; x++) {
-        for (uint8_t y = 0; y < NODES_MAX; y++) {
-            if (x == y || !set_has(from, x) || !set_has(to, y))
+    for (uint8_t sender = 0; sender < NODES_MAX; sender++) {
+        for (uint8_t receiver = 0; receiver < NODES_MAX; receiver++) {
+            if (sender == receiver || !set_has(from, sender) || !set_has(to, receiver))
                 continue;
-            if (both_ways && y < x && set_has(from, y) && set_has(to, x))
+
+            /* The same pair has been added already, the other way round. */
+            if (both_directions && receiver < sender && set_has(from, receiver) &&
+                set_has(to, sender))
                 continue;
 
             out[count] = *command;
-            out[count].from = x;
-            out[count++].to = y;
+            out[count].from = sender;
+            out[count++].to = receiver;
         }
     }
 
     return count;
 }
 
+/* Replaces the statement's words by nodes, and a delay that is counted in timers by
+ * microseconds.  Returns how many commands that gives, or 0 if it cannot be resolved now. */
 int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const uint8_t *words = self->words.who;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
 
     for (int i = 0; i < NODES_MAX; i++) {
+        /* `next`, `others`, `minority` and `majority` are relative to context->first. */
         const bool pinned = (words[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
         if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE)
             return 0;
@@ -327,6 +359,8 @@ int statement_commands(const struct statement *self, const struct who_context *c
 
 /* ---- checking -------------------------------------------------------------------------------- */
 
+/* Checks that each named node exists, and that no word or group of a partition is left without
+ * nodes.  Of several unknown names, the error points at the leftmost. */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error) {
     const uint16_t *column = self->name_column;
     uint8_t leftmost = NODE_NONE;
@@ -339,7 +373,7 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         return statement_fail(error, column[leftmost], NO_SUCH_NODE, node_name(leftmost),
                               node_name(nodes - 1));
 
-    /* Does a word mean nobody?  That does not depend on who leads, so take A. */
+    /* Whether a word means nobody does not depend on who leads, so assume that A does. */
     struct elect_config ring = { .nodes = nodes };
     for (uint8_t node = 0; node < nodes; node++)
         ring.next[node] = (node + 1) % nodes;
@@ -349,6 +383,8 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     const struct unresolved *words = is_command ? &self->words : &condition->words;
     struct node_set taken = SET_EMPTY;
 
+    /* Go through the statement's lists of nodes: a partition has one for each group, a condition
+     * has WHO and `in WHO...`. */
     for (int i = 0; i < NODES_MAX; i++) {
         const struct node_set meant = who_nodes(&context, words->who[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;
@@ -369,9 +405,12 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     return true;
 }
 
-/* A command that is not named here applies to every kind of node. */
+/* Returns a message that tells why the statement cannot be used with the subject of this run, or
+ * NULL if it can.  A command that is not named here applies to every subject. */
 static const char *unsuitable(const struct statement *self, const struct trace_header *run) {
     const enum command_kind kind = self->command.kind;
+
+    /* These need clients that write.  W1 is the property that no acknowledged write is lost. */
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
     if (run->subject == SUBJECT_SYSTEM) {
