@@ -1,4 +1,4 @@
-/* Engine: commands go in, events come out. */
+/* The engine of a run: commands go in, and events come out. */
 #pragma once
 
 #include <stdbool.h>
@@ -34,7 +34,7 @@ struct engine {
 
     struct ring *ring;      /* of sim or cluster */
     bool own_clocks;        /* some nodes have a clock that ignores engine_speed() */
-    uint32_t read_permille; /* of a recording's file; 0 of a pipe */
+    uint32_t read_permille; /* how much of a trace's file is read; 0 for a pipe */
     bool behind;            /* session_renew() has left lines unread */
     bool stopped;
     enum err err;
@@ -47,34 +47,51 @@ struct engine {
     struct buffer queue;     /* of events that have happened and are not yet taken */
 };
 
-/* On failure self->info says why.  engine_close() is due in any case. */
+/* Starts the nodes that the header describes; `clock` matters only to the simulator.  On failure
+ * self->info says why.  Call engine_close() in any case. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
 /* Opens a trace or logs, and sets *header.  Errors as trace_source_take(), in self->info.
  * engine_close() is due in any case. */
 enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
                                   struct trace_header *header);
+
+/* Ends the nodes, and frees all that the engine owns. */
 void engine_close(struct engine *self);
 
-/* The next event up to until_us, which a recording ignores.  With `wait` it blocks, but answers
- * IDLE after a signal or a short timeout. */
+/* Takes the next event up to until_us, a limit that a trace source ignores.  With `wait` it
+ * blocks, but answers ENGINE_IDLE after a signal or a short timeout. */
 enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait, struct event *out);
+
+/* Returns the time that the run has reached. */
 int64_t engine_now_us(const struct engine *self);
 /* Ends all nodes; their last events still come out of engine_next().
  *   finished  no more commands were to come: nodes may report that they are stuck */
 void engine_stop(struct engine *self, bool finished);
 
-/* These do nothing to a recording.  Commands run in one instant, except KILL and REVIVE. */
+/* Carries out the commands, all in one instant except KILL and REVIVE.  A trace source or a
+ * stopped engine ignores them. */
 void engine_submit(struct engine *self, const struct command *commands, int count);
+
+/* Stops or resumes the clock.  It does nothing to a trace source or to a simulator that is not
+ * paced. */
 void engine_pause(struct engine *self, bool paused);
-/* See pacer_speed() and pacer_run_for(). */
+
+/* Sets the speed of the clock, in thousandths of real time: `permille` now, and `then` from
+ * change_us on.  See pacer_speed(). */
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then);
+
+/* Runs the clock for `us` more, and then pauses it.  See pacer_run_for(). */
 void engine_run_for(struct engine *self, int64_t us);
-/* The last line that a node's program wrote to stderr, and the file that has all; maybe nothing. */
+
+/* Adds the last line that a node's program wrote to stderr, and the path of the file that has
+ * all of it.  Both may stay empty. */
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path);
 
-/* Of the simulator: *out is what happens in the place of the recorded event `was`, which is no
- * EXPECT, VIOLATION or CLOCK.  False: nothing happens. */
+/* Sets *out to what the simulator does in place of the recorded event `was`, which must be no
+ * EXPECT, VIOLATION or CLOCK.  Returns false if nothing happens.  Requires a simulator that is
+ * not paced. */
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out);
-/* Of the simulator: ends retracing, pauses, and sets the clock forward to t_us. */
+
+/* Ends retracing, pauses, and sets the clock forward to t_us.  Requires the simulator. */
 void engine_jump(struct engine *self, int64_t t_us);

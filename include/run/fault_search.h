@@ -1,6 +1,9 @@
-/* Ways from one moment of a run to a violation (ways.c), always in the same order.  A way is a
- * list of commands; then the ring runs on, but not the run's scenario.  Command i comes at t_us +
- * at_us + i + 1: no event shares that instant, so a saved scenario has all in the same order. */
+/* The search for a fault plan that leads from one moment of a run to a violation.  It always
+ * tries plans in the same order.
+ *
+ * A plan is a list of commands; afterwards the nodes run on, but not the run's scenario.
+ * Command i comes at t_us + at_us + i + 1: no event shares that instant, so a saved scenario has
+ * all in the same order. */
 #pragma once
 
 #include <stdbool.h>
@@ -31,22 +34,24 @@ struct fault_search {
         FAULT_SEARCH_FOUND,
         FAULT_SEARCH_FAILED
     } stage;                      /* see session.info */
-    uint64_t tried, drawn;        /* all ways; the random ones */
+    uint64_t tried, drawn;        /* all plans; the random ones */
     uint64_t work, drawn_work;    /* for those; the unit is an event of the built-in election */
-    int depth, covered;           /* steps of the ways being tried; up to so many, all ways hold */
-    bool gaps;                    /* some way was not played to its end */
+    int depth, covered;           /* steps of the plans being tried; all hold up to so many */
+    bool gaps;                    /* some plan was not played to its end */
     struct fault_plan plan, best; /* best: the shortest found */
     int64_t broken_us;            /* when that breaks a property, … */
     bool silent;                  /* … by time alone */
-    int edit, in_vain;            /* of shortening: the last change; how many failed in a row */
-    struct session session;       /* on which ways are played */
+    int edit, in_vain;            /* shrinking: the last change; how many failed in a row */
+    struct session session;       /* on which plans are played */
     struct sim sim;               /* its ring and its judges at the moment */
     struct monitor monitor;
     struct fault step[FAULT_SEARCH_STEPS_MAX]; /* to choose from; a NOTE waits for at_us */
     int step_count, chosen[FAULT_SEARCH_DEPTH_MAX];
 };
 
-/* Tries one more way.  Requires: it is searching or shortening. */
+/* Tries one more plan, and updates self->stage.  Requires that the stage is SEARCHING or
+ * SHRINKING. */
 void fault_search_try(struct fault_search *self);
-/* The best one: "stall A, wait 1.2 s, cut B > C, wait 30 ms". */
+
+/* Adds the best plan in words: "stall A, wait 1.2 s, cut B > C, wait 30 ms". */
 void fault_search_describe(const struct fault_search *self, struct text *out);

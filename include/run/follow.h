@@ -28,10 +28,12 @@ bool follow_is_due(const struct follow *self);
 /* Analyses all lines again.  The events begin anew, under the new *header. */
 enum err follow_rebuild(struct follow *self, struct trace_header *header);
 
-/* The next event since the last rebuild.  False: there is none for now. */
+/* Takes the next event since the last rebuild.  Returns false if there is none for now. */
 bool follow_next(struct follow *self, struct event *out);
-/* The present, on the time axis of the events. */
+
+/* Returns the present, on the time axis of the events. */
 int64_t follow_now_us(const struct follow *self);
 
-/* What is wrong with the logs, preferably with those of the selected member.  False: nothing. */
+/* Adds what is wrong with the logs, preferably with those of the selected member.  Returns false
+ * if nothing is. */
 bool follow_describe(const struct follow *self, uint8_t selected, struct text *out);

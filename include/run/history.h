@@ -39,17 +39,23 @@ enum history_find {
     HISTORY_TURNS = 1,    /* everything else */
     HISTORY_LOSSES = 2,   /* lost messages and skipped nodes */
     HISTORY_REFUSALS = 4, /* messages that arrived and had no effect */
-    HISTORY_ROUTINE = 8,  /* messages, HOPACKs lost or not, renewals, duties, accepted writes */
+    HISTORY_ROUTINE = 8,  /* messages, HOPACKs lost or not, renewals, accepted writes */
     HISTORY_NEWS = HISTORY_TURNS | HISTORY_LOSSES | HISTORY_REFUSALS,
 };
+
+/* Returns the one kind that this event is of. */
 enum history_find history_kind(const struct event *event);
 
-/* False: no memory. */
+/* Starts an empty history.  Returns false if memory runs out. */
 bool history_open(struct history *self, const struct trace_header *header);
+
+/* Frees it.  Harmless on a history that is closed or zeroed. */
 void history_close(struct history *self);
-/* Never fails: older events make room. */
+
+/* Appends an event.  It never fails: if memory is short, the oldest events are dropped. */
 void history_add(struct history *self, const struct event *event);
 
+/* Has the event with this number been added, and is it still kept? */
 static inline bool history_has(const struct history *self, size_t number) {
     return number >= self->first && number < self->count;
 }
@@ -61,6 +67,8 @@ size_t history_until(const struct history *self, int64_t t_us);
 int64_t history_from_us(const struct history *self);
 /* The view after `number` events; it lives in *at.  Requires first <= number <= count. */
 const struct view *history_view(const struct history *self, struct moment *at, size_t number);
+
+/* Returns the view after all events.  It belongs to the history, and changes with history_add(). */
 const struct view *history_newest(const struct history *self);
 /* Copies the first event of a `wanted` kind from `number` on, or backward the last one before it.
  * Returns its number; `count` if there is none.  Blocks without one cost nothing. */

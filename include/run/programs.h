@@ -11,27 +11,44 @@
 #include "trace/header.h"
 
 extern struct launcher programs_launcher;
-/* Opens it, unless it is open.  Errors as launcher_open(). */
+
+/* Opens the launcher, unless it is open.  Errors as launcher_open(). */
 enum err programs_open(struct err_info *info);
-/* Opens it, and writes the shell command (PROGRAM_COMMAND_BYTES) that starts a node.  ERR_USAGE. */
+
+/* Opens the launcher, and writes the shell command that starts a node into `command`, which
+ * holds PROGRAM_COMMAND_BYTES.  Returns ERR_USAGE if the program cannot or may not be run, or an
+ * error of programs_open() or programs_unpack(). */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
 /* Writes a built-in file into the open launcher's folder, once, as NAME + ending.  ERR_WRITE. */
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info);
+
+/* Is there an executable of this name on PATH?  True also if PATH is not set. */
 bool programs_on_path(const char *word);
-/* Does the first word of this shell command name a program?  ERR_USAGE. */
+
+/* Returns ERR_USAGE if the first word of this shell command names no program that can be run.
+ * Shell syntax is accepted unchecked. */
 enum err programs_find(const char *command, struct err_info *info);
-/* ERR_USAGE: a real system cannot run in virtual time. */
+
+/* Returns ERR_USAGE, with the message that a real system cannot run in virtual time. */
 enum err programs_refuse_system(struct err_info *info);
 
-/* A command that a trace names is untrusted and never started.  The user's own command is started
- * instead; without one that is ERR_USAGE. */
+/* Marks the command that a trace names as untrusted: it is never started.  Call it before
+ * anything runs. */
 void programs_from_trace(const char *command);
+
+/* Sets the user's own command, which is started in place of an untrusted one. */
 void programs_instead(const char *command);
+
+/* Returns ERR_USAGE if this is the untrusted command, and the user has not given the same. */
 enum err programs_refuse_untrusted(const char *command, struct err_info *info);
 
-/* In the first run each node has a twin, to test whether the program is deterministic.  Where many
- * run at once, those of the first seed have twins, until that is ended. */
+/* Does the run that starts now give each node a twin, to test whether the program is
+ * deterministic?  Only the first run that asks does, or those of programs_first_seed(). */
 bool programs_have_twins(uint64_t seed);
+
+/* Where many runs start at once, this chooses the seed whose runs have twins. */
 void programs_first_seed(uint64_t seed);
+
+/* Ends the twins, if this is the seed that has them. */
 void programs_end_twins(uint64_t seed);

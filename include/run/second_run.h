@@ -1,6 +1,6 @@
 /* Second run (--beside): the same seed and commands with other settings or nodes.
  *
- * It is simulated from time 0, so it can be opened at any moment, and for a recording.  Next to a
+ * It is simulated from time 0, so it can be opened at any moment, and for a trace.  Next to a
  * real system it is another real one, which starts now.  A command is meant for a node's role more
  * than for its name: if the runs have different leaders, these two are partners.
  */
@@ -44,29 +44,42 @@ struct second_run {
     struct node_set impaired; /* have a faulty disk, clock or link, and keep their partner */
 };
 
-/* The argument of --beside: settings, `built-in` and maybe settings, or a command. */
+/* Parses the argument of --beside into *over: settings, `built-in` and maybe settings, or a
+ * command.  On failure it returns false and fills in *error. */
 bool second_run_parse(struct settings *over, const char *words, struct statement_error *error);
-/* Its header, without starting anything.  May add `built-in` to *over. */
+
+/* Makes the second run's header, without starting anything.  It may add `built-in` to *over.  On
+ * failure it returns false, and *why has the reason. */
 bool second_run_header(const struct trace_header *first, struct settings *over,
                        struct trace_header *out, struct err_info *why);
-/* NULL: *why says why not. */
+
+/* Starts a second run, which the caller closes.  On failure it returns NULL, and *why has the
+ * reason. */
 struct second_run *second_run_open(const struct trace_header *first, const struct settings *over,
                                    struct err_info *why);
-void second_run_close(struct second_run *self); /* NULL is allowed */
+
+/* Ends the run and frees it.  NULL is allowed. */
+void second_run_close(struct second_run *self);
 /* Works for some milliseconds towards to_us, up to which `first` is complete.  Another history (a
  * branch) makes it start over.  False: it cannot go on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why);
 
-/* Its own time at this time of the first run. */
+/* Converts a time of the first run to the second's, which is behind if it is a real system. */
 static inline int64_t second_run_time_us(const struct second_run *self, int64_t now_us) {
     return time_max(now_us - self->behind_us, 0);
 }
-/* Its view then, or the newest; valid until the next call. */
+
+/* Returns its view at this time of the first run, or its newest.  It is valid until the next
+ * call. */
 const struct view *second_run_view(struct second_run *self, int64_t now_us);
-/* What tells this run, or else the first, from the other: "quorum none", "raft". */
+
+/* Adds what tells one run from the other, such as "quorum none" or "raft": for the second run if
+ * `second`, and otherwise for the first. */
 void second_run_label(const struct second_run *self, bool second, struct text *out);
 /* The partners for a command given at now_us, when the runs are in these states. */
 struct partners second_run_partners(const struct second_run *self, const struct state *first,
                                     const struct state *second, int64_t now_us);
+
+/* Replaces each node in the command by its partner. */
 void partners_apply(const struct partners *self, struct command *command);

@@ -24,7 +24,7 @@
 enum { SESSION_EXPECTS_MAX = 16 };
 
 struct session_options {
-    const struct trace_header *header;               /* copied; not for a recording */
+    const struct trace_header *header;               /* copied; unused with a trace source */
     const struct trace_source_options *trace_source; /* NULL: a new run */
     const struct scenario *scenario;                 /* borrowed; NULL: none */
     enum engine_clock clock;
@@ -61,17 +61,21 @@ struct session {
     struct err_info info;
 };
 
-/* Returns self->err; on failure self->info says why, and the session is closed. */
+/* Starts a run, or opens a trace source.  Returns self->err; on failure self->info says why, and
+ * the session is closed. */
 enum err session_open(struct session *self, const struct session_options *options);
-/* Writes the trace to `file`, and closes it with the session.  Before the first session_next(). */
+
+/* Writes the trace to `file`, which is closed with the session unless it is stdout.  Call it
+ * before the first session_next(). */
 void session_write(struct session *self, FILE *file);
 /* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
  * verdict is, too. */
 enum engine_answer session_next(struct session *self, bool wait, struct event *out);
 /* Stops the nodes.  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
 void session_end(struct session *self, int signal);
-/* After session_end() it first takes the remaining events.  The monitor can still be read.  Returns
- * self->err.  Harmless on a closed or zeroed session. */
+
+/* Ends the session; after session_end() it first takes the remaining events.  The monitor can
+ * still be read.  Returns self->err.  Harmless on a closed or zeroed session. */
 enum err session_close(struct session *self);
 
 /* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored. */
@@ -87,8 +91,11 @@ bool session_fork(struct session *self, const struct session *parent, const stru
 /* A new branch takes over the lesson of `from`; see player_detour(). */
 void session_detour(struct session *self, const struct session *from);
 
+/* Does the session read logs that still grow? */
 static inline bool session_follows(const struct session *self) {
     return self->engine.follow != NULL;
 }
-/* Of logs that grow: reads what has arrived.  True: all begins again, with a new header. */
+
+/* Reads what has arrived in logs that grow; requires session_follows().  Returns true if all
+ * events begin again, with a new header. */
 bool session_renew(struct session *self);

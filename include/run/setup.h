@@ -14,7 +14,7 @@
 #define SETTINGS_OF_PROGRAMS (1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS)
 #define WRITTEN_SOURCE "--scenario"
 
-/* Errors and warnings.  The functions below start by clearing them. */
+/* Errors and warnings.  The setup_load...() functions and setup_header() start by clearing them. */
 struct diagnostics {
     const char *source;    /* the scenario's file; borrowed */
     int exit;              /* of the first error; EXIT_HOLDS: only warnings */
@@ -22,23 +22,37 @@ struct diagnostics {
     char lines[16384];     /* all, as diagnostics_print() prints them */
 };
 
-/* Each returns a scenario from malloc, or NULL.  A file (`-` is stdin) goes before a built-in
- * scenario of that name. */
-struct scenario *setup_load(const char *path, struct diagnostics *wrong);
-struct scenario *setup_load_builtin(const char *name, struct diagnostics *wrong);  /* must exist */
-struct scenario *setup_load_written(const char *lines, struct diagnostics *wrong); /* --scenario */
+/* Loads a scenario from a file (`-` is stdin), or else the built-in one of that name.  The
+ * caller frees it.  Returns NULL on an error. */
+struct scenario *setup_load(const char *path, struct diagnostics *diagnostics);
+
+/* Loads a built-in scenario, which must exist.  The caller frees it.  Returns NULL on an error. */
+struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagnostics);
+
+/* Loads the scenario in the argument of --scenario.  The caller frees it.  Returns NULL on an
+ * error. */
+struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics);
+
+/* Does the path name something readable other than a folder? */
 bool setup_is_file(const char *path);
 /* Reads at most `bytes` of a file or of stdin (-).  Returns an exit code, and sets errno. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length);
-/* Lays `over` over the header of the scenario (NULL: the defaults), derives timers and checks all.
- */
+
+/* Lays `over` over the header of the scenario (NULL: the defaults), derives the timers and
+ * checks all.  `source` names the scenario's file in messages, and may be NULL.  Returns false
+ * on an error. */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
-                  struct trace_header *out, struct diagnostics *wrong);
+                  struct trace_header *out, struct diagnostics *diagnostics);
 /* Adds an error, or with EXIT_HOLDS a warning.  Line 0 is the command line. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message);
 
-/* Each prints on stderr and returns the exit code; that of setup_refuse() is EXIT_USAGE. */
+/* Prints all errors and warnings on stderr, and returns the exit code of the first error. */
 int diagnostics_print(const struct diagnostics *self);
-int setup_fail(enum err err, const struct err_info *info); /* silent for ERR_NONE */
+
+/* Prints the error on stderr, and returns its exit code.  ERR_NONE and ERR_PIPE_CLOSED are
+ * silent and give EXIT_HOLDS.  `info` may be NULL. */
+int setup_fail(enum err err, const struct err_info *info);
+
+/* Prints a usage error on stderr, and returns EXIT_USAGE. */
 int setup_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));

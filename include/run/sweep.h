@@ -21,7 +21,7 @@ struct sweep_request {
     struct programs programs;       /* plan.programs points here, or is NULL */
     uint64_t first_seed, last_seed; /* inclusive */
     uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
-    bool as_found;                  /* failures are not shortened */
+    bool as_found;                  /* failures are not shrunk */
     char options[1300];             /* what a seed needs to run again as it did */
 };
 
@@ -51,7 +51,7 @@ struct sweep_counts {
 
 struct sweep_failure {
     uint64_t seed;
-    uint64_t t_us, nodes, faults; /* after shortening */
+    uint64_t t_us, nodes, faults; /* after shrinking */
     char property[8], detail[EVENT_TEXT_BYTES];
     char replay[1400];                                        /* the command that runs it again */
     char trace[SWEEP_PATH_BYTES], scenario[SWEEP_PATH_BYTES]; /* files; "": none was written */
@@ -60,7 +60,11 @@ struct sweep_failure {
 /* A histogram counts runs by milliseconds, above a second to three digits: few enough buckets to be
  * printed, so that merged shards give the same percentiles as one sweep. */
 enum { HISTOGRAM_BUCKETS = 1000 + 4 * 900 };
-int histogram_bucket(int64_t us); /* the last one takes all that is longer */
+
+/* Returns the bucket of a duration.  The last bucket takes all that is longer. */
+int histogram_bucket(int64_t us);
+
+/* Returns the shortest duration that falls into the bucket. */
 int64_t histogram_us(int bucket);
 
 /* A sweep, or a shard of one.  Large. */
@@ -75,7 +79,10 @@ struct sweep_totals {
     char missing[400];              /* shards to run again: "2/10 7/10" */
 };
 
+/* Returns how many seeds the request's shard has. */
 uint64_t sweep_seed_count(const struct sweep_request *request);
+
+/* Returns the seed at this position, from 0, in the request's shard. */
 static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint64_t nth) {
     return request->first_seed + request->shard - 1 + nth * request->shards;
 }
@@ -84,6 +91,9 @@ static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint6
  * but progress.  ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
 enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
                    struct err_info *info);
-/* Adds the results of a shard.  False: no memory. */
+
+/* Adds the results of a shard.  Returns false if memory runs out. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);
-bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure); /* a copy */
+
+/* Adds a copy of the failure to sum->failures.  Returns false if memory runs out. */
+bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure);

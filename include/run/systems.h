@@ -11,19 +11,31 @@
 #include "threads/cluster.h"
 #include "trace/header.h"
 
+/* Do these commands stand for a real system, rather than for a program that speaks the node
+ * protocol? */
 bool systems_meant(const struct programs *programs);
 /* Runs the system's file to fill in nodes, timers and version.  ERR_USAGE: it is not installed, or
  * does not suit the settings. */
 enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info);
+
+/* Starts the members of the system in the header.  The caller closes *out with cluster_close().
+ * On failure *info says why. */
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info);
-/* Of a built-in system: the installed version or "not installed", and how to install it. */
+
+/* Adds the installed version of a built-in system, or "not installed", to `version`, and how to
+ * install it to `install`. */
 void systems_describe(const char *name, struct text *version, struct text *install);
 
-/* Starts a shell command in a member, without input.  NULL: *info says why not. */
+/* Starts a shell command in a member, without input.  On failure it returns NULL, and *info says
+ * why. */
 struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info);
-void exec_job_close(struct exec_job *self); /* ends it; NULL is allowed */
-/* As a shell reports it; -1: still running. */
+
+/* Ends the command and frees the job.  NULL is allowed. */
+void exec_job_close(struct exec_job *self);
+
+/* Returns the exit status as a shell reports it, or -1 if the command still runs. */
 int exec_job_status(struct exec_job *self);
-/* The file with its stdout and stderr. */
+
+/* Adds the path of the file that has the command's stdout and stderr. */
 void exec_job_output(const struct exec_job *self, struct text *path);

@@ -47,19 +47,23 @@ enum err trace_source_take_logs(struct trace_source *self,
  * ERR_NO_MEMORY. */
 enum err trace_source_make_events(struct trace_source *self);
 
-/* Checks the order of the lines.  At END *err is ERR_CUT_SHORT if the verdict is missing. */
+/* Takes the next event, and checks the order of a trace's lines.  At ENGINE_END, *err is
+ * ERR_CUT_SHORT if the verdict is missing. */
 enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
                                      struct err_info *info);
-/* Harmless on a recording that is closed already. */
+
+/* Closes the file and frees the logs.  Harmless on a source that is closed already. */
 void trace_source_close(struct trace_source *self);
 
-/* "12.345 s"; of logs "2026-12-23 22:03:11.4 UTC". */
+/* Adds a time such as "12.345 s", or for logs "2026-12-23 22:03:11.4 UTC". */
 void trace_source_add_time(const struct trace_header *header, int64_t t_us, struct text *out);
-/* at_us, or with a note on `out` last_us if the recording ends earlier. */
+
+/* Returns at_us, or last_us if the source ends earlier; a note about that then goes to `out`. */
 int64_t trace_source_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                            const char *command, FILE *out);
 
-/* If `text` is a time of day, sets *us to that time of the recording, at least 0.  For any other
- * text, and for NULL, *us stays.  ERR_USAGE, which names the option: these are no logs. */
+/* If `text` is a time of day, sets *us to that time of the run, at least 0.  For any other text,
+ * and for NULL, *us stays.  Returns ERR_USAGE, naming the option, if the run has no times of
+ * day. */
 enum err trace_source_moment(const struct trace_header *header, const char *option,
                              const char *text, int64_t *us, struct err_info *info);

@@ -1,4 +1,4 @@
-/* Where a recording is read from: one trace, or log files. */
+/* What a trace source reads: one trace, or log files. */
 #pragma once
 
 #include <stdbool.h>

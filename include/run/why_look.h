@@ -10,8 +10,8 @@
 
 /* Which events why_find() stops at. */
 enum why_steps {
-    WHY_STEPS_TURNS,   /* what changed the node: no messages, no skips, not the active list */
-    WHY_STEPS_NOTABLE, /* not the routine of messages, renewals and duties */
+    WHY_STEPS_TURNS,   /* what changed the node: no messages, no skips, not the membership */
+    WHY_STEPS_NOTABLE, /* not the routine of messages, renewals and leader writes */
     WHY_STEPS_EACH,    /* each one, HOPACKs too */
 };
 /* Searches like history_find() for an event that concerns the node (NODE_NONE: any).  Returns `end`

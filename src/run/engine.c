@@ -1,4 +1,14 @@
-/* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
+/* The engine hides where a run's events come from.  There are four sources: the simulator
+ * (virtual time), a cluster (nodes in real time), a trace source (a trace file or finished
+ * logs), and logs that still grow.
+ *
+ * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
+ * watches.  It "retraces" when it repeats the events of an earlier run in order to branch from
+ * it.  `ring` is what the simulator and a cluster have in common: the nodes, their time and
+ * their error.
+ *
+ * A request for an event is answered with EVENT, TIME (until_us has come without one), IDLE
+ * (nothing yet), END or FAILED.  Tests of IN_BROWSER let the linker drop what the browser lacks. */
 #include "run/engine.h"
 
 #include <stdlib.h>
@@ -29,7 +39,7 @@
 #include "trace/header.h"
 #include "trace/subject.h"
 
-#define WAIT_MAX_NS INT64_C(100000000)
+#define WAIT_MAX_NS INT64_C(100000000) /* the longest sleep before the caller gets an answer */
 
 static bool has_cluster(const struct engine *self) {
     return !IN_BROWSER && self->cluster != NULL;
@@ -37,6 +47,7 @@ static bool has_cluster(const struct engine *self) {
 
 /* ---- the simulator ---------------------------------------------------------------------- */
 
+/* The simulator's sink: keeps an event until the caller takes it. */
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
     if (!buffer_add(&self->queue, event, sizeof *event))
@@ -44,7 +55,7 @@ static void enqueue(struct event_sink *sink, const struct event *event) {
             err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
-/* Also takes over the ring's error, if it has one. */
+/* Has the engine or its ring an error?  The ring's is copied into self->err and self->info. */
 static bool has_failed(struct engine *self) {
     if (self->err == ERR_NONE && self->ring->err != ERR_NONE) {
         self->err = self->ring->err;
@@ -53,13 +64,17 @@ static bool has_failed(struct engine *self) {
     return self->err != ERR_NONE;
 }
 
-/* Simulates the next thing that is due by until_us, and by the paced clock. */
+/* Simulates the next thing that is due by until_us, and by the paced clock; its events go into
+ * the queue.  Returns ENGINE_EVENT if something was due, ENGINE_TIME if until_us is reached, and
+ * otherwise ENGINE_IDLE. */
 static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced)
         to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
     pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
     to_us = time_max(to_us, self->ring->now_us);
+
+    /* With no limit and nothing scheduled, there is no time to advance to. */
     if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER)
         return ENGINE_IDLE;
     if (self->paced)
@@ -70,6 +85,8 @@ static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
     return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
 }
 
+/* Takes the next event from the queue, and runs the simulator to refill it.  With `wait` it
+ * sleeps at most once, until the paced clock reaches the next thing that is due. */
 static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, bool wait,
                                       struct event *out) {
     for (;;) {
@@ -93,12 +110,14 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
         if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
             wait_ns = WAIT_MAX_NS;
         if (!sys_poll(NULL, 0, wait_ns))
-            return ENGINE_IDLE;
+            return ENGINE_IDLE; /* a signal has ended the sleep */
 
         wait = false;
     }
 }
 
+/* Makes the simulator repeat the recorded event `was`, and sets *out to what it produces.  One
+ * step can give several events, so a new step is caused only when the queue is empty. */
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
     REQUIRE(self->sim != NULL && !self->paced);
 
@@ -108,7 +127,8 @@ bool engine_retrace(struct engine *self, const struct event *was, struct event *
     if (was->kind == EVENT_COMMAND)
         self->retraced = was->command;
 
-    /* A full pipe shows in the middle of a step's events: that drop jumps the queue. */
+    /* In real time a message is dropped if its pipe is full.  That shows in the middle of a
+     * step's events, so the drop is produced now and taken from the back of the queue. */
     if (next != NULL && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
         next->reason != DROP_FULL) {
         if (!sim_retrace_event(self->sim, was, &self->sink))
@@ -124,6 +144,7 @@ bool engine_retrace(struct engine *self, const struct event *was, struct event *
     return buffer_take_event(&self->queue, TIME_NEVER, out);
 }
 
+/* Lets the simulator go on by itself from t_us, under a paced clock that is paused there. */
 void engine_jump(struct engine *self, int64_t t_us) {
     REQUIRE(self->sim != NULL);
 
@@ -137,7 +158,9 @@ void engine_jump(struct engine *self, int64_t t_us) {
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
-/* command: that starts a node's program, if they have one. */
+/* Creates the simulator and starts its nodes.  If they are programs, `command` starts one, and
+ * they run in lockstep with virtual time.  Twins are second copies that test a program for
+ * determinism. */
 static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock, const char *command) {
     if (subject_info[header->subject].runs_command) {
@@ -163,7 +186,7 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     return ERR_NONE;
 }
 
-/* Starts the nodes in real time.  command: what starts a node's program, if they have one. */
+/* Starts the nodes in real time.  `command` starts one, if they are programs. */
 static enum err open_cluster(struct engine *self, const struct trace_header *header,
                              const char *command) {
     switch (header->subject) {
@@ -181,6 +204,7 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     UNREACHABLE();
 }
 
+/* Starts a new run, in the simulator or in real time as header->engine says. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
     const bool simulated = header->engine == ENGINE_SIM;
@@ -190,11 +214,15 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     if (IN_BROWSER && !simulated)
         return err_describe(&self->info, ERR_USAGE,
                             "the browser version has no threads; " PAGE_ADVICE);
+
+    /* A real system has its own commands.  It gets here only if it is to be simulated, which
+     * programs_prepare() refuses. */
     if (subject_info[header->subject].runs_command &&
         (simulated || subject_info[header->subject].speaks_node_protocol))
         err = programs_prepare(header, command, &self->info);
     if (err != ERR_NONE)
         return err;
+
     if (IN_BROWSER || simulated)
         return open_sim(self, header, clock, command);
 
@@ -204,6 +232,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     return err;
 }
 
+/* Opens a trace or logs in place of running nodes, and reads their header. */
 enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
                                   struct trace_header *header) {
     *self = (struct engine){ 0 };
@@ -219,10 +248,13 @@ enum err engine_open_trace_source(struct engine *self, const struct trace_source
         return err;
 
     *header = self->trace_source->header;
+
+    /* A file may come from anywhere: the command that it names must never be started. */
     programs_from_trace(header->programs.command);
     return ERR_NONE;
 }
 
+/* Ends and frees whichever source is open, even one that was opened only in part. */
 void engine_close(struct engine *self) {
     if (has_cluster(self))
         cluster_close(self->cluster);
@@ -241,6 +273,7 @@ void engine_close(struct engine *self) {
 
 /* ---- any engine ------------------------------------------------------------------------- */
 
+/* Takes the next event of the nodes that run in real time.  With `wait` it blocks at most once. */
 static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us, bool wait,
                                           struct event *out) {
     for (;; wait = false) {
@@ -256,6 +289,8 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
     }
 }
 
+/* Takes the next event of logs that still grow.  When there is none it answers ENGINE_IDLE,
+ * since more may come. */
 static enum engine_answer next_of_growing_logs(struct engine *self, struct event *out) {
     if (self->err != ERR_NONE)
         return ENGINE_FAILED;
@@ -264,6 +299,7 @@ static enum engine_answer next_of_growing_logs(struct engine *self, struct event
     return follow_next(self->follow, out) ? ENGINE_EVENT : ENGINE_IDLE;
 }
 
+/* Takes the next event from whichever source is open. */
 enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
                                struct event *out) {
     if (self->sim != NULL)
@@ -277,11 +313,14 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
 
     self->trace_source->no_wait = !wait;
     const struct lines *file = &self->trace_source->lines;
+
+    /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */
     if (file->file_bytes > 0)
         self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
     return trace_source_next(self->trace_source, out, &self->err, &self->info);
 }
 
+/* Returns the source's current time; for a trace, that of the last event read. */
 int64_t engine_now_us(const struct engine *self) {
     if (self->sim != NULL)
         return self->ring->now_us;
@@ -291,17 +330,20 @@ int64_t engine_now_us(const struct engine *self) {
                                                : self->trace_source->t_us;
 }
 
+/* Hands the commands to the cluster or to the simulator. */
 void engine_submit(struct engine *self, const struct command *commands, int count) {
     if (self->stopped)
         return;
     if (has_cluster(self))
         cluster_submit(self->cluster, commands, count);
 
-    /* At the time of the last event taken, not the paced clock's: frame lengths must not matter. */
+    /* They run at the time of the last event taken, not at the paced clock's, so that the run
+     * does not depend on how fast the screen is drawn. */
     for (int i = 0; self->sim != NULL && i < count; i++)
         sim_command(self->sim, &commands[i], &self->sink);
 }
 
+/* Stops or resumes the clock of a cluster or of a paced simulator. */
 void engine_pause(struct engine *self, bool paused) {
     if (has_cluster(self))
         cluster_pause(self->cluster, paused);
@@ -309,6 +351,8 @@ void engine_pause(struct engine *self, bool paused) {
         pacer_pause(&self->pacer, paused, sys_now_ns());
 }
 
+/* Sets the clock's speed to `permille` of real time, and to `then` from the run's time change_us
+ * on. */
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
     if (has_cluster(self))
         cluster_speed(self->cluster, permille, change_us, then);
@@ -316,6 +360,7 @@ void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uin
         pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
 }
 
+/* Lets a paused clock run for `us` more, after which it pauses again. */
 void engine_run_for(struct engine *self, int64_t us) {
     if (has_cluster(self))
         cluster_run_for(self->cluster, us);
@@ -323,6 +368,8 @@ void engine_run_for(struct engine *self, int64_t us) {
         pacer_run_for(&self->pacer, us, sys_now_ns());
 }
 
+/* Ends the run.  If it is `finished` rather than interrupted, the nodes first come to rest,
+ * which is when they report that they are stuck. */
 void engine_stop(struct engine *self, bool finished) {
     if (self->stopped)
         return;
@@ -338,6 +385,8 @@ void engine_stop(struct engine *self, bool finished) {
     cluster_stop(self->cluster);
 }
 
+/* Adds the last line of a node's stderr to `last` and the name of its file to `path`, if such
+ * nodes have one. */
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
     if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
         self->ring->kind->last_stderr(self->ring, node, last, path);

@@ -1,7 +1,13 @@
-/* Looks for a way from one moment of a run to a violation, on the simulator itself.
+/* Searches for faults that lead from one moment of a run to a violation, on the simulator
+ * itself.
  *
- * Iterative deepening (Korf, Artificial Intelligence 27(1), 1985) tries all ways of 0, 1, 2, ...
- * steps.  After a head start it gets a quarter of the work, and a sweep's random plans the rest. */
+ * A plan is a list of commands with their times after that moment, self->t_us.  A step is one
+ * thing that a plan can do next: a fault, a repair, or a wait (written as a NOTE command).
+ * Iterative deepening (Korf, Artificial Intelligence 27(1), 1985) tries all plans of 0, 1, 2,
+ * ... steps.  After a head start it gets a quarter of the work, and random plans like a sweep's
+ * get the rest.  The first plan that violates a property is then shrunk.
+ *
+ * Work is counted in events of the built-in election, not in time, so the search is repeatable. */
 #include "run/fault_search.h"
 
 #include "base/error.h"
@@ -25,32 +31,38 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 
+/* What one event of a program costs, what starting one costs, and the head start of iterative
+ * deepening. */
 enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 800000 };
-enum { PLAN_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
+enum { PLAN_WORK_MAX = 1000000 }; /* for one plan; only odd timers make it so long */
 
-/* Faults at the leader come first: programs get no further than that. */
+/* Fills self->step with all that a plan can do next: for each node its faults, a partition and
+ * the cuts of its outgoing links; then the commands for all nodes; then three waits.  Faults at
+ * the leader come first, because programs are so slow that the search gets no further. */
 static void list_steps(struct fault_search *self, const struct state *state) {
     static const enum command_kind at_one[] = { COMMAND_ISOLATE, COMMAND_KILL, COMMAND_STALL };
     static const enum command_kind at_all[] = { COMMAND_RESIGN, COMMAND_HEAL, COMMAND_REVIVE,
                                                 COMMAND_WAKE };
-    const struct timers *t = &state->elect.timers;
-    const int64_t waits_us[] = { t->hop_us, t->heartbeat_us, timers_recovery_us(t) };
+    const struct timers *timers = &state->elect.timers;
+    const int64_t waits_us[] = { timers->hop_us, timers->heartbeat_us, timers_recovery_us(timers) };
     const uint8_t nodes = state->elect.nodes, leader = state_leader(state, self->t_us);
     struct command split = { .kind = COMMAND_PARTITION, .group_count = 2 };
     struct fault *step = self->step;
 
     for (int i = 0; i < nodes; i++) {
-        const uint8_t x = (uint8_t)((leader == NODE_NONE ? i : leader + i) % nodes);
+        const uint8_t node = (uint8_t)((leader == NODE_NONE ? i : leader + i) % nodes);
         for (size_t k = 0; k < COUNT_OF(at_one); k++)
-            step++->command = command_for(at_one[k], set_of(x));
-        split.group[0] = set_with(split.group[0], x);
+            step++->command = command_for(at_one[k], set_of(node));
+
+        /* Split off the nodes so far: at least two (one alone is `isolate`), and at most half. */
+        split.group[0] = set_with(split.group[0], node);
         split.group[1] = set_minus(set_all(nodes), split.group[0]);
         if (i > 0 && i < nodes / 2)
             step++->command = split;
 
-        struct command cut = { .kind = COMMAND_CUT, .from = x, .one_way = true };
+        struct command cut = { .kind = COMMAND_CUT, .from = node, .one_way = true };
         for (; cut.to < nodes; cut.to++) {
-            if (cut.to != x)
+            if (cut.to != node)
                 step++->command = cut;
         }
     }
@@ -62,8 +74,10 @@ static void list_steps(struct fault_search *self, const struct state *state) {
     self->step_count = (int)(step - self->step);
 }
 
-/* Puts the session at the moment.  The built-in election is copied back to the same addresses,
- * which keeps its pointers valid; programs start again and repeat their past. */
+/* Puts the session back at the moment from which plans start.  The built-in election is copied
+ * back to the same addresses, which keeps its pointers valid.  The first time, and always for
+ * programs, the past is repeated from its start.  Returns false on failure, with the reason in
+ * session->info. */
 static bool rewind_ring(struct fault_search *self) {
     struct session *session = &self->session;
     struct event event;
@@ -80,10 +94,14 @@ static bool rewind_ring(struct fault_search *self) {
         return false;
 
     while (session_next(session, false, &event) == ENGINE_EVENT)
-        continue; /* of this instant */
+        continue; /* take the remaining events of this instant */
+
+    /* Only new violations count, and the scenario excuses none of them. */
     session->monitor.to = NULL;
     session->monitor.judged = ~self->ignored;
-    session->monitor.verdict.violations = session->monitor.expected = 0;
+    session->monitor.verdict.violations = 0;
+    session->monitor.expected = 0;
+
     self->sim = *session->engine.sim;
     self->monitor = session->monitor;
     list_steps(self, &self->monitor.state);
@@ -94,7 +112,8 @@ static bool rewind_ring(struct fault_search *self) {
     return !session->ended;
 }
 
-/* False: the way ends earlier, at a violation, an error or the limit of work. */
+/* Simulates until until_us, and counts the work.  Returns false if the plan ends earlier: at a
+ * violation, an error or its limit of work. */
 static bool run_to(struct fault_search *self, int64_t until_us) {
     struct monitor *monitor = &self->session.monitor;
     struct sim *sim = self->session.engine.sim;
@@ -111,8 +130,10 @@ static bool run_to(struct fault_search *self, int64_t until_us) {
     return false;
 }
 
-/* Plays self->way, and leaves in it the commands that had an effect.  If `strict`, the first step
- * without one ends the way.  Returns the index of that step, or of the last. */
+/* Plays self->plan, and leaves in it only the commands that had an effect.  If it violates a
+ * property, it becomes self->best.  If `strict`, the plan is given up at the first useless step:
+ * a command without an effect, or a wait at the end.  Returns the index of that step, or of the
+ * last. */
 static int play(struct fault_search *self, bool strict) {
     struct fault_plan *plan = &self->plan;
     struct monitor *monitor = &self->session.monitor;
@@ -127,6 +148,8 @@ static int play(struct fault_search *self, bool strict) {
     plan->count = 0;
     for (int i = 0; i < count; i++) {
         struct fault fault = plan->fault[i];
+
+        /* Each command comes 1 us later than the one before, so that their order is fixed. */
         if (!run_to(self, self->t_us + fault.at_us + plan->count + 1))
             break;
 
@@ -144,7 +167,8 @@ static int play(struct fault_search *self, bool strict) {
         sim_command(sim, &fault.command, &monitor->sink);
     }
 
-    bool whole = run_to(self, end_us); /* and on, until the judges have no open question */
+    /* Run to the end of the plan, and on until the judges have no open question. */
+    bool whole = run_to(self, end_us);
     while (whole && sim->ring.now_us <= monitor_open_us(monitor, end_us))
         whole = run_to(self, time_min(sim_next_us(sim), sim->ring.now_us + US_PER_S));
     if (whole)
@@ -167,16 +191,19 @@ static int play(struct fault_search *self, bool strict) {
     return count - 1;
 }
 
+/* Plays the plan of self->depth steps that self->chosen selects.  Then it advances `chosen` like
+ * an odometer, and goes one step deeper when all plans of this depth are done. */
 static void try_in_order(struct fault_search *self, const struct timers *timers) {
     struct fault_plan *plan = &self->plan;
     int64_t at_us = 0;
     for (plan->count = 0; plan->count < self->depth; plan->count++) {
         plan->fault[plan->count] = self->step[self->chosen[plan->count]];
-        plan->fault[plan->count].at_us = at_us += plan->fault[plan->count].at_us;
+        at_us += plan->fault[plan->count].at_us; /* a step's at_us is how long it waits */
+        plan->fault[plan->count].at_us = at_us;
     }
 
     plan->end_us = at_us + timers_recovery_us(timers);
-    int at = play(self, true); /* all ways that begin like this up to `at` are done */
+    int at = play(self, true); /* all plans with the same steps up to `at` are done */
     while (at >= 0 && ++self->chosen[at] == self->step_count)
         self->chosen[at--] = 0;
     if (at < 0 && !self->gaps)
@@ -185,13 +212,17 @@ static void try_in_order(struct fault_search *self, const struct timers *timers)
         self->depth++;
 }
 
+/* Draws the next random plan, as a sweep would, and plays it.  Its faults go on for 1, 2, 4 or 8
+ * times the time of a recovery. */
 static void try_at_random(struct fault_search *self, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const uint64_t seed = ++self->drawn, before = self->work;
     const struct plan_options options = {
         .nodes_min = elect->nodes,
         .nodes_max = elect->nodes,
-        .policy = elect->policy == QUORUM_NONE ? QUORUM_ACTIVE : elect->policy, /* all faults */
+
+        /* Draw as if there were a quorum, so that all kinds of fault are used. */
+        .policy = elect->policy == QUORUM_NONE ? QUORUM_ACTIVE : elect->policy,
         .timers = elect->timers,
         .faults_us = timers_recovery_us(&elect->timers) << seed % 4,
         .programs = subject_info[header->subject].runs_command ? &header->programs : NULL,
@@ -202,12 +233,17 @@ static void try_at_random(struct fault_search *self, const struct trace_header *
     self->drawn_work += self->work - before;
 }
 
-/* Tries the best way with one change to one command.  Unlike trial_shrink(), this shortens the
- * waits, too, keeps the ring, and returns after each attempt. */
+/* Tries the best plan with one change to one command: dropping it, removing or halving the wait
+ * before it, or sparing one of its nodes.  The search is over when all changes in a row have
+ * failed.  Unlike trial_shrink(), this also shrinks the waits, keeps all nodes, and returns
+ * after each attempt. */
 static void try_shorter(struct fault_search *self, uint8_t nodes) {
     enum { DROP_WITH_WAIT, DROP, NO_WAIT, HALF_WAIT, SPARE_NODE };
     struct fault_plan *plan = &self->plan;
     *plan = self->best;
+
+    /* self->edit counts through all pairs of a change (`edit`) and a command (`at`, the last
+     * first).  SPARE_NODE + n spares node n. */
     const int edits = plan->count * (SPARE_NODE + nodes), edit = ++self->edit % edits / plan->count;
     const int at = plan->count - 1 - self->edit % plan->count;
     const int64_t wait_us = plan->fault[at].at_us - (at > 0 ? plan->fault[at - 1].at_us : 0);
@@ -227,12 +263,18 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
         command->kind = COMMAND_NOTE;
     if (++self->in_vain >= edits)
         self->stage = FAULT_SEARCH_FOUND;
+
+    /* Play it only if the change has made a difference. */
     if (saved_us > 0 || (edit == DROP && plan->count > 1) || spares)
         (void)play(self, false);
 }
 
+/* Tries one plan: a shrunk one if a violation is known, and otherwise a random one or the next
+ * in order. */
 void fault_search_try(struct fault_search *self) {
     const struct trace_header *header = &self->parent->header;
+
+    /* At 4/3 of the random plans' work, the ordered ones have had a quarter of the total. */
     const uint64_t due = HEAD_START_WORK + self->drawn_work * 4 / 3;
     REQUIRE(self->stage < FAULT_SEARCH_FOUND && self->depth < FAULT_SEARCH_DEPTH_MAX);
 
@@ -244,6 +286,7 @@ void fault_search_try(struct fault_search *self) {
         try_in_order(self, &header->elect.timers);
 }
 
+/* Writes the best plan as commands with the waits between them, up to the violation. */
 void fault_search_describe(const struct fault_search *self, struct text *out) {
     int64_t at_us = 0;
     for (int i = 0; i < self->best.count; at_us = self->best.fault[i++].at_us) {
@@ -255,6 +298,7 @@ void fault_search_describe(const struct fault_search *self, struct text *out) {
         command_print(&fault->command, out);
     }
 
+    /* Each command was delayed by 1 us, which is no part of the wait. */
     const int64_t rest_us = self->broken_us - self->t_us - at_us - self->best.count;
     if (self->best.count == 0)
         text_addf(out, "just wait %s", short_time(rest_us).data);

@@ -1,3 +1,7 @@
+/* Follows logs that still grow (`replay --follow`).  A feed is one file, pipe or command that
+ * delivers lines.  A later line may change what earlier ones meant, so a rebuild analyses all
+ * lines again and makes all events anew.  Rebuilds are spaced out so that they take only a part
+ * of the time. */
 #include "run/follow.h"
 
 #include <stdlib.h>
@@ -16,15 +20,15 @@
 #include "trace/header.h"
 
 enum {
-    RENEW_US = 250000, /* the least time between two rebuilds, */
-    REST_PARTS = 4,    /* and at least this multiple of what the last one took */
+    RENEW_US = 250000, /* the least pause between two rebuilds */
+    REST_PARTS = 4,    /* the pause is also at least this multiple of what the last one took */
 };
 
 struct follow {
     struct log_reader *reader;
     struct growing *growing;
     struct feeds feeds;
-    bool taken; /* all events since the last rebuild */
+    bool taken; /* all events of the last rebuild have been taken */
     int64_t renewed_real_us, due_real_us;
 };
 
@@ -32,16 +36,20 @@ int64_t follow_now_us(const struct follow *self) {
     return growing_now_us(self->growing);
 }
 
+/* Reads the lines that have arrived. *behind tells whether some had to be left for the next
+ * call. */
 enum err follow_read(struct follow *self, bool *behind, struct err_info *info) {
     const enum err err = feeds_read(&self->feeds, info);
     *behind = self->feeds.behind;
     return err;
 }
 
+/* Is there news from the feeds, and is the pause after the last rebuild over? */
 bool follow_is_due(const struct follow *self) {
     return self->feeds.news && clock_now_us() >= self->due_real_us;
 }
 
+/* Analyses all lines so far, and starts the events again from the first, under a new *header. */
 enum err follow_rebuild(struct follow *self, struct trace_header *header) {
     struct log_source sources[FEEDS_MAX];
     for (int i = 0; i < self->feeds.count; i++) {
@@ -55,6 +63,8 @@ enum err follow_rebuild(struct follow *self, struct trace_header *header) {
     return growing_rebuild(self->growing, sources, self->feeds.count, header);
 }
 
+/* Takes the next event of the last rebuild.  Returns false if all are taken; the first time,
+ * that also schedules the next rebuild. */
 bool follow_next(struct follow *self, struct event *out) {
     if (growing_next(self->growing, out))
         return true;
@@ -70,6 +80,8 @@ bool follow_next(struct follow *self, struct event *out) {
     return false;
 }
 
+/* Describes a feed that has ended, preferably that of the `selected` member, or else what the
+ * analysis still waits for.  Returns false if there is nothing to tell. */
 bool follow_describe(const struct follow *self, uint8_t selected, struct text *out) {
     const struct feed *shown_feed = NULL;
     int ended = 0;
@@ -97,6 +109,8 @@ void follow_close(struct follow *self) {
     free(self);
 }
 
+/* Loads the rules for reading logs, opens a feed for each path, and makes the first, still
+ * empty, analysis. */
 enum err follow_open(struct follow **out, const struct trace_source_options *source,
                      struct trace_header *header, struct err_info *info) {
     static const struct feed_shell shell = { &programs_launcher, programs_open, programs_on_path };

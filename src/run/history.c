@@ -1,4 +1,9 @@
-/* Events in compressed blocks, each with a snapshot of the state before it. */
+/* Keeps the events of a run in memory, so that the dashboard can go back to any moment.
+ *
+ * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK.  Each block begins with a
+ * snapshot of the state and the view (what is drawn of it) before its first event.  The newest
+ * block is open; full ones are packed with zstd, and unpacked into a small cache on demand.
+ * When memory is short the oldest blocks are forgotten, and self->first rises. */
 #include "run/history.h"
 
 #include <stdlib.h>
@@ -15,7 +20,10 @@
 #include "trace/state.h"
 #include "view/view.h"
 
-enum { LEVEL = 1, CACHED = 2 };
+enum {
+    COMPRESSION_LEVEL = 1, /* of zstd's compression: a fast one */
+    CACHED = 2,            /* blocks that are kept unpacked */
+};
 
 struct contents {
     struct moment before;
@@ -41,8 +49,9 @@ struct history_store {
     } cached[CACHED]; /* by block number % CACHED: neighbours never evict each other */
 };
 
-/* Replaces each event by its difference from the last one of its kind, or undoes that.  Heartbeats
- * always differ by the same few numbers, and then compress to almost nothing. */
+/* Replaces each event by its difference, word by word, from the last one of its kind; with
+ * `back` it undoes that.  Heartbeats always differ by the same few numbers, and then compress to
+ * almost nothing.  The kind itself stays readable. */
 static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     enum { WORDS = sizeof *events / sizeof(uint32_t) };
     _Static_assert(sizeof *events == WORDS * sizeof(uint32_t), "whole words");
@@ -66,7 +75,7 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     }
 }
 
-/* The block that has this event, or will have it. */
+/* Returns the block that has the event with this number, or will have it. */
 static const struct history_block *block_of(const struct history *self, size_t number) {
     const struct buffer *full = &self->store->full;
     const size_t at =
@@ -74,7 +83,7 @@ static const struct history_block *block_of(const struct history *self, size_t n
     return at < full->end ? (const void *)(full->data + at) : &self->store->filling;
 }
 
-/* False: no block is full. */
+/* Frees the oldest packed block.  Returns false if there is none. */
 static bool forget_oldest(struct history *self) {
     const struct history_block *oldest = block_of(self, self->first);
     if (oldest == &self->store->filling)
@@ -87,27 +96,28 @@ static bool forget_oldest(struct history *self) {
     return true;
 }
 
-/* False: no memory. */
+/* Compresses the open block, and appends it to the full ones.  Returns false if memory runs out. */
 static bool pack_block(struct history *self) {
     struct history_store *store = self->store;
     struct history_block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
-    void *room = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
-    if (room == NULL)
+    void *scratch = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
+    if (scratch == NULL)
         return false;
 
-    block.bytes = ZSTD_compress(room, most, &store->open, sizeof store->open, LEVEL);
-    block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(room, block.bytes);
+    block.bytes = ZSTD_compress(scratch, most, &store->open, sizeof store->open, COMPRESSION_LEVEL);
+    block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(scratch, block.bytes);
     if (block.packed == NULL) {
-        free(room);
+        free(scratch);
         return false;
     }
 
     self->bytes += block.bytes;
-    return buffer_add(&store->full, &block, sizeof block); /* it has room */
+    return buffer_add(&store->full, &block, sizeof block); /* cannot fail: its space is reserved */
 }
 
-/* Of the newest state.  Unused slots are zeroed, which compresses well. */
+/* Stores the newest state and view at the start of the open block.  The unused slots for
+ * messages in flight, which end the state, are zeroed so that they compress well. */
 static void take_snapshot(const struct history *self) {
     struct moment *snapshot = &self->store->open.before;
     const struct state *state = &self->store->state;
@@ -120,6 +130,8 @@ static void take_snapshot(const struct history *self) {
     snapshot->view.state = NULL;
 }
 
+/* Returns the unpacked block that has the event with this number.  It is valid until another
+ * block takes its place in the cache. */
 static const struct contents *contents_of(const struct history *self, size_t number) {
     struct history_store *store = self->store;
     const struct history_block *block = block_of(self, number);
@@ -138,6 +150,8 @@ static const struct contents *contents_of(const struct history *self, size_t num
     return &cached->contents;
 }
 
+/* Classifies an event by how much it matters to someone who steps through the run.  A HOPACK
+ * only acknowledges one hop of a message, so even its loss is routine. */
 enum history_find history_kind(const struct event *event) {
     switch (event->kind) {
     case EVENT_WRITE:
@@ -155,6 +169,8 @@ enum history_find history_kind(const struct event *event) {
     }
 }
 
+/* Starts an empty history, with a number that tells it from all others.  Returns false if memory
+ * runs out. */
 bool history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
     struct history_store *store = calloc(1, sizeof *store);
@@ -167,6 +183,7 @@ bool history_open(struct history *self, const struct trace_header *header) {
     return true;
 }
 
+/* Frees all blocks.  It does nothing to a history that is closed or zeroed. */
 void history_close(struct history *self) {
     struct history_store *store = self->store;
     if (store == NULL)
@@ -179,6 +196,8 @@ void history_close(struct history *self) {
     self->store = NULL;
 }
 
+/* Appends an event, and applies it to the newest state.  If that fills the open block, the block
+ * is packed, and old ones are forgotten as far as memory requires. */
 void history_add(struct history *self, const struct event *event) {
     struct history_store *store = self->store;
     const size_t at = self->count % HISTORY_BLOCK;
@@ -201,6 +220,7 @@ void history_add(struct history *self, const struct event *event) {
             self->first = self->count; /* no memory even for this block alone */
     }
 
+    /* Keep within the limit, but never forget the block that has just been packed. */
     while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK < self->count)
         (void)forget_oldest(self);
     store->filling = (struct history_block){ 0 };
@@ -212,6 +232,8 @@ const struct event *history_get(const struct history *self, size_t number, struc
     return out;
 }
 
+/* Finds by binary search the number of the first event after t_us, or self->count if there is
+ * none. */
 size_t history_until(const struct history *self, int64_t t_us) {
     size_t low = self->first, high = self->count;
     while (low < high) { /* unpacks only the block that has the answer */
@@ -230,6 +252,7 @@ size_t history_until(const struct history *self, int64_t t_us) {
     return low;
 }
 
+/* Returns the time of the oldest event that is kept, or 0 if none or all were forgotten. */
 int64_t history_from_us(const struct history *self) {
     return self->first > 0 && self->first < self->count ? block_of(self, self->first)->from_us : 0;
 }
@@ -238,11 +261,15 @@ const struct view *history_newest(const struct history *self) {
     return &self->store->newest;
 }
 
+/* Moves the cursor *at to the state after `number` events, and returns its view.  It goes on
+ * from where the cursor is, if that is earlier in the same block, and otherwise from the block's
+ * snapshot. */
 const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
     const size_t begin = number - number % HISTORY_BLOCK;
     REQUIRE(number >= self->first && number <= self->count);
 
     if (at->run != self->run || at->number < begin || at->number > number) {
+        /* A block gets its snapshot with its first event, and this one has none yet. */
         if (begin == self->count)
             take_snapshot(self);
         *at = contents_of(self, begin)->before;
@@ -262,6 +289,8 @@ const struct view *history_view(const struct history *self, struct moment *at, s
     return &at->view;
 }
 
+/* Searches from `number` for the nearest event whose kind is in the set `wanted`.  A block
+ * without such a kind is skipped unopened.  Returns the event's number, or self->count. */
 size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
                     struct event *out) {
     if (number < self->first)

@@ -1,4 +1,5 @@
-/* --logs: the folder in which the members of a real system keep their logs. */
+/* --logs: the folder in which the members of a real system keep their logs.  If a command makes
+ * several runs, `run` is the name of this one, and it gets a subfolder; otherwise `run` is NULL. */
 #include "run/log_folder.h"
 
 #include <dirent.h>
@@ -17,16 +18,21 @@
 #include "trace/header.h"
 #include "trace/subject.h"
 
+/* Adds the path of the folder for this run's logs.  In the pattern, % stands for the run's name. */
 static void name_logs(struct log_folder logs, const char *run, struct text *out) {
     text_add(out, logs.path);
     if (run != NULL)
         output_trace_name("/%", run, out);
 }
 
-/* The next file that a run may have left, also one of more nodes: A.log, A.sentinel.log. */
+/* Returns the name of the next file in the folder that an earlier run may have left, such as
+ * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
 static const char *next_log(DIR *folder) {
     _Static_assert(NODES_MAX == 10, "A to J");
-    for (const struct dirent *file; folder != NULL && (file = readdir(folder)) != NULL;) {
+    if (folder == NULL)
+        return NULL;
+
+    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
         if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
             fnmatch("*.log", file->d_name, 0) == 0)
             return file->d_name;
@@ -35,6 +41,8 @@ static const char *next_log(DIR *folder) {
     return NULL;
 }
 
+/* Checks, without changing anything, that the run is of a real system and would overwrite no
+ * logs, unless logs.force allows that.  A folder that does not exist yet is fine. */
 enum err log_folder_check(struct log_folder logs, const char *run,
                           const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
@@ -62,6 +70,8 @@ enum err log_folder_check(struct log_folder logs, const char *run,
     return err;
 }
 
+/* Creates the folder, removes the logs of an earlier run, and stores the folder's absolute path
+ * in the header. */
 enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
                          struct err_info *info) {
     struct text path = text_local(PATH_MAX);
@@ -79,7 +89,10 @@ enum err log_folder_open(struct log_folder logs, const char *run, struct trace_h
     if (strlen(whole) >= sizeof header->log_folder)
         err = output_refuse(path.data, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
-    for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
+    while (err == ERR_NONE) {
+        const char *log = next_log(folder);
+        if (log == NULL)
+            break;
         if (unlinkat(dirfd(folder), log, 0) != 0)
             err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.data, log,
                                strerror(errno));

@@ -1,3 +1,5 @@
+/* Reads the paths on a command line as logs.  A pipe can be read only once, so whether it
+ * carries a trace or a log shows only here, from its first bytes. */
 #include "run/log_operands.h"
 
 #include <stdio.h>
@@ -13,7 +15,8 @@
 #include "logs/read/reader.h"
 #include "run/trace_source_options.h"
 
-/* Can the path be read only once?  What does not exist gets its error as a file. */
+/* Can the path be read only once, as stdin (-) or a pipe?  One that does not exist counts as a
+ * file, and gets its error when it is opened. */
 static bool is_pipe(const char *path) {
     struct stat about;
     if (text_equal(path, "-"))
@@ -21,10 +24,13 @@ static bool is_pipe(const char *path) {
     return stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode);
 }
 
-/* Reads the rest of an open pipe, path number `at` from 0, as a log.  Closes it. */
+/* Reads an open pipe as a log, beginning with the bytes that were peeked at, and closes it.
+ * `at` is its index in source->paths. */
 static enum err read_pipe(struct log_reader *reader, const struct trace_source_options *source,
                           int at, struct lines *pipe, struct err_info *info) {
     const char *path = source->paths[at];
+
+    /* Something like `tail -f` never ends, and a person would wait for ever. */
     if (source->could_follow && text_equal(path, "-") && pipe->file_bytes == 0 &&
         isatty(STDERR_FILENO))
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
@@ -37,6 +43,8 @@ static enum err read_pipe(struct log_reader *reader, const struct trace_source_o
     return err;
 }
 
+/* Reads each path into a new *reader.  It stops at a pipe that carries a trace: as the first
+ * path, that is left open in *pipe and named in *trace; after logs it is an error. */
 enum err log_operands_read(struct log_reader **reader, const struct trace_source_options *source,
                            bool empty_is_trace, struct lines *pipe, const char **trace,
                            struct err_info *info) {

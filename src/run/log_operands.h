@@ -1,4 +1,5 @@
-/* Reads the paths of a recording as log files, unless a pipe among them turns out to be a trace. */
+/* Reads the paths of a trace source as log files, unless a pipe among them turns out to be a
+ * trace. */
 #pragma once
 
 #include <stdbool.h>

@@ -1,4 +1,9 @@
-/* Finds the program that nodes run, and prepares the one launcher that starts them all. */
+/* Finds the program that nodes run, and prepares the one launcher that starts them all.
+ *
+ * The gallery is the example programs that are built into ringleader, in Python or C; they are
+ * unpacked into the launcher's temporary folder.  A command that comes from a trace is untrusted
+ * and never started.  A twin is a second copy of a node's program that gets the same input, to
+ * test whether the program is deterministic; only one run has twins, since they double the cost. */
 #include "run/programs.h"
 
 #include <limits.h>
@@ -24,9 +29,9 @@ struct launcher programs_launcher;
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* for opening it, and its folder */
 static struct {
-    atomic_bool by_seed; /* runs with `seed` have them; else the first run has */
+    atomic_bool by_seed; /* runs with `seed` have twins; otherwise the first run has */
     uint64_t seed;
-    atomic_bool done;
+    atomic_bool done; /* the first run has had its twins */
 } twins;
 static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
 
@@ -37,6 +42,8 @@ static bool is_executable(const char *path) {
     return stat(path, &file) == 0 && S_ISREG(file.st_mode) && access(path, X_OK) == 0;
 }
 
+/* Searches the folders of PATH for an executable file of this name.  An empty entry means the
+ * current folder. */
 bool programs_on_path(const char *word) {
     const char *folder = getenv("PATH");
     if (folder == NULL)
@@ -55,7 +62,8 @@ bool programs_on_path(const char *word) {
     return false;
 }
 
-/* Copies the first word of a command.  False: it is shell syntax, not the name of a program. */
+/* Copies the first word of a shell command into `word`.  Returns true if that is the plain name
+ * of a program, and false if it is empty or shell syntax, which only the shell can judge. */
 static bool program_name(const char *command, char word[PATH_MAX]) {
     static const char *const of_shell[] = {
         "cd", "exec", "export", "if",    "while", "for",  ".",
@@ -73,16 +81,20 @@ static bool program_name(const char *command, char word[PATH_MAX]) {
     return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
-/* Of the gallery; the others are Python. */
+/* Is this program of the gallery written in C?  Those have a dot in their name; the others are
+ * Python. */
 static bool is_c(const struct builtin *program) {
     return strchr(program->name, '.') != NULL;
 }
 
+/* Does this word name a Python file, rather than an option or anything else? */
 static bool is_python(const char *path) {
     const char *ending = strrchr(path, '.');
     return path[0] != '-' && ending != NULL && text_equal(ending, ".py");
 }
 
+/* Checks that a shell can run the file at this path.  If not, it returns ERR_USAGE, and *info
+ * tells how to mend that. */
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
     if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
@@ -110,6 +122,8 @@ static enum err check_file(const char *path, struct err_info *info) {
                         path, path);
 }
 
+/* Checks that the command can be started, as far as its first words show.  A mistake gives
+ * ERR_USAGE and, if possible, a guess at what was meant. */
 enum err programs_find(const char *command, struct err_info *info) {
     const struct builtin *program = gallery_find(command);
     char word[PATH_MAX];
@@ -138,12 +152,15 @@ enum err programs_find(const char *command, struct err_info *info) {
                             "there is no program `%s`; the file in this folder is `./%s`", word,
                             word);
 
+    /* Suggest a similar name: python3, a program of the gallery, or a built-in real system. */
     const char *names[40] = { "python3" };
     int count = 1;
     for (int i = 0; i < gallery_count + system_count && count < 40; i++)
         names[count++] = i < gallery_count ? gallery[i].name : systems[i - gallery_count].name;
     const char *near = text_nearest(word, names, (size_t)count);
-    for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) { /* postgres */
+
+    /* A longer word may be a part of a system's title, as "postgres" is. */
+    for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) {
         if (strcasestr(systems[i].title, word) != NULL)
             near = systems[i].name;
     }
@@ -157,14 +174,17 @@ enum err programs_find(const char *command, struct err_info *info) {
 
 /* ---- commands from traces --------------------------------------------------------------- */
 
+/* Remembers the user's own command, which is started in place of the one that a trace names. */
 void programs_instead(const char *command) {
     text_copy(trusted, sizeof trusted, command);
 }
 
+/* Remembers the command that a trace names, so that it is never started unasked. */
 void programs_from_trace(const char *command) {
     text_copy(untrusted, sizeof untrusted, command);
 }
 
+/* Returns ERR_USAGE if this command comes from a trace, unless the user has given the very same. */
 enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted) || text_equal(command, trusted))
         return ERR_NONE;
@@ -181,6 +201,7 @@ enum err programs_refuse_system(struct err_info *info) {
 
 /* ---- starting --------------------------------------------------------------------------- */
 
+/* Opens the shared launcher with a folder in TMPDIR, unless it is open.  Any thread may call it. */
 enum err programs_open(struct err_info *info) {
     const char *folder = getenv("TMPDIR");
     enum err err = ERR_NONE;
@@ -194,6 +215,8 @@ enum err programs_open(struct err_info *info) {
     return err;
 }
 
+/* Writes a built-in file into the launcher's folder, unless it is there already, and adds its
+ * path to `path`. */
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info) {
     text_add(path, programs_launcher.folder);
@@ -211,6 +234,8 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
 }
 
+/* Writes into `command` the shell command that starts one node of this run.  A program of the
+ * gallery is unpacked first.  A command from a trace is replaced by the user's. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
@@ -254,15 +279,19 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 
 /* ---- twins ------------------------------------------------------------------------------ */
 
+/* Tells whether the run that starts now, with this seed, gets twins.  Without a chosen seed,
+ * only the first call returns true. */
 bool programs_have_twins(uint64_t seed) {
     return twins.by_seed ? seed == twins.seed : !atomic_exchange(&twins.done, true);
 }
 
+/* Gives twins to the runs with this seed, rather than to whichever run happens to start first. */
 void programs_first_seed(uint64_t seed) {
     twins.by_seed = true;
     twins.seed = seed;
 }
 
+/* If this is the seed that has twins, no later run gets any. */
 void programs_end_twins(uint64_t seed) {
     if (!twins.by_seed || seed != twins.seed)
         return;

@@ -1,4 +1,10 @@
-/* A second run with other settings, which gets the commands of the first. */
+/* A second run (--beside) with other settings or nodes, which gets the commands of the first.
+ *
+ * `over` is the settings in which it differs.  It follows the history of the first run, and
+ * repeats each command at the same time.  A command is meant for a role more than for a name:
+ * each node of the first run has a partner in the second that gets its faults, and where
+ * possible the two leaders are partners.  Functions that take `why` put the reason for a failure
+ * there. */
 #include "run/second_run.h"
 
 #include <stdlib.h>
@@ -55,6 +61,8 @@ static bool means_settings(const char *words) {
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
 
+/* Parses the argument of --beside: a list of settings, `built-in` with or without settings, or
+ * else the command of a program. */
 bool second_run_parse(struct settings *over, const char *words, struct statement_error *error) {
     const char *rest = words + strspn(words, " ");
     const bool built_in = text_starts(rest, BUILT_IN) && strcspn(rest, " ,") == strlen(BUILT_IN);
@@ -70,12 +78,14 @@ bool second_run_parse(struct settings *over, const char *words, struct statement
         return false;
     }
 
+    /* A program that is given but empty means the built-in election. */
     if (built_in)
         over->given |= 1u << SETTING_PROGRAM;
     return true;
 }
 
-/* The settings of the first run's nodes that do not apply to the nodes of `all`. */
+/* Returns a bit for each setting of the first run that does not carry over to the second, whose
+ * settings are `all`: it is for another kind of node, or for another real system. */
 static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
     const struct builtin *system = system_find(all->programs.command);
     if (!settings_run_program(all))
@@ -87,6 +97,8 @@ static uint32_t not_inherited(const struct trace_header *first, const struct set
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
 
+/* Makes the header of the second run from that of the first and the settings `over`.  Returns
+ * false if they cannot run side by side. */
 bool second_run_header(const struct trace_header *first, struct settings *over,
                        struct trace_header *out, struct err_info *why) {
     const struct elect_config *elect = &first->elect;
@@ -108,15 +120,17 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
 
     /* Keep the first run's timers, so that nothing else differs.  If they do not fit (another hop,
      * more nodes), derive all but the heartbeat, and then that, too. */
-    struct diagnostics wrong;
-
+    struct diagnostics diagnostics;
     for (int attempt = 0; attempt < 3; attempt++) {
         struct settings all;
         struct timers *timers = &all.timers;
         settings_of_run(first, &all);
-        if (attempt > 0)
-            timers->hop_timeout_us = timers->lease_us = timers->promise_us =
-                timers->pre_vote_interval_us = 0;
+        if (attempt > 0) { /* a timer of 0 is derived from the others */
+            timers->hop_timeout_us = 0;
+            timers->lease_us = 0;
+            timers->promise_us = 0;
+            timers->pre_vote_interval_us = 0;
+        }
         if (attempt > 1)
             timers->heartbeat_us = 0;
         if (settings_have(over, SETTING_NODES))
@@ -128,7 +142,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
             return err_describe(
                 why, false, "a real system runs only beside a real one; see ringleader compare");
-        if (!setup_header(&all, NULL, NULL, out, &wrong))
+        if (!setup_header(&all, NULL, NULL, out, &diagnostics))
             continue;
 
         text_copy(out->scenario, sizeof out->scenario, first->scenario);
@@ -137,10 +151,12 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         return true;
     }
 
-    *why = wrong.first;
+    *why = diagnostics.first;
     return false;
 }
 
+/* Writes the settings in which the two runs differ, with the values of the second run if
+ * `second`, and otherwise of the first. */
 void second_run_label(const struct second_run *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
@@ -163,7 +179,8 @@ void second_run_label(const struct second_run *self, bool second, struct text *o
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
-/* Starts it from time 0. */
+/* Starts the second run from time 0, with an empty history and each node as its own partner.
+ * Returns false on failure. */
 static bool restart(struct second_run *self, struct err_info *why) {
     (void)session_close(&self->session);
     history_close(&self->history);
@@ -183,6 +200,7 @@ static bool restart(struct second_run *self, struct err_info *why) {
     return err == ERR_NONE;
 }
 
+/* Allocates and starts a second run.  Returns NULL on failure. */
 struct second_run *second_run_open(const struct trace_header *first, const struct settings *over,
                                    struct err_info *why) {
     struct second_run *self = calloc(1, sizeof *self);
@@ -211,7 +229,9 @@ void second_run_close(struct second_run *self) {
 
 /* ---- partners --------------------------------------------------------------------------- */
 
-/* Gives `node` this partner in exchange for its old one, if both have had the same faults. */
+/* Gives `node` of the first run this partner, by swapping it with its old one.  That is done
+ * only if the two are interchangeable in the second run: both are healthy, and their links are
+ * cut alike. */
 static void pair(const struct second_run *self, const struct state *second, uint8_t node,
                  uint8_t partner, struct partners *partners) {
     const struct node_set healthy = set_minus(state_awake(second), self->impaired);
@@ -235,7 +255,8 @@ static void pair(const struct second_run *self, const struct state *second, uint
     partners->of[node] = partner;
 }
 
-/* Nodes of the same name where possible, then leader with leader. */
+/* Chooses the partners for a command at now_us: nodes of the same name where possible, and then
+ * leader with leader. */
 struct partners second_run_partners(const struct second_run *self, const struct state *first,
                                     const struct state *second, int64_t now_us) {
     struct partners partners = self->partners;
@@ -250,6 +271,7 @@ struct partners second_run_partners(const struct second_run *self, const struct 
     return partners;
 }
 
+/* Maps a set of nodes of the first run to their partners in the second. */
 static struct node_set partners_of(const struct partners *self, struct node_set nodes) {
     struct node_set partners = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -259,6 +281,7 @@ static struct node_set partners_of(const struct partners *self, struct node_set 
     return partners;
 }
 
+/* Rewrites a command of the first run, so that each node in it is replaced by its partner. */
 void partners_apply(const struct partners *self, struct command *command) {
     command->who = partners_of(self, command->who);
     if (command->from < NODES_MAX)
@@ -271,7 +294,8 @@ void partners_apply(const struct partners *self, struct command *command) {
 
 /* ---- following the first run ------------------------------------------------------------ */
 
-/* Repeats the command at self->followed.  Commands of one instant have the same partners. */
+/* Gives the second run the command of `event`, which has the number self->followed in the first
+ * run's history.  Commands of one instant have the same partners. */
 static void repeat(struct second_run *self, const struct history *first, struct event *event) {
     struct command *command = &event->command;
     if (event->t_us != self->paired_us) {
@@ -283,6 +307,8 @@ static void repeat(struct second_run *self, const struct history *first, struct 
     partners_apply(&self->partners, command);
     engine_submit(&self->session.engine, command, 1);
 
+    /* Note which nodes now have a faulty link, disk or clock, for they must keep their partners.
+     * Such a command without an amount is a repair. */
     struct node_set who = command->who;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0;
@@ -297,7 +323,8 @@ static void repeat(struct second_run *self, const struct history *first, struct 
     self->impaired = fault ? set_or(self->impaired, who) : set_minus(self->impaired, who);
 }
 
-/* Takes events up to to_us.  False: the budget is spent first, or the run has failed. */
+/* Adds the second run's events up to to_us to its history; each takes 1 from *budget.  Returns
+ * false if the budget is spent first, or if the run has failed. */
 static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     struct event event;
     self->session.until_us = to_us;
@@ -310,7 +337,9 @@ static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     return false;
 }
 
-/* Returns as run_until().  A real system gets each command late: as soon as it has started. */
+/* Repeats the first run's commands up to to_us, and runs the second as far.  Returns false if
+ * one turn's budget of events is spent first, or if the run has failed.  A real system cannot be
+ * hurried: it gets each command late, as soon as it is ready. */
 static bool catch_up(struct second_run *self, const struct history *first, int64_t to_us) {
     const bool real = subject_info[self->header.subject].runs_in_real_time;
     int budget = subject_info[self->header.subject].speaks_node_protocol ? PROGRAM_EVENTS_PER_TURN
@@ -334,6 +363,8 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
+/* Does one turn of catching up with the first run.  If that has been replaced by a branch, the
+ * second starts over.  Returns false if it cannot go on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why) {
     if (self->run != 0 && self->run != first->run && !restart(self, why))
@@ -349,6 +380,8 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     return self->session.err == ERR_NONE;
 }
 
+/* Returns the second run's view at this time of the first, or its newest if it has not come so
+ * far. */
 const struct view *second_run_view(struct second_run *self, int64_t now_us) {
     const int64_t its_us = second_run_time_us(self, now_us);
     if (its_us >= self->session.now_us)

@@ -1,4 +1,11 @@
-/* One run: the monitor judges the engine's events, and the scenario answers with commands. */
+/* One whole run.  The engine produces events, the monitor numbers and judges them, and players
+ * answer with the scenario's commands.
+ *
+ * One player plays the scenario.  Each expectation that is judged in the background has another,
+ * in self->expect.  Judged events wait in self->pending until session_next() hands them out.  A
+ * session is `recorded` if it reads a trace or logs, whose events are judged already, and
+ * `interactive` if a person watches and ends it.  A branch is a new, simulated session that
+ * repeats the past of another up to some moment. */
 #include "run/session.h"
 
 #include <errno.h>
@@ -36,7 +43,8 @@
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* A closed pipe ends the run quietly; a full disk is an error. */
+/* Turns a failed write of the trace into the session's error, unless it has one.  A closed pipe
+ * ends the run quietly; a full disk is an error. */
 static void check_trace(struct session *self) {
     const int failure = self->trace.failure;
     if (failure == 0 || self->err != ERR_NONE)
@@ -45,7 +53,8 @@ static void check_trace(struct session *self) {
                              "cannot write the trace: %s", strerror(failure));
 }
 
-/* The monitor's sink. */
+/* The monitor's sink: writes a judged event to the trace, passes it to self->to, and queues it
+ * for session_next(). */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct session *self = (struct session *)sink; /* its first member */
     trace_file_event(&self->trace, event);
@@ -56,8 +65,9 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     self->pending[self->pending_count++] = *event;
 }
 
-/* Folds the event into the ring's state; the players see the state before and after.
- *   judged  it has its number and its verdict already, and is not handed out */
+/* Applies the event to the monitor's state; the players see the state before and after.  If it
+ * is `judged` already, the monitor neither judges it nor passes it on, so a recorded session
+ * queues it here. */
 static void fold(struct session *self, const struct event *event, bool judged) {
     ENSURE(event->t_us >= self->now_us);
     self->now_us = event->t_us;
@@ -79,7 +89,8 @@ static void fold(struct session *self, const struct event *event, bool judged) {
 
 /* ---- playing a scenario ----------------------------------------------------------------- */
 
-/* NULL: it plays nothing. */
+/* Starts the main player on this scenario, or on none if it is NULL.  The monitor learns which
+ * violations and exits the scenario expects. */
 static void begin_playing(struct session *self, const struct scenario *scenario) {
     player_begin(&self->player, NULL, 0, &self->monitor.state, self->now_us);
     if (scenario == NULL)
@@ -91,6 +102,7 @@ static void begin_playing(struct session *self, const struct scenario *scenario)
     self->monitor.may_end = set_or(self->monitor.may_end, scenario_may_end(scenario));
 }
 
+/* Makes an EXPECT event of a player's result, and feeds it into the run. */
 static void report_expectation(struct session *self, const struct player_action *result) {
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
@@ -100,7 +112,8 @@ static void report_expectation(struct session *self, const struct player_action 
     fold(self, &event, self->recorded);
 }
 
-/* Gives the line a player of its own.  NULL: too many are open. */
+/* Gives a copy of this `expect` line a background player, which starts now.  Returns that
+ * player, or NULL if all slots are in use. */
 static struct player *open_expect(struct session *self, const struct scenario_line *line) {
     int slot = 0;
     while (slot < self->expect_count && self->expect[slot].player.count > 0)
@@ -119,8 +132,8 @@ static struct player *open_expect(struct session *self, const struct scenario_li
     return &expect->player;
 }
 
-/* Does what the player asks for now, and lowers *until_us to when it must be asked again.
- * False: it is done. */
+/* Does what the player asks for now, until it waits or has a result.  Lowers *until_us to when
+ * it must be asked again.  Returns false if it has played all its lines. */
 static bool run_player(struct session *self, struct player *player, int64_t *until_us) {
     struct player_action action;
     for (;;) {
@@ -138,6 +151,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         return true;
     }
 
+    /* There was no slot for the expectation, so it counts as failed. */
     if (action.kind == PLAYER_BACKGROUND) {
         struct text text = text_in(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
@@ -151,7 +165,9 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
     return true;
 }
 
-/* The scenario is over: settles what is still open, then stops the engine.  Returns as play(). */
+/* Ends a run whose scenario is over, one step for each call: the clients of a real system read
+ * back, the monitor decides what is open, endless expectations are reported, and the engine
+ * stops.  Returns until when the engine may run before the next call. */
 static int64_t wind_down(struct session *self) {
     const struct state *state = &self->monitor.state;
     const bool reads_back = self->header.has_clients && !self->recorded;
@@ -186,12 +202,13 @@ static int64_t wind_down(struct session *self) {
     return TIME_NEVER;
 }
 
-/* Runs all players.  Returns until when the engine may run. */
+/* Runs all players, and winds the run down once they are done and self->for_us is over.  Returns
+ * until when the engine may run. */
 static int64_t play(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
     if (!self->interactive && !writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0)
-        session_end(self, 0); /* a real system that will never start */
+        session_end(self, 0); /* a member has failed (N1), so the real system will never be ready */
     if (self->engine.stopped)
         return TIME_NEVER;
 
@@ -201,7 +218,10 @@ static int64_t play(struct session *self) {
         struct player *expect = &self->expect[i].player;
         if (!run_player(self, expect, &until_us))
             expect->count = expect->index = 0;
-        plays |= self->pending_count > 0 || /* its result is handed out first */
+
+        /* The run goes on while a result is to be handed out, or an expectation with an end is
+         * open. */
+        plays |= self->pending_count > 0 ||
                  (expect->count > 0 && !condition_is_endless(&expect->line->statement.condition));
     }
 
@@ -211,6 +231,8 @@ static int64_t play(struct session *self) {
     return self->now_us < self->for_us ? self->for_us : wind_down(self);
 }
 
+/* Replaces the scenario that is playing.  Returns false, with the reason in *why, if the new one
+ * does not suit this run. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
     struct statement_error error;
     if (scenario != NULL && self->recorded)
@@ -224,6 +246,8 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     return true;
 }
 
+/* Starts to judge an `expect` that was typed at the prompt.  Returns false, with the reason in
+ * *why, if it cannot. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
     REQUIRE(statement->kind == STATEMENT_EXPECT);
 
@@ -243,11 +267,14 @@ bool session_expect(struct session *self, const struct statement *statement, str
 
 /* ---- open, next, close ------------------------------------------------------------------ */
 
+/* Opens the engine on a new run or on a trace source, and starts the monitor and the scenario. */
 enum err session_open(struct session *self, const struct session_options *options) {
     memset(self, 0, sizeof *self);
     self->sink.put = on_event;
     self->scenario = options->scenario;
-    self->replaced_us = self->until_us = self->over_us = TIME_NEVER;
+    self->replaced_us = TIME_NEVER;
+    self->until_us = TIME_NEVER;
+    self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
     self->interactive = options->interactive;
     self->recorded = options->trace_source != NULL;
@@ -270,13 +297,15 @@ enum err session_open(struct session *self, const struct session_options *option
     return ERR_NONE;
 }
 
+/* Starts the trace in `file` by writing its header. */
 void session_write(struct session *self, FILE *file) {
     self->file = file;
     trace_file_begin(&self->trace, &self->header, file);
     check_trace(self);
 }
 
-/* Writes the verdict. */
+/* Ends the session after the engine's last answer, END or FAILED, and returns that answer.  The
+ * verdict is written; an error sets its exit code only if nothing else has. */
 static enum engine_answer finish(struct session *self, enum engine_answer answer) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
@@ -293,6 +322,8 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
     return answer;
 }
 
+/* Hands out the next judged event.  While none is pending, it lets the players act, and then
+ * runs the engine until they must be asked again. */
 enum engine_answer session_next(struct session *self, bool wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = self->pending_count = 0;
@@ -317,6 +348,9 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
             break;
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
+
+            /* The caller's limit is reported.  A player's only means that it must be asked
+             * again. */
             if (until_us < played_us)
                 return ENGINE_TIME;
             monitor_time(&self->monitor, self->now_us);
@@ -337,6 +371,7 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
     return ENGINE_EVENT;
 }
 
+/* Stops the engine early.  `signal` is the signal that asked for it, or 0. */
 void session_end(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     if (signal != 0 && verdict->exit == EXIT_HOLDS)
@@ -344,6 +379,8 @@ void session_end(struct session *self, int signal) {
     engine_stop(&self->engine, false);
 }
 
+/* Closes the engine and the trace.  A stopped run is first read to its end, so that the trace
+ * gets its verdict. */
 enum err session_close(struct session *self) {
     struct event event;
     if (self->sink.put == NULL)
@@ -386,6 +423,8 @@ static void skip_players_to(struct session *self, const struct event *event) {
             continue;
         if (action.until_us <= now_us || action.until_us > event->t_us)
             return;
+
+        /* Within one instant, the player's turn has come only if the event is its own doing. */
         if (action.until_us == event->t_us && !by_player)
             return;
 
@@ -393,8 +432,9 @@ static void skip_players_to(struct session *self, const struct event *event) {
     }
 }
 
-/* The scenario that goes on in a branch at t_us.  Not one that was replaced by then, and no lesson:
- * its pages would have to be read twice. */
+/* Returns the scenario that goes on in a branch at t_us, or NULL.  One that was replaced by then
+ * does not, nor does a lesson (the statements from `say` on): its pages would have to be read
+ * twice. */
 static const struct scenario *scenario_of_branch(const struct session *self, int64_t t_us) {
     if (self->scenario == NULL || t_us >= self->replaced_us)
         return NULL;
@@ -408,6 +448,8 @@ static const struct scenario *scenario_of_branch(const struct session *self, int
     return self->scenario;
 }
 
+/* Opens a branch by making a new simulator repeat the first `count` events of the past, and
+ * compares each with the original. */
 bool session_fork(struct session *self, const struct session *parent, const struct history *past,
                   size_t count, int64_t t_us) {
     struct trace_header header = parent->header;
@@ -425,6 +467,8 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         struct event was, is;
         const enum event_kind kind = history_get(past, i, &was)->kind;
         const char *field = NULL;
+
+        /* The simulator does not make these kinds; they are taken over as they were. */
         if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && kind != EVENT_CLOCK)
             field = engine_retrace(&self->engine, &was, &is)
                         ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
@@ -447,6 +491,7 @@ bool session_fork(struct session *self, const struct session *parent, const stru
     return true;
 }
 
+/* Carries the lesson of `from` into this branch, with the violations and exits that it expects. */
 void session_detour(struct session *self, const struct session *from) {
     player_detour(&self->player, &from->player, &self->monitor.state, self->now_us);
     self->scenario = from->scenario;
@@ -455,6 +500,8 @@ void session_detour(struct session *self, const struct session *from) {
     self->monitor.may_end = from->monitor.may_end;
 }
 
+/* Reads the new lines of growing logs, and analyses them again if that is due.  Returns true if
+ * so: the session then starts over at time 0, with a new header. */
 bool session_renew(struct session *self) {
     struct engine *engine = &self->engine;
     if (engine->err != ERR_NONE || engine->stopped)

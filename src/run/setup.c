@@ -1,4 +1,9 @@
-/* Loads scenarios, and turns settings into the header of a run. */
+/* Loads scenarios, and turns settings into the header of a run, which is all that describes it.
+ *
+ * Errors and warnings are collected in a struct diagnostics, each with an exit code; EXIT_HOLDS
+ * (0) means success or a mere warning.  `over` is the settings of the command line, which
+ * override a scenario's.  The subject is what a run tests: the built-in election, programs, or a
+ * real system.  The gallery is the example programs that are built into ringleader. */
 #include "run/setup.h"
 
 #include <errno.h>
@@ -41,6 +46,8 @@ static struct statement_error errors[ERRORS_SHOWN_MAX];
 
 /* ---- errors ----------------------------------------------------------------------------- */
 
+/* Prints an error on stderr, and returns its exit code.  A closed pipe, as with `| head`, is no
+ * error. */
 int setup_fail(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return EXIT_HOLDS;
@@ -52,6 +59,7 @@ int setup_fail(enum err err, const struct err_info *info) {
     return err_exit_code(err);
 }
 
+/* Prints a usage error on stderr, and returns EXIT_USAGE. */
 int setup_refuse(const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -62,12 +70,15 @@ int setup_refuse(const char *format, ...) {
     return EXIT_USAGE;
 }
 
+/* Empties the diagnostics, and names the file that further ones are about. */
 static void clear(struct diagnostics *self, const char *source) {
     self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
     self->exit = EXIT_HOLDS;
     self->lines[0] = '\0';
 }
 
+/* Appends a line for an error or a warning.  The first error also sets self->exit and
+ * self->first. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message) {
     const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
@@ -82,8 +93,8 @@ void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t
     self->exit = exit;
 }
 
-/* Of the first `count` entries of `errors`. */
-static void complain_of_errors(struct diagnostics *self, int count) {
+/* Adds the first `count` entries of the file-wide array `errors` as usage errors. */
+static void add_errors(struct diagnostics *self, int count) {
     for (int i = 0; i < count; i++)
         diagnostics_add(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
 }
@@ -95,7 +106,8 @@ int diagnostics_print(const struct diagnostics *self) {
 
 /* ---- loading a scenario ----------------------------------------------------------------- */
 
-/* A file is untrusted: it may not choose a command, an argument or a real system. */
+/* Do the settings run nothing but the built-in election or a program of the gallery?  A file is
+ * untrusted: it may not choose a command, an argument or a real system. */
 static bool is_of_gallery(const struct settings *settings) {
     const struct builtin *program = gallery_find(settings->programs.command);
     if (settings_have(settings, SETTING_STATE) || settings_have(settings, SETTING_CLIENT))
@@ -105,49 +117,53 @@ static bool is_of_gallery(const struct settings *settings) {
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
 
-static void check_gallery(const struct scenario *scenario, struct diagnostics *wrong) {
+/* Adds an error if the scenario's `program` or `beside` line would run anything that a file may
+ * not choose. */
+static void check_gallery(const struct scenario *scenario, struct diagnostics *diagnostics) {
     struct settings second;
     struct statement_error error;
     const uint32_t line = scenario->beside_line, column = scenario->beside_column;
     if (!is_of_gallery(&scenario->header))
-        diagnostics_add(wrong, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
+        diagnostics_add(diagnostics, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
                         scenario->program_column, SCENARIO_ONLY_GALLERY);
     if (line == 0)
         return;
     if (!second_run_parse(&second, scenario->beside, &error))
-        diagnostics_add(wrong, EXIT_USAGE, line, column + error.column - 1, error.message);
+        diagnostics_add(diagnostics, EXIT_USAGE, line, column + error.column - 1, error.message);
     else if (!is_of_gallery(&second))
-        diagnostics_add(wrong, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
+        diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
 }
 
-static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *wrong) {
+/* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
+ * from malloc, or NULL after adding the errors. */
+static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
     if (length > SCENARIO_BYTES_MAX) {
         diagnostics_add(
-            wrong, EXIT_USAGE, 0, 0,
-            text_temp("%.300s is larger than %d bytes", wrong->source, SCENARIO_BYTES_MAX));
+            diagnostics, EXIT_USAGE, 0, 0,
+            text_temp("%.300s is larger than %d bytes", diagnostics->source, SCENARIO_BYTES_MAX));
         return NULL;
     }
 
     struct scenario *scenario = malloc(sizeof *scenario);
     if (scenario == NULL) {
-        diagnostics_add(wrong, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
+        diagnostics_add(diagnostics, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
         return NULL;
     }
 
     /* Its name is that of its file, without the folder and ".ring". */
     struct text name = text_local(NAME_BYTES);
-    const char *slash = strrchr(wrong->source, '/');
-    const char *base = slash != NULL ? slash + 1 : wrong->source, *end = strrchr(base, '.');
+    const char *slash = strrchr(diagnostics->source, '/');
+    const char *base = slash != NULL ? slash + 1 : diagnostics->source, *end = strrchr(base, '.');
     if (end == NULL || !text_equal(end, ".ring"))
         end = base + strlen(base);
-    if (!text_equal(wrong->source, WRITTEN_SOURCE))
+    if (!text_equal(diagnostics->source, WRITTEN_SOURCE))
         text_add_n(&name, base, (size_t)(end - base));
 
-    complain_of_errors(
-        wrong, scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
-    if (wrong->exit == EXIT_HOLDS)
-        check_gallery(scenario, wrong);
-    if (wrong->exit == EXIT_HOLDS)
+    add_errors(diagnostics,
+               scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
+    if (diagnostics->exit == EXIT_HOLDS)
+        check_gallery(scenario, diagnostics);
+    if (diagnostics->exit == EXIT_HOLDS)
         return scenario;
 
     free(scenario);
@@ -159,6 +175,8 @@ bool setup_is_file(const char *path) {
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
 }
 
+/* Reads at most `bytes` of a file or of stdin (-).  A wrong path is the user's mistake,
+ * EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
     *length = file != NULL ? fread(out, 1, bytes, file) : 0;
@@ -172,15 +190,17 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
-struct scenario *setup_load(const char *path, struct diagnostics *wrong) {
+/* Loads the scenario in this file, or else the built-in one of that name.  If there is neither,
+ * the error suggests a similar built-in name. */
+struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     if (builtin_find(path) != NULL && !setup_is_file(path))
-        return setup_load_builtin(path, wrong);
+        return setup_load_builtin(path, diagnostics);
 
-    clear(wrong, path);
+    clear(diagnostics, path);
     size_t length;
     const int code = setup_read(path, loaded, sizeof loaded, &length);
     if (code == EXIT_HOLDS)
-        return parse(loaded, length, wrong);
+        return parse(loaded, length, diagnostics);
 
     const char *reason = strerror(errno);
 
@@ -189,30 +209,36 @@ struct scenario *setup_load(const char *path, struct diagnostics *wrong) {
     for (; count < builtin_count && count < 100; count++)
         names[count] = builtins[count].name;
     diagnostics_add(
-        wrong, code, 0, 0,
+        diagnostics, code, 0, 0,
         text_temp("cannot read %.300s: %s%s", path, reason, did_you_mean(path, names, count)));
     return NULL;
 }
 
-struct scenario *setup_load_builtin(const char *name, struct diagnostics *wrong) {
+struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagnostics) {
     const struct builtin *builtin = builtin_find(name);
-    clear(wrong, name);
-    return parse(builtin->bytes, builtin->length, wrong);
+    clear(diagnostics, name);
+    return parse(builtin->bytes, builtin->length, diagnostics);
 }
 
-struct scenario *setup_load_written(const char *lines, struct diagnostics *wrong) {
+/* Loads a scenario that is written out in the argument of --scenario, with `;` or newlines
+ * between its lines. */
+struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
     struct text text = text_in(loaded, sizeof loaded);
     const char end = scenario_line_end(lines);
     for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
         at = scenario_next_line(at, end, &text);
-    clear(wrong, WRITTEN_SOURCE);
-    return parse(text.data, text.cut ? sizeof loaded : text.length, wrong);
+    clear(diagnostics, WRITTEN_SOURCE);
+
+    /* If it did not fit, the excessive length makes parse() refuse it. */
+    return parse(text.data, text.cut ? sizeof loaded : text.length, diagnostics);
 }
 
 /* ---- the header ------------------------------------------------------------------------- */
 
+/* Adds an error for each inequality between the timers that does not hold; the election's
+ * guarantees rest on them.  With `unsafe` they are only warnings. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
-                         struct diagnostics *wrong) {
+                         struct diagnostics *diagnostics) {
     /* Blame the first line that sets a timer; 0, the command line, comes before all. */
     uint32_t line = UINT32_MAX;
     for (enum setting i = SETTING_HOP; i <= SETTING_DRIFT; i++) {
@@ -228,17 +254,20 @@ static void check_timers(const struct timers *timers, const struct settings *set
         if (timers_hold(timers, i))
             continue;
         timers_explain(timers, i, 0, &text);
-        diagnostics_add(wrong, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1, text.data);
+        diagnostics_add(diagnostics, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1,
+                        text.data);
     }
 
-    if (wrong->exit != EXIT_HOLDS)
-        diagnostics_add(wrong, EXIT_USAGE, line, 1,
+    if (diagnostics->exit != EXIT_HOLDS)
+        diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
                         "these timers are refused; change them, or allow them with --unsafe");
 }
 
-/* Of clocks that may lead to two leaders, unless the scenario expects that. */
+/* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such
+ * clocks can lead to two leases at once (property S2), so there is no warning if the scenario
+ * expects that. */
 static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
-                          struct diagnostics *wrong) {
+                          struct diagnostics *diagnostics) {
     if ((scenario_expected(scenario) >> PROPERTY_S2 & 1u) != 0)
         return;
 
@@ -249,16 +278,21 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
             !command_warn(&line->statement.command, drift_ppm, &warning))
             continue;
 
-        diagnostics_add(wrong, EXIT_HOLDS, line->line, line->column, warning.data);
+        diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column, warning.data);
         warned++;
     }
 }
 
-/* Refuses an option that does not apply to these nodes.  In a scenario's header it is ignored. */
+/* Returns false, with the reason in *why, if an option in `over` does not apply to this subject.
+ * `program` is the nodes' command, for the message.  In a scenario's header such a setting is
+ * just ignored. */
 static bool options_suit(const struct settings *over, enum subject subject, const char *program,
                          struct err_info *why) {
     const bool is_system = subject == SUBJECT_SYSTEM;
     const bool runs_command = subject_info[subject].runs_command;
+
+    /* The settings that are ruled out by being a real system or not, and by running a command or
+     * not. */
     const uint32_t by_system = is_system ? SETTINGS_OF_PROGRAMS : SETTINGS_OF_SYSTEMS;
     const uint32_t by_program = runs_command ? SETTINGS_OF_ELECTION : SETTINGS_OF_PROGRAMS;
 
@@ -283,6 +317,8 @@ static bool options_suit(const struct settings *over, enum subject subject, cons
     return true;
 }
 
+/* Decides from the settings whether the run tests the built-in election, a program or a real
+ * system. */
 static enum subject subject_of(const struct settings *all) {
     if (!settings_run_program(all))
         return SUBJECT_BUILTIN;
@@ -292,11 +328,12 @@ static enum subject subject_of(const struct settings *all) {
     return !is_from_file && systems_meant(&all->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
 }
 
-/* Decides what is under test, and checks that settings and scenario fit it.  Sets the subject, the
- * clients and the number of nodes in `run`. */
+/* Decides what is under test, and checks that the settings and the scenario fit it.  `all` is
+ * the merged settings, which a real system completes with its defaults.  Sets the subject, the
+ * clients and the number of nodes in `run`.  Returns false after adding errors. */
 static bool choose_subject(const struct settings *over, struct settings *all,
                            const struct scenario *scenario, struct trace_header *run,
-                           struct diagnostics *wrong) {
+                           struct diagnostics *diagnostics) {
     struct statement_error error;
     struct err_info info;
     run->subject = subject_of(all);
@@ -304,39 +341,42 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         run->subject == SUBJECT_SYSTEM ? systems_complete(all, &run->has_clients, &info) : ERR_NONE;
 
     if (err != ERR_NONE) {
-        diagnostics_add(wrong, err_exit_code(err), 0, 0, info.text);
+        diagnostics_add(diagnostics, err_exit_code(err), 0, 0, info.text);
         return false;
     }
 
     if (!settings_check(all, &error))
-        diagnostics_add(wrong, EXIT_USAGE, all->line[SETTING_RING], error.column, error.message);
-    if (wrong->exit == EXIT_HOLDS &&
+        diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
+                        error.message);
+    if (diagnostics->exit == EXIT_HOLDS &&
         !options_suit(over, run->subject, all->programs.command, &info))
-        diagnostics_add(wrong, EXIT_USAGE, 0, 0, info.text);
-    if (wrong->exit != EXIT_HOLDS)
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, info.text);
+    if (diagnostics->exit != EXIT_HOLDS)
         return false;
 
     run->elect.nodes = all->nodes;
     if (scenario != NULL)
-        complain_of_errors(wrong, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
+        add_errors(diagnostics, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_info[run->subject].speaks_node_protocol &&
         programs_find(all->programs.command, &info) != ERR_NONE)
-        diagnostics_add(wrong, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
+        diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
 
-    return wrong->exit == EXIT_HOLDS;
+    return diagnostics->exit == EXIT_HOLDS;
 }
 
+/* Merges the defaults, the scenario's header and `over`, checks them, and fills in *out.  A seed
+ * that is not given is drawn at random.  Returns false after adding errors. */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
-                  struct trace_header *out, struct diagnostics *wrong) {
+                  struct trace_header *out, struct diagnostics *diagnostics) {
     struct settings all;
     struct trace_header run = { 0 };
-    clear(wrong, source != NULL ? source : "");
+    clear(diagnostics, source != NULL ? source : "");
     settings_init(&all);
     if (scenario != NULL)
         all = scenario->header;
 
     settings_override(&all, over);
-    if (!choose_subject(over, &all, scenario, &run, wrong))
+    if (!choose_subject(over, &all, scenario, &run, diagnostics))
         return false;
 
     if (!settings_have(&all, SETTING_SEED)) {
@@ -361,13 +401,14 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
         out->elect.broken = all.broken;
         out->elect.timers = timers_derive(all.nodes, all.quorum, &all.timers);
         if (scenario != NULL)
-            warn_of_drift(scenario, all.timers.drift_ppm, wrong);
+            warn_of_drift(scenario, all.timers.drift_ppm, diagnostics);
 
-        check_timers(&out->elect.timers, &all, wrong);
-        return wrong->exit == EXIT_HOLDS;
+        check_timers(&out->elect.timers, &all, diagnostics);
+        return diagnostics->exit == EXIT_HOLDS;
     }
 
-    /* Programs need timers only as units for scenarios.  A real system's P is a failover. */
+    /* Programs need timers only as units for scenarios.  For a real system the promise, P, is
+     * the time of a failover. */
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
     if (run.subject == SUBJECT_SYSTEM) {

@@ -1,4 +1,11 @@
-/* Runs the seeds of a sweep on worker threads, shortens those that fail, and adds up the rest. */
+/* Runs the seeds of a sweep on worker threads, shrinks those that fail, and adds up the rest.
+ *
+ * Each seed gives a fault plan: random commands until calm_us, when the last cure has ended all
+ * faults, and then quiet until end_us.  A trial is one run of a plan; it has `failed` if a
+ * property was violated, and is `broken_off` if it could not be finished.  A plan that is
+ * `as_done` lists the commands of an earlier trial exactly, so nothing is added to it.
+ * Shrinking removes what a failure does not need.  A shard is every n-th seed, for one of n
+ * machines. */
 #include "run/sweep.h"
 
 #include <errno.h>
@@ -41,6 +48,7 @@
 
 /* ---- adding up ------------------------------------------------------------------------------- */
 
+/* Counts the seeds of the shard: every `shards`-th of the range, beginning with the `shard`-th. */
 uint64_t sweep_seed_count(const struct sweep_request *request) {
     const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
     if (request->shard - 1 > span)
@@ -48,12 +56,16 @@ uint64_t sweep_seed_count(const struct sweep_request *request) {
     return (span - (request->shard - 1)) / request->shards + 1;
 }
 
+/* Keeps the greater value in *worst.  A tie goes to the lower seed, so the order of adding does
+ * not matter. */
 static void keep_worst(struct sweep_worst *worst, struct sweep_worst other) {
     if (other.value > worst->value || (other.value == worst->value && other.seed < worst->seed))
         *worst = other;
 }
 
+/* Adds the counts of one seed, or of a whole shard, to *to. */
 static void add_counts(struct sweep_counts *to, const struct sweep_counts *part) {
+    /* A property is unjudged only if no run could judge it, so a side without runs has no say. */
     if (to->runs == 0)
         to->unjudged = part->unjudged;
     else if (part->runs > 0)
@@ -72,6 +84,8 @@ static void add_counts(struct sweep_counts *to, const struct sweep_counts *part)
     keep_worst(&to->split, part->split);
 }
 
+/* Inserts a copy of the failure into the list, which is sorted by seed.  Returns false if memory
+ * runs out. */
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure) {
     struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
     if (all == NULL)
@@ -85,6 +99,7 @@ bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *fai
     return true;
 }
 
+/* Adds a shard's counts, histograms and failures to the sum.  Returns false if memory runs out. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
     add_counts(&sum->counts, &shard->counts);
     sum->seconds += shard->seconds;
@@ -99,6 +114,8 @@ bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
     return added == shard->described;
 }
 
+/* Returns the bucket for a duration.  The first 1000 are single milliseconds.  Each further
+ * power of ten has 900, for its three leading digits from 100 to 999. */
 int histogram_bucket(int64_t us) {
     int64_t digits = us / US_PER_MS;
     int bucket = 0;
@@ -107,6 +124,7 @@ int histogram_bucket(int64_t us) {
     return bucket + digits < HISTOGRAM_BUCKETS ? bucket + (int)digits : HISTOGRAM_BUCKETS - 1;
 }
 
+/* Returns the shortest duration in this bucket; it is the inverse of histogram_bucket(). */
 int64_t histogram_us(int bucket) {
     int64_t digits = bucket, unit_us = US_PER_MS;
     for (; digits >= 1000; digits -= 900)
@@ -116,13 +134,13 @@ int64_t histogram_us(int bucket) {
 
 /* ---- one seed whose nodes are programs ------------------------------------------------------- */
 
-/* It is an ordinary session.  Commands are given when a scenario would give them, so that `run`
- * sees the same in the scenario that is saved of it. */
+/* Plays a fault plan on programs, in an ordinary session.  Commands are given when a scenario
+ * would give them, so that `run` sees the same in the scenario that is saved of it. */
 struct injector {
     struct trial *trial;
     const struct fault_plan *plan;
     struct session session;
-    struct rng chance;
+    struct rng rng;
     uint16_t next;                /* fault of the plan */
     uint16_t given;               /* commands so far */
     bool time_passed;             /* without an event */
@@ -130,10 +148,12 @@ struct injector {
     int64_t revive_us[NODES_MAX]; /* when one that has died so comes back, or TIME_NEVER */
 };
 
-/* It comes back while its last messages are on their way: that shows if it had stored what it
- * should. */
+/* A node that died in an answer comes back while its last messages are still on their way.  That
+ * shows whether it had stored its hard state. */
 enum { REVIVE_WITHIN_HOPS = 8 };
 
+/* Gives one command, unless the trial has failed, and keeps track of who is about to die.
+ * Deadlines that have passed since the last event are judged first. */
 static void submit(struct injector *self, const struct command *command) {
     if (self->time_passed)
         monitor_time(&self->session.monitor, self->session.now_us);
@@ -150,6 +170,8 @@ static void submit(struct injector *self, const struct command *command) {
     engine_submit(&self->session.engine, command, 1);
 }
 
+/* Gives a KILL or a REVIVE for these nodes.  A kill strikes in the middle of the node's next
+ * answer. */
 static void submit_to(struct injector *self, enum command_kind kind, struct node_set who) {
     const struct command command = { .kind = kind,
                                      .mid_answer = kind == COMMAND_KILL,
@@ -159,38 +181,42 @@ static void submit_to(struct injector *self, enum command_kind kind, struct node
     submit(self, &command);
 }
 
-/* All are alive at the start, before the state has seen them start. */
+/* Returns the nodes that are alive.  Before the first event that is all, although the state has
+ * not seen them start. */
 static struct node_set live_nodes(const struct injector *self) {
     const struct monitor *monitor = &self->session.monitor;
     return monitor->seq > 0 ? state_live(&monitor->state) : set_all(self->plan->config.nodes);
 }
 
-/* Then all nodes are to die in their next answer, or one of them, which is often the leader. */
+/* Revives a node that died in an answer, and arranges the next such death.  Half of the time all
+ * live nodes are to die in their next answer; otherwise one is, and often the leader. */
 static void revive_and_kill_again(struct injector *self, uint8_t revived) {
     submit_to(self, COMMAND_REVIVE, set_of(revived));
     const struct node_set live = live_nodes(self);
-    if (rng_below(&self->chance, 2) != 0) {
+    if (rng_below(&self->rng, 2) != 0) {
         submit_to(self, COMMAND_KILL, live);
         return;
     }
 
+    /* All commands that are given must fit into a plan, so that the run can be repeated. */
     const bool plan_is_full =
         self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
     if (set_is_empty(live) || plan_is_full)
         return;
 
-    uint32_t nth = rng_below(&self->chance, set_count(live));
+    uint32_t nth = rng_below(&self->rng, set_count(live));
     uint8_t node = 0;
     while (!set_has(live, node) || nth-- > 0)
         node++;
     const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
-    if (leader != NODE_NONE && rng_below(&self->chance, 2) == 0)
+    if (leader != NODE_NONE && rng_below(&self->rng, 2) == 0)
         node = leader;
 
     submit_to(self, COMMAND_KILL, set_of(node));
 }
 
-/* Gives the commands that are due.  Returns when the next one is. */
+/* Gives the revivals and the plan's commands that are due.  Returns when the next one is, or
+ * TIME_NEVER. */
 static int64_t inject(struct injector *self) {
     const struct fault_plan *plan = self->plan;
     const struct state *state = &self->session.monitor.state;
@@ -211,7 +237,8 @@ static int64_t inject(struct injector *self) {
         if (leader != NODE_NONE)
             command.who = set_of(leader);
 
-        /* a repair that would change nothing is left out */
+        /* A cure that would change nothing is left out.  A revival also calls off a pending
+         * death. */
         const bool spares_dying = command.kind == COMMAND_REVIVE && !set_is_empty(self->dying);
         if (!fault->cure || spares_dying || !state_reflects(state, &fault->command))
             submit(self, &command);
@@ -223,6 +250,9 @@ static int64_t inject(struct injector *self) {
     return next_us;
 }
 
+/* Runs the session to its end, and gives each command at its time.  It also measures how long
+ * after the last fault a leader appears, and schedules the revival of nodes that died in an
+ * answer. */
 static void inject_to_end(struct injector *self) {
     const struct fault_plan *plan = self->plan;
     struct session *session = &self->session;
@@ -233,7 +263,7 @@ static void inject_to_end(struct injector *self) {
     do {
         const int64_t next_us = trial->failed ? TIME_NEVER : inject(self);
 
-        /* a plan that is being shortened need not wait for what is still open at its end */
+        /* A plan that is being shrunk need not wait for what is still open at its end. */
         if (trial->failed || (plan->as_done && session->now_us > plan->end_us))
             session_end(session, 0);
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
@@ -255,12 +285,14 @@ static void inject_to_end(struct injector *self) {
             continue;
 
         const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
-        const int64_t at_us = event.t_us + rng_below(&self->chance, (uint32_t)span_us);
+        const int64_t at_us = event.t_us + rng_below(&self->rng, (uint32_t)span_us);
         if (at_us < plan->calm_us)
             self->revive_us[event.node] = at_us;
     } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
 }
 
+/* Runs the trial's plan on nodes that are programs, and stores the outcome in the trial.  It is
+ * the trial's `play` function. */
 static void play_programs(struct trial *trial, const struct trace_header *header) {
     struct injector *self = calloc(1, sizeof *self);
     if (self == NULL) {
@@ -272,14 +304,16 @@ static void play_programs(struct trial *trial, const struct trace_header *header
     struct session *session = &self->session;
     self->trial = trial;
     self->plan = trial->plan;
-    rng_init(&self->chance, header->seed);
+    rng_init(&self->rng, header->seed);
     for (int i = 0; i < NODES_MAX; i++)
         self->revive_us[i] = TIME_NEVER;
 
     if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
         session->to = &trial->sink;
         trial->state = &session->monitor.state;
-        if (!self->plan->as_done && rng_below(&self->chance, 4) > 0)
+
+        /* In three runs out of four, every node dies in its first answer. */
+        if (!self->plan->as_done && rng_below(&self->rng, 4) > 0)
             submit_to(self, COMMAND_KILL, live_nodes(self));
         inject_to_end(self);
     }
@@ -295,8 +329,8 @@ static void play_programs(struct trial *trial, const struct trace_header *header
 /* ---- the workers ----------------------------------------------------------------------------- */
 
 enum {
-    DESCRIBED_MAX = 200, /* failures */
-    /* Shortening takes a few seconds, also where each life of a node is a new Python process. */
+    DESCRIBED_MAX = 200, /* so many failures are shrunk and listed */
+    /* Shrinking takes a few seconds, also where each life of a node is a new Python process. */
     SHRINK_RUNS_MAX = 400,
     SHRINK_LIVES_MAX = 300,
 };
@@ -327,7 +361,7 @@ struct sweep_worker {
     struct fault_plan plan, scratch;
 };
 
-/* Keeps the first one. */
+/* Records an error of a worker, unless there is one already.  The lock must be held. */
 static void note_error(struct work *work, enum err err, const struct err_info *info) {
     if (work->err != ERR_NONE)
         return;
@@ -335,11 +369,13 @@ static void note_error(struct work *work, enum err err, const struct err_info *i
     work->info = *info;
 }
 
+/* The worker's sink: writes an event to its trace file. */
 static void write_event(struct event_sink *sink, const struct event *event) {
     trace_file_event(&((struct sweep_worker *)sink)->trace, event);
 }
 
-/* Runs the plan once more, into a file. */
+/* Runs the worker's plan once more, and writes its trace to `path`.  If that run is interrupted,
+ * the file is removed. */
 static enum err write_trace(struct sweep_worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
@@ -355,7 +391,8 @@ static enum err write_trace(struct sweep_worker *self, const char *path, struct 
     return err;
 }
 
-/* Of the plan in `scratch`, which the trial has just run. */
+/* Writes the plan in self->scratch, which the trial has just run, as a scenario that shows the
+ * same violation. */
 static enum err write_scenario(const struct sweep_worker *self, const char *path,
                                struct err_info *info) {
     const struct fault_plan *plan = &self->scratch;
@@ -367,7 +404,7 @@ static enum err write_scenario(const struct sweep_worker *self, const char *path
     if (file == NULL)
         return ERR_WRITE;
 
-    settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
+    settings_of_run(&header, &settings); /* with all timers: a shrunk ring would get others */
     settings_print(&settings, &head);
     print(file, "# found by a sweep: %s\n", violation->detail);
     print_lines(file, head.data);
@@ -384,7 +421,8 @@ static enum err write_scenario(const struct sweep_worker *self, const char *path
     return output_close(file, path, info);
 }
 
-/* Writes the files of --out; *failure names those that exist. */
+/* Writes the trace and the scenario of a failure into the folder of --out, if there is one.
+ * *failure gets the paths of the files that were written. */
 static enum err write_failure(struct sweep_worker *self, struct sweep_failure *failure,
                               struct err_info *info) {
     const char *folder = self->work->options->out_folder;
@@ -412,16 +450,21 @@ static enum err write_failure(struct sweep_worker *self, struct sweep_failure *f
     return err;
 }
 
-/* Shortens the plan that has just failed, and adds it to the sum even if its files cannot be
- * written. The lock must not be held. */
+/* Shrinks the plan that has just failed, writes its files, and adds it to the sum's failures
+ * even if they cannot be written.  The lock must not be held. */
 static void describe_failure(struct sweep_worker *self) {
     struct work *work = self->work;
     const struct sweep_request *request = &work->sum->request;
     struct fault_plan *plan = &self->plan;
     const struct violation *violation = &self->trial.violation;
     struct err_info info = { "" };
+
+    /* With programs, commands were added during the run; shrink those that were really given. */
     if (plan->programs != NULL)
         *plan = self->trial.done;
+
+    /* Twins, the copies that test a program for determinism, slow shrinking down.  They are
+     * needed only if the program itself has failed (N1). */
     if (violation->property != PROPERTY_N1)
         programs_end_twins(plan->seed);
 
@@ -449,6 +492,7 @@ static void describe_failure(struct sweep_worker *self) {
     pthread_mutex_unlock(&work->lock);
 }
 
+/* Returns the counts of the one seed that the worker has just run. */
 static struct sweep_counts counts_of(const struct sweep_worker *self) {
     const struct trial *trial = &self->trial;
     const struct monitor *monitor = &trial->monitor;
@@ -467,21 +511,26 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         .split = { (uint64_t)availability.split_us, self->plan.seed },
         .unjudged = monitor_unjudged(monitor, trial->ended_us),
     };
+
+    /* Recovery (L1) is judged after the faults.  A run that failed amid them is not listed as
+     * unable to judge it. */
     if (trial->failed && counts.unjudged.why[PROPERTY_L1] == UNJUDGED_FAULTS)
-        counts.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT; /* it was stopped amid its faults */
+        counts.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++)
         counts.sometimes[kind] = sometimes_saw(&trial->sometimes, kind);
 
     return counts;
 }
 
+/* Adds one seed to the counts and the histograms.  An entry without runs adds nothing. */
 static void add_seed(struct sweep_totals *sum, const struct sweep_counts *seed) {
     add_counts(&sum->counts, seed);
     sum->outages[histogram_bucket((int64_t)seed->outage.value)] += seed->runs;
     sum->splits[histogram_bucket((int64_t)seed->split.value)] += seed->runs;
 }
 
-/* Takes the result of a seed, and adds all whose turn has come to the sum.  The lock is held. */
+/* Takes the result of the nth seed of the shard.  It waits in work->early until all seeds before
+ * it are done, so that they are added in order.  The lock must be held. */
 static void count_seed(struct work *work, uint64_t nth, struct sweep_counts counts) {
     if (work->counted == UINT64_MAX)
         return;
@@ -501,8 +550,8 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
 
     while (work->early_count > 0 && early->runs > 0) {
         add_seed(work->sum, early);
-        if (early->failed > 0 &&
-            !work->options->keep_going) { /* whatever other workers have begun */
+        if (early->failed > 0 && !work->options->keep_going) {
+            /* Later seeds do not count, even if other workers have run them. */
             work->early_count = 0;
             work->counted = UINT64_MAX;
             return;
@@ -513,7 +562,8 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
     }
 }
 
-/* "1204 of 100000 seeds, 0 failed, 812 a second, 2 min left".  The lock is held. */
+/* Rewrites the line of progress, at most five times a second: "1204 of 100000 seeds, 0 failed,
+ * 812 a second, 2 min left".  The lock must be held. */
 static void show_progress(struct work *work) {
     const uint64_t seeds = sweep_seed_count(&work->sum->request), runs = work->sum->counts.runs;
     const int64_t passed_us = clock_now_us() - work->began_us;
@@ -533,6 +583,8 @@ static void show_progress(struct work *work) {
           work->sum->counts.failed, pace.data);
 }
 
+/* The body of a worker thread: takes the next seed, runs it and counts it, until none is left or
+ * a signal comes.  It holds the lock except while it runs or shrinks a plan. */
 static void *work_through_seeds(void *argument) {
     struct sweep_worker *self = argument;
     struct work *work = self->work;
@@ -557,12 +609,13 @@ static void *work_through_seeds(void *argument) {
             show_progress(work);
         if (holds)
             continue;
-        if (!work->options
-                 ->keep_going) { /* the worker keeps its failure, in case it is the first of all */
+        if (!work->options->keep_going) {
+            /* The worker keeps its failure; sweep_run() describes the one with the lowest seed. */
             work->end = 0;
             break;
         }
 
+        /* Only the failures with the lowest seeds are listed. */
         if (sum->described >= DESCRIBED_MAX &&
             sum->failures[DESCRIBED_MAX - 1].seed < self->plan.seed)
             continue;
@@ -576,7 +629,8 @@ static void *work_through_seeds(void *argument) {
     return NULL;
 }
 
-/* False: it cannot start, and those that have started will find no work.  The lock is held. */
+/* Starts a worker's thread.  If that fails it returns false, and leaves no seeds for the workers
+ * that have started.  The lock must be held. */
 static bool start_worker(struct work *work, struct sweep_worker *worker) {
     worker->sink.put = write_event;
     worker->work = work;
@@ -591,6 +645,8 @@ static bool start_worker(struct work *work, struct sweep_worker *worker) {
     return false;
 }
 
+/* Starts the workers and waits for them.  If the sweep stops at its first failure, that is
+ * shrunk here, once it is known which seed is the lowest. */
 enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
                    struct err_info *info) {
     struct work work = {
@@ -629,6 +685,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
     if (work.shows_progress && (work.shown_us > 0 || first != NULL))
         fputs("\r\033[K", stderr);
 
+    /* After an interruption, some finished seeds still wait for an earlier one. */
     for (size_t i = 0; i < work.early_count; i++)
         add_seed(sum, &work.early[i]);
     free(work.early);

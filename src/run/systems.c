@@ -1,4 +1,9 @@
-/* Real systems: the head of their file, their settings, and shell commands in their members. */
+/* Real systems such as etcd: their file, their settings, and shell commands in their members.
+ *
+ * A system's file is a script, built in or the user's, that is called with a verb: `version`,
+ * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "#
+ * install: ...".  Without such a file, the options --state and --client give the commands.  A
+ * member is one node of the system, in its own sandbox. */
 #include "run/systems.h"
 
 #include <errno.h>
@@ -26,9 +31,9 @@
 #include "threads/sys.h"
 #include "trace/header.h"
 
-#define FAILOVER_US (3 * US_PER_S) /* P, unless it is given */
-#define OVERLAP_US (2 * US_PER_S)  /* S2 without clients: far above the delay of polling */
-#define VERSION_NS INT64_C(60000000000)
+#define FAILOVER_US (3 * US_PER_S) /* how long a failover may take, unless that is given */
+#define OVERLAP_US (2 * US_PER_S)  /* two may seem to lead so long: far above polling's delay */
+#define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
 enum { NODES_DEFAULT = 3 };
 
 /* ---- the file --------------------------------------------------------------------------- */
@@ -40,13 +45,14 @@ struct system_file {
 };
 
 struct value {
-    char at[300];
+    char data[300];
 };
 
-/* Of the line "# KEY: VALUE"; "" where there is none. */
+/* Returns the VALUE of the line "# KEY: VALUE" in the file's head, or "" if there is no such
+ * line. */
 static struct value value_of(const struct system_file *file, const char *key) {
     struct value value;
-    struct text begin = text_local(32), text = text_in(value.at, sizeof value.at);
+    struct text begin = text_local(32), text = text_in(value.data, sizeof value.data);
     text_addf(&begin, "\n# %s: ", key);
     const char *line = strstr(file->head, begin.data);
     if (line != NULL)
@@ -55,7 +61,9 @@ static struct value value_of(const struct system_file *file, const char *key) {
     return value;
 }
 
-/* The file is the command's first word, or the second after an interpreter. */
+/* Finds the system's file that a command names, and reads its head into *out.  It is a built-in
+ * one, or the command's first word, or the second after an interpreter.  Returns false if there
+ * is none with a "# system:" line. */
 static bool find_file(const char *command, struct system_file *out) {
     *out = (struct system_file){ .builtin = system_find(command), .options = command };
     if (out->builtin != NULL) {
@@ -85,7 +93,7 @@ static bool find_file(const char *command, struct system_file *out) {
 
         out->head[fread(out->head, 1, sizeof out->head - 1, file)] = '\0';
         fclose(file);
-        if (value_of(out, "system").at[0] != '\0')
+        if (value_of(out, "system").data[0] != '\0')
             return true;
     }
 
@@ -93,16 +101,21 @@ static bool find_file(const char *command, struct system_file *out) {
     return false;
 }
 
+/* Tells whether the nodes are a real system: their command comes with --state, or names a
+ * system's file. */
 bool systems_meant(const struct programs *programs) {
     struct system_file file;
     return programs->command[0] != '\0' &&
            (programs->state[0] != '\0' || find_file(programs->command, &file));
 }
 
-/* The folder that `install` uses (-p FOLDER) comes first, so no environment has to be activated. */
+/* Adds the value of PATH for the system's commands.  If its `install` line names a folder (-p
+ * FOLDER), that folder's bin comes first, so that no environment has to be activated.  Servers
+ * are often in sbin, which comes last. */
 static void add_path(const struct system_file *file, struct text *out) {
     const struct value install = value_of(file, "install");
-    const char *folder = strstr(install.at, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
+    const char *folder = strstr(install.data, " -p "), *home = getenv("HOME"),
+               *path = getenv("PATH");
     if (folder != NULL)
         folder += strlen(" -p ");
     if (folder != NULL && home != NULL) {
@@ -117,7 +130,9 @@ static void add_path(const struct system_file *file, struct text *out) {
     text_add(out, ":/usr/sbin:/sbin");
 }
 
-/* "exec FILE VERB OPTIONS".  A built-in file is given to its interpreter: /tmp may be noexec. */
+/* Writes the shell command "exec FILE VERB OPTIONS" into `out`; `command` is what the user gave.
+ * A built-in file is unpacked and handed to the interpreter in its "#!" line, because the
+ * temporary folder may be mounted noexec. */
 static enum err write_call(const struct system_file *file, const char *command, const char *verb,
                            char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
     struct text text = text_in(out, PROGRAM_COMMAND_BYTES), path = text_local(PATH_MAX);
@@ -140,11 +155,12 @@ static enum err write_call(const struct system_file *file, const char *command, 
 
 /* ---- is it installed? ------------------------------------------------------------------- */
 
-/* Runs the file's `version`, and puts its first line into programs->system. */
+/* Calls the file with `version`, and puts the first line of its output into programs->system.
+ * If that fails, the system is taken not to be installed, and the result is ERR_USAGE. */
 static enum err find_version(const struct system_file *file, struct programs *programs,
                              struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
-    struct text path = text_in(variables, sizeof variables - 1), said = text_local(150);
+    struct text path = text_in(variables, sizeof variables - 1), output = text_local(150);
     struct process process = { .in = -1, .out = -1, .variables = variables };
     text_add(&path, "PATH=");
     add_path(file, &path);
@@ -162,30 +178,32 @@ static enum err find_version(const struct system_file *file, struct programs *pr
         const char *line;
         size_t length;
         got = process_read_line(&process, &line, &length);
-        if (got == PROCESS_LINE && said.length == 0)
-            text_add_n(&said, line, length);
+        if (got == PROCESS_LINE && output.length == 0)
+            text_add_n(&output, line, length);
         if (got == PROCESS_NOTHING)
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
-    if (got == PROCESS_ENDED && process.status == 0 && said.length > 0) {
-        text_copy(programs->system, sizeof programs->system, said.data);
+    if (got == PROCESS_ENDED && process.status == 0 && output.length > 0) {
+        text_copy(programs->system, sizeof programs->system, output.data);
         process_close(&process);
         return ERR_NONE;
     }
 
     const struct value title = value_of(file, "system"), install = value_of(file, "install");
-    said = text_in(said.data, said.bytes);
-    process_last_stderr(&process, &said);
+    output = text_in(output.data, output.bytes);
+    process_last_stderr(&process, &output);
     process_close(&process);
     if (file->builtin != NULL)
-        return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
+        return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.data, install.data);
 
-    return err_describe(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.at,
-                        said.length > 0 ? said.data : "it prints nothing",
-                        install.at[0] != '\0' ? "; to install it: " : "", install.at);
+    return err_describe(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.data,
+                        output.length > 0 ? output.data : "it prints nothing",
+                        install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
+/* Adds the installed version of the built-in system `name`, or "not installed", and the command
+ * that installs it. */
 void systems_describe(const char *name, struct text *version, struct text *install) {
     struct programs programs = { .system = "not installed" };
     struct system_file file;
@@ -193,26 +211,30 @@ void systems_describe(const char *name, struct text *version, struct text *insta
     (void)find_file(name, &file);
     (void)find_version(&file, &programs, &info);
     text_add(version, programs.system);
-    text_add(install, value_of(&file, "install").at);
+    text_add(install, value_of(&file, "install").data);
 }
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-/* A setting's default from the head.  `failover` has two: for short and for shipped timeouts. */
+/* Sets a setting in *out to the default in the file's head, if it has one.  A line may have two
+ * values, for short and for `shipped` timeouts, as `failover` does.  A bad value is ERR_USAGE. */
 static enum err read_default(const struct system_file *file, enum setting setting, bool shipped,
                              struct settings *out, struct err_info *info) {
     const struct value value = value_of(file, setting_word(setting));
-    const char *second = strchr(value.at, ' '),
-               *word = shipped && second != NULL ? second + 1 : value.at;
+    const char *second = strchr(value.data, ' '),
+               *word = shipped && second != NULL ? second + 1 : value.data;
     struct statement_error error;
     if (word[0] == '\0' ||
         settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
-                        setting_word(setting), value.at, error.message);
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").data,
+                        setting_word(setting), value.data, error.message);
 }
 
+/* Checks that the system's commands can be run, and fills in the settings that the user has not
+ * given, from its file or from our defaults. *has_clients tells whether something will write to
+ * it. */
 enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
     static const enum setting defaults[] = { SETTING_NODES, SETTING_FAILOVER, SETTING_OVERLAP };
     struct programs *programs = &settings->programs;
@@ -228,6 +250,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
 #endif
     if (settings->engine != ENGINE_THREADS)
         return programs_refuse_system(info);
+
     enum err err = programs_refuse_untrusted(programs->command, info);
     if (err == ERR_NONE && file.builtin == NULL)
         err = programs_find(programs->command, info);
@@ -239,22 +262,27 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
         err = read_default(&file, defaults[i], shipped, &own, info);
     if (err != ERR_NONE)
         return err;
+
     if (!settings_have(settings, SETTING_NODES))
         settings->nodes = own.nodes;
     if (settings_have(&own, SETTING_NODES) && settings->nodes < own.nodes)
         return err_describe(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
-                            value_of(&file, "system").at, own.nodes, own.nodes);
+                            value_of(&file, "system").data, own.nodes, own.nodes);
+
     if (programs->failover_us == 0)
         programs->failover_us = own.programs.failover_us;
     if (programs->overlap_us == 0)
         programs->overlap_us = own.programs.overlap_us;
     if (!shipped)
         text_copy(programs->timeouts, sizeof programs->timeouts, "short");
+
     return has_file ? find_version(&file, programs, info) : ERR_NONE;
 }
 
 /* ---- running it ------------------------------------------------------------------------- */
 
+/* Starts the members of a real system.  Each job (start, state and, with clients, write and
+ * read) runs the command that the user gave for it, or else the system's file with that verb. */
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     static const char *const verbs[JOB_COUNT] = { "start", "state", "write", "read" };
@@ -265,7 +293,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     const char *given[JOB_COUNT] = { find_file(programs->command, &file) ? "" : programs->command,
                                      programs->state, programs->client, programs->client };
     add_path(&file, &path);
-    text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").at);
+    text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").data);
 
     enum err err = programs_refuse_untrusted(programs->command, info);
     if (err == ERR_NONE)
@@ -288,6 +316,8 @@ struct exec_job {
     struct process process;
 };
 
+/* Starts a shell command inside a member, by running this very executable as `ringleader exec`.
+ * All its output goes to the job's log. */
 struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
     text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
@@ -310,6 +340,7 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     return NULL;
 }
 
+/* Ends the job, waits for all of its process group, and frees it. */
 void exec_job_close(struct exec_job *self) {
     if (self == NULL)
         return;
@@ -323,6 +354,8 @@ void exec_job_close(struct exec_job *self) {
     free(self);
 }
 
+/* Returns the job's exit status as a shell reports it, or -1 while it runs.  Meanwhile it keeps
+ * the job's log from growing without bound. */
 int exec_job_status(struct exec_job *self) {
     process_reap(&self->process);
     const int status = self->process.status;

@@ -1,3 +1,5 @@
+/* Writes a trace: one line of JSON for the header, one for each event, and one for the verdict.
+ * Without a file, or after a write has failed, these functions write nothing. */
 #include "run/trace_file.h"
 
 #include <errno.h>
@@ -10,6 +12,8 @@
 #include "trace/header.h"
 #include "trace/jsonl.h"
 
+/* Writes a line and flushes it, so that a reader of a pipe sees it at once.  On failure it keeps
+ * errno in self->failure, and gives the file up. */
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);
     if (fwrite(line->data, 1, line->length, self->file) == line->length &&
@@ -19,6 +23,7 @@ static void write_line(struct trace_file *self, const struct text *line) {
     self->file = NULL;
 }
 
+/* Starts a trace in `file`, which may be NULL, with the line of the header. */
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file) {
     struct text line = text_local(TRACE_LINE_BYTES);
     *self = (struct trace_file){ .file = file, .header = header };
@@ -28,6 +33,7 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
     write_line(self, &line);
 }
 
+/* Appends the line of one event. */
 void trace_file_event(struct trace_file *self, const struct event *event) {
     char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
     if (self->file == NULL)
@@ -37,6 +43,7 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
     write_line(self, &line);
 }
 
+/* Appends the verdict, which marks the trace as complete. */
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict) {
     struct text line = text_local(TRACE_LINE_BYTES);
     if (self->file == NULL)

@@ -1,3 +1,9 @@
+/* Reads the events of a past run, from a trace or from the log files of a real system.
+ *
+ * A trace has one record of JSON on each line: a header, the events, and a verdict.  Logs are
+ * read and analysed as a whole, and then give the same three things.  Which of the two a path
+ * holds is told from its content.  A request for an event is answered with ENGINE_EVENT,
+ * ENGINE_IDLE (a pipe has nothing yet), ENGINE_END or ENGINE_FAILED. */
 #include "run/trace_source.h"
 
 #include <inttypes.h>
@@ -29,8 +35,8 @@
 
 /* ---- a trace ---- */
 
-/* Parses the next line that is not empty; ENGINE_EVENT stands for a record of any kind.  A last
- * line that is torn counts as the end. */
+/* Parses the next line that is not empty into *out; ENGINE_EVENT stands for a record of any
+ * kind.  A last line that is torn counts as ENGINE_END, with *err set. */
 static enum engine_answer next_record(struct trace_source *self, struct trace_line *out,
                                       enum err *err, struct err_info *info) {
     for (;;) {
@@ -61,17 +67,20 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
         if (*err == ERR_NONE)
             return ENGINE_EVENT;
 
+        /* Put the file and line into the message.  The line is torn if it has no newline and the
+         * parser ran out of text. */
         (void)lines_refuse(&self->lines, column, info->text, info);
         return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
     }
 }
 
-/* Requires that self->lines is open. */
+/* Reads the first record, which must be the header, into self->header.  Requires that
+ * self->lines is open. */
 static enum err read_header(struct trace_source *self, struct err_info *info) {
     struct trace_line record;
     enum err err = ERR_NONE;
     self->of_trace = true;
-    self->header.elect.nodes = NODES_MAX;
+    self->header.elect.nodes = NODES_MAX; /* until the header tells, any node's name is valid */
     if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
         if (err != ERR_NONE)
             return err;
@@ -87,6 +96,7 @@ static enum err read_header(struct trace_source *self, struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Opens the trace at `path`, and reads its header. */
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
     *self = (struct trace_source){ .of_trace = true };
     enum err err = lines_open(&self->lines, path, TRACE_LINE_READ_BYTES, info);
@@ -98,7 +108,7 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     return err;
 }
 
-/* May this record follow those before it? */
+/* May this record follow those before it?  If not, *why gives the reason. */
 static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
                         struct err_info *why) {
     const struct event *event = &record->event;
@@ -120,11 +130,13 @@ static bool is_in_order(const struct trace_source *self, const struct trace_line
     return true;
 }
 
+/* Reads on to the trace's next event, and stores the verdict if it passes it.  A trace that ends
+ * without a verdict gives ENGINE_END with ERR_CUT_SHORT. */
 static enum engine_answer next_of_trace(struct trace_source *self, struct event *out, enum err *err,
                                         struct err_info *info) {
     struct trace_line record;
-    enum engine_answer answer;
-    while ((answer = next_record(self, &record, err, info)) == ENGINE_EVENT) {
+    enum engine_answer answer = next_record(self, &record, err, info);
+    while (answer == ENGINE_EVENT) {
         if (!is_in_order(self, &record, info)) {
             *err = lines_refuse(&self->lines, 1, info->text, info);
             return ENGINE_FAILED;
@@ -137,6 +149,7 @@ static enum engine_answer next_of_trace(struct trace_source *self, struct event 
 
         self->has_verdict = true;
         self->verdict = record.verdict;
+        answer = next_record(self, &record, err, info);
     }
 
     if (answer == ENGINE_END && !self->has_verdict) {
@@ -152,6 +165,7 @@ static enum engine_answer next_of_trace(struct trace_source *self, struct event 
 
 /* ---- log files ---- */
 
+/* Turns the analysis of the logs into a header, and prepares its events for reading. */
 enum err trace_source_make_events(struct trace_source *self) {
     self->events = calloc(1, sizeof *self->events);
     if (self->events == NULL || to_events_open(self->events, self->analysis, false) != ERR_NONE)
@@ -161,7 +175,8 @@ enum err trace_source_make_events(struct trace_source *self) {
     return ERR_NONE;
 }
 
-/* False: there are no more events, and the verdict is set. */
+/* Takes the next event of the logs, and gives it the line number that it would have in a trace.
+ * Returns false if there are no more; the verdict is then set. */
 static bool next_of_logs(struct trace_source *self, struct event *out) {
     self->has_verdict = !to_events_next(self->events, out);
     if (self->has_verdict)
@@ -171,6 +186,7 @@ static bool next_of_logs(struct trace_source *self, struct event *out) {
     return !self->has_verdict;
 }
 
+/* Frees all that was made of logs.  It does nothing if there are none. */
 static void close_logs(struct trace_source *self) {
     if (self->events != NULL)
         to_events_close(self->events);
@@ -182,8 +198,9 @@ static void close_logs(struct trace_source *self) {
     self->reader = NULL;
 }
 
-/* Sets *trace to a path that is a trace, or else reads all paths as logs and analyses them.
- *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
+/* Sets *trace to a path that holds a trace.  If there is none, it sets it to NULL, and reads and
+ * analyses all paths as logs.  With `empty_is_trace`, the first path is taken for a trace if all
+ * are empty or missing. */
 static enum err find_trace_or_read_logs(struct trace_source *self,
                                         const struct trace_source_options *source,
                                         bool empty_is_trace, const char **trace,
@@ -223,6 +240,7 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
     return analysis_new(&self->analysis, self->reader, &source->analysis, info);
 }
 
+/* Reads and analyses the paths as logs, and refuses a trace among them. */
 enum err trace_source_take_logs(struct trace_source *self,
                                 const struct trace_source_options *source, struct err_info *info) {
     const char *trace;
@@ -240,7 +258,7 @@ enum err trace_source_take_logs(struct trace_source *self,
 
 /* ---- either of them ---- */
 
-/* The browser reads one trace, and no logs. */
+/* Opens the source in the browser version, which reads one trace and no logs. */
 static enum err take_in_browser(struct trace_source *self,
                                 const struct trace_source_options *source, struct err_info *info) {
     enum content content;
@@ -251,6 +269,7 @@ static enum err take_in_browser(struct trace_source *self,
     return trace_source_open(self, source->paths[0], info);
 }
 
+/* Opens the paths as a trace or as logs, whichever they hold. */
 enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
                            struct err_info *info) {
     if (IN_BROWSER)
@@ -276,6 +295,7 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
     return err;
 }
 
+/* Takes the next event of the trace or of the logs, and remembers its time and number. */
 enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
                                      struct err_info *info) {
     *err = ERR_NONE;
@@ -298,6 +318,8 @@ void trace_source_close(struct trace_source *self) {
         close_logs(self);
 }
 
+/* Writes a time of the run: as a date and time of day if it has a wall clock, as logs do, and
+ * otherwise in seconds. */
 void trace_source_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
     if (subject_info[header->subject].has_wall_clock)
         logs_add_moment(&header->logs, t_us, out);
@@ -305,6 +327,8 @@ void trace_source_add_time(const struct trace_header *header, int64_t t_us, stru
         text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
 }
 
+/* Limits the time at_us that the user asked for to last_us, where the source ends.  If that
+ * changes it, a note in the name of `command` goes to `out`. */
 int64_t trace_source_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                            const char *command, FILE *out) {
     if (at_us <= last_us)
@@ -317,6 +341,8 @@ int64_t trace_source_until(const struct trace_header *header, int64_t last_us, i
     return last_us;
 }
 
+/* Converts a time of day that was given for `option`, such as "22:03", to the run's time in *us.
+ * Any other text is left to the caller. */
 enum err trace_source_moment(const struct trace_header *header, const char *option,
                              const char *text, int64_t *us, struct err_info *info) {
     if (text == NULL || !logs_parse_time(&header->logs, text, us))

@@ -1,4 +1,11 @@
-/* Finds in the history the events that explain another one. */
+/* Finds in the history the events that explain another one, for the answer to "why?".
+ *
+ * A step is all that one node does at one instant in response to one cause, a message or a
+ * timer.  Messages travel round the ring hop by hop; a HOPACK acknowledges one hop, and a node
+ * that gets none skips that neighbour.  The rules of the built-in election that matter here are:
+ * 1, a free node starts a pre-vote; 2, it handles a pre-vote; 4, its heartbeat returns with
+ * votes; 5, it sends a heartbeat and votes for itself; 6, it steps down when its lease is over.
+ * Within a step, rule 6 comes first, then the message, then rule 5, then rule 1. */
 #include "run/why_look.h"
 
 #include "base/node.h"
@@ -16,7 +23,7 @@
 
 enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
 
-/* Is it the node's own event, a message from it or to it, or about all nodes? */
+/* Is this the node's own event, a message from it or to it, or an event about all nodes? */
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
     switch (event->kind) {
@@ -35,8 +42,9 @@ static bool concerns(const struct event *event, uint8_t node) {
     }
 }
 
-/* Is it worth stopping at?  A met expectation changes nothing.  The active list only follows a
- * death or a revival, and matters only under its own policy. */
+/* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
+ * and neither does following nobody or oneself.  The membership only follows a death or a
+ * revival, and matters only under the quorum policy that uses it. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows)
@@ -51,6 +59,8 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
 }
 
+/* Searches forward or backward from `from` for the nearest event that is worth stopping at and
+ * concerns the node.  Returns its number, or `end` if there is none. */
 size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
                 enum why_steps steps) {
     static struct event event;
@@ -70,16 +80,16 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
     }
 }
 
-/* What may come between the events of one step of a node: verdicts about them, and the HOPACK,
- * which in the explorer arrives at once. */
+/* May this event come between the events of one step of the node?  Verdicts about them may, and
+ * so may the HOPACK at another node, which in the model checker arrives at once. */
 static bool is_in_between(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
         return true;
     return event->message == MESSAGE_HOPACK && event->node != node;
 }
 
-/* A step is a run of events of one node at one instant, and its cause comes first.  Returns the
- * number of that event, or `number` if there is none. */
+/* Searches backward for the event that began the step of `event`, which has this number.  Copies
+ * it into *cause and returns its number.  Returns `number` if there is none. */
 static size_t find_cause(const struct history *history, size_t number, const struct event *event,
                          struct event *cause) {
     if ((event_info[event->kind].traits & OF_STEP) == 0)
@@ -107,8 +117,9 @@ static size_t find_cause(const struct history *history, size_t number, const str
     return number;
 }
 
-/* The result of a token that arrived, or of a leader voting for another: the first event after
- * it in the same step that gives a reason. */
+/* Searches forward for the result of a message that has arrived, or of a leader's voting for
+ * another: the first later event of the same step that gives a reason.  Returns true if it has
+ * copied one into *answer. */
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
     const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
@@ -125,7 +136,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
 
         switch (answer->kind) {
         case EVENT_VOTE:
-            return answer->leader != answer->node; /* else rule 5 */
+            return answer->leader != answer->node; /* a vote for itself is due to rule 5 */
         case EVENT_LEASE:
         case EVENT_RELEASE:
             return true;
@@ -153,7 +164,9 @@ static bool find_answer(const struct history *history, size_t number, const stru
     return false;
 }
 
-/* What was sent: this message, or the attempt that the skipping node got no answer to. */
+/* Searches backward from the number `before` for the SEND of the message that `about` is about;
+ * for a SKIP, that is the attempt which got no answer.  Returns true if it has copied one into
+ * *sent. */
 static bool find_sent(const struct history *history, size_t before, const struct event *about,
                       struct event *sent) {
     const bool skip = about->kind == EVENT_SKIP;
@@ -173,8 +186,11 @@ static bool find_sent(const struct history *history, size_t before, const struct
     return false;
 }
 
-/* The number of events before the state that decided.  Rule 6 comes first in a step: a leader that
- * stepped down reads the token as a follower.  A candidate after a RELEASE was freed by it. */
+/* Returns after how many events the state is the one in which the node decided on `event`.
+ * `number` and `cause` are the numbers of that event and of its cause.  It is the state before
+ * the cause, with two exceptions that include the next event: a leader that stepped down (rule
+ * 6) reads the message as a follower, and a node that starts a pre-vote after a RELEASE was
+ * freed by it. */
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {
     static struct event first;
@@ -189,6 +205,8 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
     return same_step && (stepped || released) ? cause + 2 : cause;
 }
 
+/* Gathers the event's cause, the sending of its message, its result and the state before it, and
+ * has them put into words.  An event from a log is explained by itself. */
 void why_look(const struct history *history, size_t number, struct why *out) {
     static struct event event, cause, sent, answer;
     static struct moment before;
@@ -198,8 +216,8 @@ void why_look(const struct history *history, size_t number, struct why *out) {
         return;
     }
 
-    const bool is_polled = subject_info[history_newest(history)->header.subject]
-                               .is_polled; /* has no steps that we see */
+    /* A real system is only polled, so its steps cannot be seen. */
+    const bool is_polled = subject_info[history_newest(history)->header.subject].is_polled;
     const size_t at = is_polled ? number : find_cause(history, number, &event, &cause);
     if (at != number)
         about.cause = &cause;

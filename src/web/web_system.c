@@ -76,8 +76,8 @@ char *realpath(const char *path, char *out) {
 __attribute__((export_name("unwound"))) void *sys_unwound(void);
 void *sys_unwound(void) {
     static char calls[1 << 14];
-    static struct { char *at, *end; } room = { calls, calls + sizeof calls };
-    return &room;
+    static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
+    return &stack;
 }
 
 /* ---- real systems ---------------------------------------------------------------------------- */
@@ -246,7 +246,7 @@ size_t ZSTD_compressBound(size_t bytes) {
     return 2 * bytes + 2;
 }
 
-size_t ZSTD_compress(void *out, size_t room, const void *data, size_t bytes, int level) {
+size_t ZSTD_compress(void *out, size_t capacity, const void *data, size_t bytes, int level) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out;
     while (from < end) {
@@ -271,9 +271,9 @@ size_t ZSTD_compress(void *out, size_t room, const void *data, size_t bytes, int
     return (size_t)(to - (uint8_t *)out);
 }
 
-size_t ZSTD_decompress(void *out, size_t room, const void *data, size_t bytes) {
+size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t bytes) {
     const uint8_t *from = data, *const end = from + bytes;
-    uint8_t *to = out, *const last = to + room;
+    uint8_t *to = out, *const last = to + capacity;
     while (from < end) {
         const size_t zeros = from[0], others = from[1];
         if ((size_t)(last - to) < zeros + others)
