@@ -1,4 +1,4 @@
-/* The judge of L1-L3 for the built-in election. */
+/* The judge of L1 (recovery), L2 (start) and L3 (stability) for the built-in election. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,12 +10,12 @@ struct judge_liveness {
     bool judged;               /* policy and timers allow it */
     bool faulty;               /* the last command left a fault on some link */
     bool half_connected;       /* in this phase */
-    bool unsettled;            /* L3 is suspended until the agreed leader renews its lease */
+    bool unsettled;            /* L3 (stability) waits until the agreed leader renews */
     uint8_t agreed;            /* the leader agreed on in this phase, or NODE_NONE */
     uint8_t steady;            /* the leader that must keep leading, or NODE_NONE */
-    int64_t deadline_us;       /* L1; TIME_NEVER: not judged, or met in this phase */
+    int64_t deadline_us;       /* of L1 (recovery); TIME_NEVER: not judged, or met */
     int64_t bound_us;          /* the time allowed up to deadline_us */
-    int64_t start_deadline_us; /* L2; TIME_NEVER: over */
+    int64_t start_deadline_us; /* of L2 (start); TIME_NEVER: over */
     int64_t slowest_us;        /* the longest extra delay ever set */
     int64_t late_us;           /* by then all delayed messages have arrived */
     int64_t idle_until_us;     /* before then, neither time nor a message changes anything here */

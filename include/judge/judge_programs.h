@@ -12,15 +12,15 @@
 enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
 
 struct judge_programs {
-    int64_t overlap_us; /* S2: how long two nodes without terms may both lead */
+    int64_t overlap_us; /* how long two nodes without terms may both lead */
     bool reports;       /* some node has reported its state, or stored a value */
     bool reports_term, reports_lease, reports_leader;
     char misnamed[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
     int64_t faulted_us;              /* the last fault, start or stop */
     int64_t leaderless_us; /* since when no leader serves a majority; TIME_NEVER: one does */
-    int64_t late_us;       /* L1 has been reported for the leaderless time that began then */
+    int64_t late_us;       /* the start of the leaderless time that has been reported */
     int claim_count;
-    /* S6: a node says that it follows a leader that has not yet said that it leads. */
+    /* For S6 (leader view): a node says it follows a leader that has not yet said it leads. */
     struct follow_claim {
         uint8_t follower, leader;
         uint32_t term; /* or TERM_NONE */
@@ -45,7 +45,7 @@ struct judge_programs {
         int64_t missed_us;         /* when it last died, or a message to it was lost */
         int64_t leads_us;          /* since when it leads and is awake, or TIME_NEVER */
         int64_t lease_us;          /* until when, unless it reports again */
-        struct node_set overlaps;  /* S2 has been reported against these */
+        struct node_set overlaps;  /* it was reported for leading together with these */
     } node[NODES_MAX];
 };
 

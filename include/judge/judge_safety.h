@@ -1,4 +1,5 @@
-/* The judge of S1-S6 and S8 for the built-in election.  The explorer runs it on its own.
+/* The judge of the safety properties of the built-in election; judge_safety.c lists them.  The
+ * explorer runs it on its own.
  *
  * It does not use struct state, so that a mistake there cannot hide a violation.
  */
@@ -22,9 +23,9 @@ struct judged_node {
     int64_t promise_us;                   /* the end of that promise */
     int64_t lease_us;                     /* the end of its lease; TIME_PAST: it holds none */
     uint32_t lease_term;                  /* the fencing token that its writes must show */
-    struct node_set members;              /* the active list that its lease was counted by */
-    struct node_set overlaps;             /* S2 has been reported against these */
-    bool uncovered;                       /* S5 has been reported for this lease */
+    struct node_set members;              /* the membership that its lease was counted by */
+    struct node_set overlaps;             /* S2 (lease exclusivity) was reported against these */
+    bool uncovered;                       /* S5 (lease within promises) was reported for it */
     struct term_set led;                  /* terms it has led */
     struct term_set announced;            /* terms in which it sent a heartbeat */
     struct term_set worked;               /* fencing tokens it has written under */
@@ -34,16 +35,17 @@ struct judged_node {
 struct judge_safety {
     uint8_t nodes;
     enum quorum_policy policy;
-    struct node_set members; /* the active list */
+    struct node_set members; /* the membership */
     uint32_t version;
     uint32_t granted_term;     /* the highest granted so far */
     uint8_t granted_node;      /* to whom; NODE_NONE before the first */
     uint32_t fence;            /* the highest fencing token accepted */
     uint8_t fence_node;        /* whose; NODE_NONE: none yet, or no other node can use it again */
-    struct node_set restating; /* after `drift`: SIGN and LEASE follow at once with new times */
+    struct node_set restating; /* after `drift`: VOTE and LEASE follow at once with new times */
     struct judged_node node[NODES_MAX];
 };
 
+/* Prepares for the first event of a run.  It keeps no pointer to the header. */
 void judge_safety_init(struct judge_safety *self, const struct trace_header *header);
 /* Appends to `out` what the event breaks. */
 void judge_safety_event(struct judge_safety *self, const struct event *event,

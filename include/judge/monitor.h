@@ -1,4 +1,4 @@
-/* Checks the properties of a run (PROPERTIES in trace.h), event by event.
+/* Checks the properties of a run (PROPERTIES in trace/property.h), event by event.
  *
  * Every run, sweep and replay feeds its events to a monitor.  It numbers and counts them, folds
  * them into the state and passes them on, each violation right after the event that caused it.
@@ -30,8 +30,8 @@ struct monitor {
     /* Settings, to be changed after monitor_init().  Bit i is enum property i. */
     uint32_t judged;         /* violations of other properties are dropped; default: all */
     uint32_t expected;       /* the scenario asks for their violation */
-    struct node_set may_end; /* programs that may exit without failing the run (N1) */
-    bool strict_liveness;    /* L1-L3 fail a run on threads, too */
+    struct node_set may_end; /* programs that may exit without breaking N1 (program) */
+    bool strict_liveness;    /* missed liveness fails a run on threads, too */
     bool unnumbered;         /* `to` does not need event.seq: saves a copy of each event */
 
     uint64_t seq;                 /* of the last event */
@@ -42,8 +42,8 @@ struct monitor {
     /* The rest belongs to the judges. */
     struct trace_header header;
     struct violations found;    /* for the current event */
-    int64_t reported_outage_us; /* O1: when the last reported outage began, or TIME_PAST */
-    uint64_t may_lose;          /* W1: lost writes that are allowed, or have been reported */
+    int64_t reported_outage_us; /* when the last reported outage began, or TIME_PAST */
+    uint64_t may_lose;          /* lost writes that are allowed, or have been reported */
     struct judge_safety safety;
     struct judge_liveness liveness;
     struct judge_programs programs;
@@ -51,6 +51,7 @@ struct monitor {
     struct judge_channel channel;
 };
 
+/* Prepares for a run.  The header is copied; `to` is borrowed, and may be NULL. */
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to);
 /* The next event; it gets the next sequence number.  The same fact is reported only once. */
 void monitor_event(struct monitor *self, const struct event *event);
@@ -64,9 +65,10 @@ void monitor_replay(struct monitor *self, const struct event *event);
 /* How long a run must continue, without new commands, to decide what was open at asked_us: two
  * nodes have just begun to lead, say.  Ask again after each event.  TIME_PAST: nothing is open. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us);
+/* Tells which properties could not be judged in a run that ends at now_us, and why. */
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us);
-/* Does this VIOLATION event fail the run?  Not if it was expected, nor L1-L3 of the built-in
- * election on threads, where they depend on the machine's load. */
+/* Does this VIOLATION event fail the run?  Not if it was expected, nor if it is of the liveness
+ * of the built-in election on threads, which depends on the machine's load. */
 bool monitor_fails(const struct monitor *self, const struct event *violation);
 /* Explains why no program seems to lead: --leader-sends is missing or wrong, or a role is
  * misnamed.  For a real system, repeats the last warning.  False: there is no hint. */

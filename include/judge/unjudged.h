@@ -1,4 +1,4 @@
-/* Properties that could not be judged */
+/* The properties that a run could not judge, and why. */
 #pragma once
 
 #include <stdbool.h>
@@ -43,7 +43,8 @@ struct unjudged {
     enum unjudged_reason why[PROPERTY_COUNT];
 };
 
-const char *unjudged_reason(enum unjudged_reason why); /* requires why != UNJUDGED_NOT */
+/* Returns the words for a reason.  Requires why != UNJUDGED_NOT. */
+const char *unjudged_reason(enum unjudged_reason why);
 /* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted);
 /* "S1, S3 (no node tells a term), L1 (give --recover)"; nothing if all were judged. */

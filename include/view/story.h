@@ -14,7 +14,7 @@
 #include "trace/event.h"
 #include "trace/state.h"
 
-/* symbol, sign, its style, is it a cause?, short sentence, full sentence ("": the same).  In a
+/* symbol, glyph, its style, is it a cause?, short sentence, full sentence ("": the same).  In a
  * sentence @ is `who`, {a|b} the singular or plural to go with it, $ is `node` and * " term 3".
  * Sentences that need more are put together in view/story.c. */
 #define STORY_KINDS(X)                                                                             \
@@ -42,7 +42,7 @@
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
     X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
-    X(LOST, "✗", BAD, false, "", "") /* of confirmed writes */                                     \
+    X(LOST, "✗", BAD, false, "", "") /* of acknowledged writes */                                  \
     X(VIOLATION, "!", BAD, false, "", "")                                                          \
     X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_describe() on the event `first` */
 
@@ -65,7 +65,7 @@ struct story_step {
         uint8_t weight;       /* LOGGED: enum logged_weight */
     };
     enum story_kind kind;
-    uint32_t term;       /* of the lease, candidacy or promise that the step is about, or 0 */
+    uint32_t term;       /* of the lease, election or promise that the step is about, or 0 */
     uint32_t times;      /* how often it happened */
     struct node_set who; /* the nodes that its sentence calls @ */
     uint8_t node;        /* the one node that it is about, $ in its sentence; or NODE_NONE */
@@ -96,14 +96,17 @@ struct story {
     struct story_step step[STORY_STEPS_MAX]; /* oldest first; the first is never dropped */
 };
 
+/* Starts a story without steps. */
 void story_init(struct story *self);
 /* The next event, with the state before it. */
 void story_event(struct story *self, const struct state *before, const struct event *event);
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
+/* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
 bool story_step_is_cause(const struct story_step *step);
-const char *story_step_glyph(const struct story_step *step); /* one column */
-/* At most 35 columns, or if `brief` 18. */
+/* Returns the step's symbol, which is one column wide. */
+const char *story_step_glyph(const struct story_step *step);
+/* Writes the step's sentence, in at most 35 columns, or if `brief` in 18. */
 void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 
 /* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.

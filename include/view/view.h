@@ -26,7 +26,7 @@ struct view_line {
     struct node_set to; /* a program's SEND: all its receivers in that instant */
 };
 
-/* A token that was lost, or had no effect where it arrived. */
+/* A message that was lost, or had no effect where it arrived. */
 struct view_end {
     struct state_flight flight;
     enum drop_reason reason;
@@ -45,14 +45,14 @@ struct view_report {
 };
 
 /* Two imaginary clients, on the first two sides of a cut.  Each sends one write when the cut is
- * made, which a leader on its side confirms as soon as it can commit.  If both were confirmed, the
- * leader that remains after healing keeps only the write of its own side. */
+ * made, which a leader on its side acknowledges as soon as it can commit.  If both were
+ * acknowledged, the leader that remains after healing keeps only its own side's write. */
 struct side_clients {
     bool cut; /* it still is */
     struct side_client {
         struct node_set side; /* of the last cut; empty: there was none */
         enum side_write { SIDE_UNACKNOWLEDGED, SIDE_ACKNOWLEDGED, SIDE_KEPT, SIDE_LOST } write;
-        uint8_t leader; /* that confirmed it */
+        uint8_t leader; /* that acknowledged it */
     } client[SIDE_CLIENTS];
 };
 
@@ -83,6 +83,8 @@ struct view {
     int64_t error_us;
 };
 
+/* Starts an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up
+ * to date. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state);
 /* The next event, before it is folded into the state. */
 void view_event(struct view *self, const struct event *event);
@@ -90,6 +92,7 @@ void view_event(struct view *self, const struct event *event);
 bool view_any_travels(const struct view *self, int64_t now_us);
 /* Is a program's message routine: of a frequent type, from a node whose role has not changed? */
 bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us);
-/* back 0 is the newest.  Requires back < the count. */
+/* Returns how many lines of the log are kept, at most VIEW_NOTABLE_MAX. */
 int view_log_count(const struct view *self);
+/* Returns a line of the log; back 0 is the newest.  Requires back < view_log_count(). */
 const struct view_line *view_log_at(const struct view *self, int back);

@@ -1,16 +1,19 @@
-/* Properties that are judged the same way for every kind of node.
+/* Judges the properties that are the same for every subject: S7 (channel), O1 (outage limit)
+ * and, through judge_writes.c, W1 (durability).  An outage is a time in which no leader can act.
  *
- * A new one needs a row in PROPERTIES (trace.h) and a check in one of the three hooks at the end of
- * this file.  Lists, help, reports and `expect violation` follow from the row.  For example, in
- * judge_common_before():
+ * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the three
+ * hooks at the end of this file.  Lists, help, reports and `expect violation` follow from the
+ * row.  For example, in judge_common_before():
  *
- *     if (event->kind == EVENT_SEND && m->state.node[event->from].frozen)
- *         violations_add(&m->found, PROPERTY_S9, "%s sends while stalled", node_name(event->from));
+ *     if (event->kind == EVENT_SEND && monitor->state.node[event->from].frozen)
+ *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while stalled",
+ *                        node_name(event->from));
  *
- * `struct event` and `struct state` are in trace.h.  A node's term changes with EVENT_ROLE and
- * EVENT_VOTE, and in the built-in election with EVENT_START.  A program's may be TERM_NONE, or
- * include a name: see term_number().  The monitor drops a violation in runs that the row does not
- * name.  What a check must remember goes into `struct monitor` (judge.h) above `state`, zeroed.
+ * See trace/event.h for events and trace/state.h for the state.  A node's term changes with
+ * EVENT_ROLE and EVENT_VOTE, and in the built-in election with EVENT_START.  A program's may be
+ * TERM_NONE, or include a name: see term_number().  The monitor drops a violation in runs that
+ * the row does not name.  What a check must remember goes into `struct monitor`
+ * (judge/monitor.h) above `state`, where it starts as zero.
  */
 #include "judge/judge_common.h"
 
@@ -29,16 +32,22 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
-/* ---- S7: what arrives was sent, in order, and not across a cut or to a dead node ---- */
+/* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a dead node ----
+ *
+ * The messages in flight are kept in the array `flying`, sorted by id.  The slot of a message that
+ * has arrived is only marked as ended, so that the array need not be shifted each time.
+ */
 
 enum { ENDED_KEPT = 256 }; /* slots are freed in bulk, once they outnumber the others by this */
 
+/* Reports a violation of S7 (channel).  `problem` completes "message 7 from A to B ...". */
 static void report_message(struct monitor *monitor, const struct event *event,
                            const char *problem) {
     violations_add(&monitor->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
                    node_name(event->from), node_name(event->to), problem);
 }
 
+/* Removes the slots of messages that have arrived or were lost, and keeps the others in order. */
 static void free_ended_slots(struct judge_channel *self) {
     const uint32_t end = self->flying_count + self->ended_count;
     struct flying *kept = self->flying;
@@ -50,6 +59,7 @@ static void free_ended_slots(struct judge_channel *self) {
     self->ended_count = 0;
 }
 
+/* Records a message that has been sent, after checking that its id is above all earlier ones. */
 static void judge_send(struct monitor *monitor, const struct event *event) {
     struct judge_channel *self = &monitor->channel;
     self->sent++;
@@ -66,17 +76,22 @@ static void judge_send(struct monitor *monitor, const struct event *event) {
         return;
     }
 
+    /* Each cut of a link raises its generation, which shows later whether it was cut meanwhile. */
     const uint32_t generation = monitor->state.cuts.generation[event->from][event->to];
     self->flying[self->flying_count++ + self->ended_count] =
         (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
 }
 
-/* A message was delivered, or lost on its way. */
+/* Takes a message out of flight: it was `delivered`, or else lost on its way.  Either way it
+ * must have been sent on this link.  A delivery also needs a live receiver, a link that has not
+ * been cut since the sending, and the order of sending, unless the fault `reorder` hit the
+ * message. */
 static void judge_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
     struct judge_channel *self = &monitor->channel;
     const uint32_t end = self->flying_count + self->ended_count;
 
-    /* Ids rise, so it is not before this slot.  Usually it is right there. */
+    /* Binary search for its slot.  Ids rise, so at most `later` slots follow it; usually exactly
+     * that many do, and the search ends at once. */
     const uint64_t later = self->last_id - event->id;
     uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
 
@@ -119,14 +134,18 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
         self->delivered++;
     else
         self->dropped++;
+
     message->ended = true;
-    if (++self->ended_count >= --self->flying_count + ENDED_KEPT)
+    self->ended_count++;
+    self->flying_count--;
+    if (self->ended_count >= self->flying_count + ENDED_KEPT)
         free_ended_slots(self);
 }
 
-/* ---- O1: no outage is longer than `max-outage` ---- */
+/* ---- O1 (outage limit): no outage is longer than `max-outage` ---- */
 
-/* TIME_NEVER: O1 is not judged, a leader can act, or this outage has been reported. */
+/* Returns when the current outage will exceed `max-outage`.  Returns TIME_NEVER if no limit is
+ * set, if a leader can act, or if this outage has been reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
     const bool open = set_is_empty(now->leaders) && now->since_us != monitor->reported_outage_us;
     if (!open || monitor->header.max_outage_us <= 0)
@@ -134,7 +153,10 @@ static int64_t outage_deadline_us(const struct monitor *monitor, const struct av
     return time_plus(now->since_us, monitor->header.max_outage_us);
 }
 
-/* Not inlined: every event would pay for its stack frame. */
+/* Reports O1 (outage limit) once for an outage that has exceeded `max-outage` by now_us.  With
+ * real clients, an outage is a pause in their acknowledged writes.
+ *
+ * It is not inlined, because every event would pay for its stack frame. */
 __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_outage_us;
     const struct availability now = state_availability(&monitor->state, now_us);
@@ -154,6 +176,8 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
     monitor->reported_outage_us = outage.from_us;
 }
 
+/* A run that was to end at asked_us goes on until an outage that had begun by then has reached
+ * its limit, and until the clients have read back.  Returns that time, or TIME_PAST. */
 int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct availability now =
         state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
@@ -164,8 +188,9 @@ int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
 
 /* ---- the hooks ---- */
 
-/* m->state is still as it was before the event. */
+/* The hook for checks that need monitor->state as it was before the event. */
 void judge_common_before(struct monitor *monitor, const struct event *event) {
+    /* A message that arrived and was then ignored has a DELIVER and a DROP; it ends only once. */
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if (event->kind == EVENT_SEND)
         judge_send(monitor, event);
@@ -173,13 +198,13 @@ void judge_common_before(struct monitor *monitor, const struct event *event) {
         judge_arrival(monitor, event, !lost);
 }
 
-/* Time has reached now_us. */
+/* The hook for deadlines: time has reached now_us.  Outages count once the cluster has started. */
 void judge_common_time(struct monitor *monitor, int64_t now_us) {
     if (monitor->header.max_outage_us != 0 && writes_ready(&monitor->state.writes))
         judge_outage(monitor, now_us);
 }
 
-/* m->state includes the event. */
+/* The hook for checks that need monitor->state with the event folded in. */
 void judge_common_event(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_READ)
         judge_writes_check(monitor);

@@ -1,21 +1,28 @@
-/* Judges L1-L3 for the built-in election, unless its timers break an inequality.
+/* Judges the liveness of the built-in election, unless its timers break an inequality.
  *
- * Each disturbance (a command, start, stop or change of the active list) begins a phase.  A phase
- * is judged only if no link has a fault, all clocks are within rho, and a quorum is awake and
+ * The timers are the lease L, the promise P (for which a voter votes for nobody else), the
+ * interval H of heartbeats, the interval E of pre-votes, one round of the ring R, and the
+ * stagger D between the pre-votes of the N nodes.  rho bounds the error of a clock's rate.  A
+ * node is awake if it is alive and not stalled.  Cuts are clean if they split the nodes into
+ * groups within which all links work; otherwise the ring is half-connected.
+ *
+ * Each disturbance (a command, start, stop or change of membership) begins a phase.  A phase is
+ * judged only if no link has a fault, all clocks are within rho, and a quorum is awake and
  * connected.
  *
- *   L1  If the cuts split the ring into clean groups, or there are none: the group with the quorum
- *       agrees on a leader within L+P+max(E+4R, 2H+2R).  After the crash of an agreed leader the
- *       bound is P+E+3R; after a leader resigned whom all acknowledged, 3R.  `active` adds L for
- * each queued change of the list and P+H+R for a joining node.  Time counts from when the last
- *       delayed message is in.
- *       With any other cuts the ring is half-connected: some node leads within the long bound and
- *       keeps leading, though it need not serve every node.  Heartbeats are always lost there, so
- *       this needs L >= 2H+R.
- *   L2  If all start together and nothing else happens, there is a lease within 2R + N*D.
- *   L3  Revivals and crashes of followers neither depose the leader nor let its lease lapse.  A
- * crash can swallow one heartbeat, so L3 is suspended until the next renewal if L < 2H+R, after a
- *       second crash within L, and after any other fault.
+ * L1 (recovery).  With clean cuts or none, the group with the quorum agrees on a leader within
+ * L+P+max(E+4R, 2H+2R).  After the crash of an agreed leader the bound is P+E+3R; after a leader
+ * resigned whom all acknowledged, 3R.  The quorum `active` adds L for each queued change of
+ * membership and P+H+R for a joining node.  Time counts from when the last delayed message is
+ * in.  In a half-connected ring some node leads within the long bound and keeps leading, though
+ * it need not serve every node.  Heartbeats are always lost there, so this needs L >= 2H+R.
+ *
+ * L2 (start).  If all start together and nothing else happens, there is a lease within 2R + N*D.
+ *
+ * L3 (stability).  Revivals and crashes of followers neither depose the leader nor let its lease
+ * lapse.  The leader that is held to this is called `steady`.  A crash can swallow one
+ * heartbeat, so L3 is suspended (`unsettled`) until the next renewal if L < 2H+R, after a second
+ * crash within L, and after any other fault.
  */
 #include "judge/judge_liveness.h"
 
@@ -38,24 +45,27 @@
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
+/* Decides whether liveness is judged in this run, and sets the deadline of L2 (start). */
 void judge_liveness_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
-    const struct timers *t = &elect->timers;
+    const struct timers *timers = &elect->timers;
     const bool judged = subject_info[monitor->header.subject].has_known_rules &&
                         property_applies(PROPERTY_L1, monitor->header.subject, elect->policy) &&
-                        timers_broken(t) == INEQUALITY_COUNT;
+                        timers_broken(timers) == INEQUALITY_COUNT;
     monitor->liveness = (struct judge_liveness){
         .judged = judged,
         .agreed = NODE_NONE,
         .steady = NODE_NONE,
         .deadline_us = TIME_NEVER,
-        .start_deadline_us = judged ? 2 * t->ring_us + elect->nodes * t->stagger_us : TIME_NEVER,
+        .start_deadline_us =
+            judged ? 2 * timers->ring_us + elect->nodes * timers->stagger_us : TIME_NEVER,
         .late_us = TIME_PAST,
         .crash_us = TIME_PAST,
     };
 }
 
-/* The awake nodes of the group that has a quorum; empty if no group has. */
+/* Returns the awake nodes of the group that has a quorum, or the empty set if no group has.  The
+ * cuts must be clean, so that a node's neighbours are its whole group. */
 static struct node_set quorum_group(const struct state *state) {
     const struct node_set awake = state_awake(state);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -69,6 +79,8 @@ static struct node_set quorum_group(const struct state *state) {
     return SET_EMPTY;
 }
 
+/* Returns the nodes that now acknowledge `leader`.  It is among them itself while its lease
+ * runs. */
 static struct node_set followers_of(const struct state *state, uint8_t leader) {
     struct node_set followers = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -78,27 +90,31 @@ static struct node_set followers_of(const struct state *state, uint8_t leader) {
     return followers;
 }
 
-/* No link is cut and no node is stalled. */
+/* Is no link cut and no node stalled?  Nodes may be dead. */
 static bool is_whole(const struct state *state) {
     return !cuts_any(&state->cuts) && set_equal(state_awake(state), state_live(state));
 }
 
-/* Sets the deadline of L1, if the new phase is one that is judged. */
+/* Begins a new phase after a disturbance, and sets the deadline of L1 (recovery) if the phase is
+ * one that is judged.  `cause` selects the bound: it is shorter after a leader's crash or
+ * resignation. */
 static void begin_phase(struct judge_liveness *self, const struct state *state,
                         enum disturbance cause) {
-    const struct timers *t = &state->elect.timers;
+    const struct timers *timers = &state->elect.timers;
     if (self->half_connected)
         self->steady = NODE_NONE;
     self->half_connected = false;
     self->agreed = NODE_NONE;
     self->deadline_us = TIME_NEVER;
 
+    /* No leader is owed while messages are delayed or lost, a clock is beyond rho, or no quorum
+     * is connected. */
     if (state->link_faults != 0)
         return;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const int64_t drift_ppm = state->drift_ppm[i];
-        if (drift_ppm > t->drift_ppm || -drift_ppm > t->drift_ppm)
+        if (drift_ppm > timers->drift_ppm || -drift_ppm > timers->drift_ppm)
             return;
     }
 
@@ -108,34 +124,39 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
 
     self->half_connected = !clean;
     if (!clean)
-        self->bound_us = timers_half_connected_recovery_us(t);
+        self->bound_us = timers_half_connected_recovery_us(timers);
     else if (cause == LEADER_CRASHED)
-        self->bound_us = timers_crash_recovery_us(t);
+        self->bound_us = timers_crash_recovery_us(timers);
     else if (cause == LEADER_RESIGNED)
-        self->bound_us = timers_hand_over_us(t);
+        self->bound_us = timers_hand_over_us(timers);
     else
-        self->bound_us = timers_recovery_us(t);
+        self->bound_us = timers_recovery_us(timers);
 
+    /* Queued changes of membership are made one at a time, with a wait between them. */
     if (state->elect.policy == QUORUM_ACTIVE) {
         const int changes = set_count(state->joining) + set_count(state->leaving);
-        self->bound_us += changes * timers_hold_off_us(t);
+        self->bound_us += changes * timers_hold_off_us(timers);
         if (!set_is_empty(state->joining))
-            self->bound_us += timers_join_us(t);
+            self->bound_us += timers_join_us(timers);
     }
 
+    /* Messages from before the fault ended may still be on their way. */
     if (self->late_us > state->now_us)
         self->bound_us += self->late_us - state->now_us;
     self->deadline_us = state->now_us + self->bound_us;
 }
 
-/* A fault began or ended.  Running leases may date from before, so L3 waits for a renewal. */
+/* Begins a phase after a fault began or ended.  Running leases may date from before, so L3
+ * (stability) is suspended until the leader has renewed its lease. */
 static void unsettle(struct judge_liveness *self, const struct state *state) {
     self->steady = NODE_NONE;
     self->unsettled = true;
     begin_phase(self, state, ANY_DISTURBANCE);
 }
 
-/* The leader that had to keep leading has not. */
+/* Reports, once, that the leader that had to keep leading has not.  `what` follows the name of
+ * `node` in the message.  In a half-connected ring this breaks L1 (recovery), elsewhere L3
+ * (stability). */
 static void report_unsteady(struct monitor *monitor, uint8_t node, const char *what) {
     const bool half = monitor->liveness.half_connected;
     violations_add(&monitor->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s",
@@ -145,10 +166,14 @@ static void report_unsteady(struct monitor *monitor, uint8_t node, const char *w
     monitor->liveness.steady = NODE_NONE;
 }
 
+/* Reports what is overdue at now_us: the deadlines of L1 (recovery) and L2 (start), and the
+ * renewal of the steady leader's lease. */
 void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
     struct judge_liveness *self = &monitor->liveness;
     if (now_us > self->deadline_us) {
         const struct short_text bound = short_time(self->bound_us);
+        /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
+         * leading. */
         if (self->half_connected)
             self->steady = state_leader(&monitor->state, self->deadline_us);
 
@@ -175,6 +200,8 @@ void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
         report_unsteady(monitor, self->steady, "'s lease lapsed");
 }
 
+/* Takes note of a scenario's command.  Any command but a note ends the undisturbed start that L2
+ * (start) is about; one that changes links or clocks also begins a phase. */
 static void on_command(struct judge_liveness *self, const struct state *state,
                        const struct command *command) {
     const enum command_kind kind = command->kind;
@@ -186,7 +213,9 @@ static void on_command(struct judge_liveness *self, const struct state *state,
     /* These are judged by the stop, start or change of role that follows. */
     if (kind == COMMAND_KILL || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
         return;
-    if (self->faulty) /* `reorder` holds a message back for up to four hops */
+    /* If links had a fault until now, messages may yet arrive late: by the longest delay, by up
+     * to four hops that `reorder` holds them back, and by their own hop. */
+    if (self->faulty)
         self->late_us = state->now_us + self->slowest_us + 5 * state->elect.timers.hop_us;
     if (kind == COMMAND_DELAY)
         self->slowest_us = time_max(self->slowest_us, command->delay_us);
@@ -195,12 +224,15 @@ static void on_command(struct judge_liveness *self, const struct state *state,
     unsettle(self, state);
 }
 
+/* Begins a phase after `node` has crashed, and decides whether the steady leader must still keep
+ * leading. */
 static void on_stop(struct judge_liveness *self, const struct state *state, uint8_t node) {
     /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss of
      * one heartbeat, not of two. */
-    const struct timers *t = &state->elect.timers;
-    const bool second = self->crash_us != TIME_PAST && state->now_us - self->crash_us < t->lease_us;
-    if (second || !timers_outlast_a_loss(t))
+    const struct timers *timers = &state->elect.timers;
+    const bool second =
+        self->crash_us != TIME_PAST && state->now_us - self->crash_us < timers->lease_us;
+    if (second || !timers_outlast_a_loss(timers))
         self->unsettled = true;
 
     self->crash_us = state->now_us;
@@ -212,14 +244,19 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
     begin_phase(self, state, self->agreed == node ? LEADER_CRASHED : ANY_DISTURBANCE);
 }
 
+/* Takes note of a lease that was granted or renewed.  It meets L2 (start), may end the
+ * suspension of L3 (stability), and is a violation if another node had to keep leading. */
 static void on_lease(struct monitor *monitor, const struct event *event) {
     struct judge_liveness *self = &monitor->liveness;
     self->start_deadline_us = TIME_NEVER;
     if (self->unsettled && self->agreed == event->node && event->t_us >= self->late_us) {
-        /* A heartbeat that took no longer than one round shows that the ring works again. */
-        const struct timers *t = &monitor->state.elect.timers;
-        const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
-        self->unsettled = event->lease_until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
+        /* A heartbeat that took no longer than one round shows that the ring works again.  A
+         * lease counts from the sending of its heartbeat, so L - R of it is then left, give or
+         * take the drift of the leader's clock (slack_us). */
+        const struct timers *timers = &monitor->state.elect.timers;
+        const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
+        self->unsettled =
+            event->lease_until_us - event->t_us < timers->lease_us - timers->ring_us - slack_us;
         if (!self->unsettled && is_whole(&monitor->state))
             self->steady = self->agreed;
     }
@@ -229,7 +266,9 @@ static void on_lease(struct monitor *monitor, const struct event *event) {
                         text_temp(" leads instead of %s", node_name(self->steady)));
 }
 
-/* The short bound needs another node, and every node to get the resignation at once. */
+/* Begins a phase after `leader` has resigned.  The short bound of a hand-over applies only if
+ * there is another node and every live node gets the resignation at once; otherwise it counts as
+ * a fault. */
 static void on_resign(struct judge_liveness *self, const struct state *state, uint8_t leader) {
     const struct node_set live = state_live(state);
     const struct node_set unaware =
@@ -243,6 +282,8 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
     begin_phase(self, state, LEADER_RESIGNED);
 }
 
+/* Begins a phase if the event is a disturbance, and checks whether the nodes now agree on a
+ * leader.  `state` already includes the event. */
 void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     struct judge_liveness *self = &monitor->liveness;
     const struct state *state = &monitor->state;
@@ -271,7 +312,7 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         break;
     case EVENT_MEMBERSHIP:
         if (state->elect.policy != QUORUM_ACTIVE)
-            break; /* then the list only saves timeouts */
+            break; /* membership then does not affect the quorum */
         /* The leader could not renew while a removal that restores its quorum was queued, so the
          * rest of its lease proves nothing. */
         if (self->steady == NODE_NONE && state->now_us != self->crash_us)
@@ -282,7 +323,8 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         break;
     }
 
-    /* L1 is met once the group agrees on one of its own nodes.  From then on L3 applies. */
+    /* L1 (recovery) is met once the group agrees on one of its nodes; then L3 (stability) applies.
+     */
     if (self->deadline_us != TIME_NEVER && !self->half_connected) {
         const struct node_set group = quorum_group(state);
         const uint8_t leader = state_agreed(state, group, state->now_us);
@@ -296,6 +338,7 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
             self->steady = leader;
     }
 
+    /* Until the next deadline, the monitor need not call this judge for messages or for time. */
     const int64_t lease_us =
         self->steady == NODE_NONE ? TIME_NEVER : state->node[self->steady].lease_us;
     self->idle_until_us = time_min(lease_us, time_min(self->deadline_us, self->start_deadline_us));

@@ -1,6 +1,11 @@
-/* Judges a trace made from log files.  Inferred events never cause a violation, which leaves:
- *   S1  where a leader needs a majority: two members have each logged that they won the same term
- *   S2  by their own lines two leaders could act at once, however their clocks differ
+/* Judges a trace made from the log files of a cluster.  Events that were only inferred never
+ * cause a violation, which leaves two properties:
+ *
+ * S1 (election safety), where a leader needs a majority: it is broken if two members have each
+ * logged that they won the same term.
+ *
+ * S2 (lease exclusivity): it is broken if by their own lines two leaders could act at once,
+ * however their clocks differ.
  */
 #include "judge/judge_logs.h"
 
@@ -17,6 +22,7 @@
 #include "trace/property.h"
 #include "trace/term.h"
 
+/* Reports the violations that one event of the logs proves. */
 void judge_logs_event(struct monitor *monitor, const struct event *event) {
     const struct logged *logged = &event->logged;
     struct names names;
@@ -27,6 +33,7 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
     if (logged->inferred)
         return;
 
+    /* S2 (lease exclusivity): the analysis of the logs has proven that two could act at once. */
     if (logged->what == LOGGED_TWO_ACT && event->other_member < NODES_MAX) {
         monitor->logs.proven = true;
         names_fit(&names, &monitor->header, NAME_BYTES - 1);
@@ -36,6 +43,7 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
         duration_range_describe(logged_duration(event), &text);
     }
 
+    /* S1 (election safety) counts only lines in which a member itself says that it won a term. */
     if (!logged->own_term || !monitor->header.logs.majority || event->term == TERM_NONE)
         return;
 
@@ -50,6 +58,9 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
     }
 }
 
+/* Lists what the logs could not decide: the properties that need running nodes, S1 (election
+ * safety) if no member has logged a win, and S2 (lease exclusivity) if two leaders are suspected
+ * but not proven.  N1 (program) is about running a program, so it does not apply at all. */
 struct unjudged judge_logs_unjudged(const struct monitor *monitor) {
     struct unjudged out = { { UNJUDGED_NOT } };
     for (int i = 0; i < PROPERTY_COUNT; i++) { /* what could be judged if the nodes ran here */

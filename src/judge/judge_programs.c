@@ -1,12 +1,19 @@
-/* Judges other people's programs by what they report.
+/* Judges other people's programs by what they report: a role, and optionally a term, a lease and
+ * the leader that they follow.  The properties are:
  *
- *   N1  no program exits or breaks the protocol
- *   S1  with `term`: one leader in a term
- *   S2  with `lease_ms`: no two leases at once.  Without terms: two lead for at most `overlap`
- *   S3  with `term`: it never falls, not even after a restart
- *   S6  with `leader`: a node that is followed leads, or does once it gets the news
- *   L1  with `recover`: there is a leader that soon after the last fault
- * Members of a real system are only polled, so only N1, L1 and (with `overlap`) S2 apply to them.
+ *   N1 (program)            no program exits or breaks the protocol
+ *   S1 (election safety)    with terms: one leader in a term
+ *   S2 (lease exclusivity)  with leases: no two at once; without terms: two lead at once for at
+ *                           most `overlap`
+ *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
+ *   S6 (leader view)        a node that is followed leads, or does once it gets the news
+ *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault
+ *
+ * `overlap` and `recover` are durations that the user gives.  Members of a real system are only
+ * polled, so only N1, L1 and (with `overlap`) S2 apply to them.
+ *
+ * A hop is the time that a message takes.  An answer is the lines that a program writes in
+ * response to one message or alarm.  A leader that reports no lease has one until TIME_NEVER.
  */
 #include "judge/judge_programs.h"
 
@@ -45,6 +52,8 @@ enum { OVERLAP_HOPS = 3 };
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
 
+/* Sets how long two nodes without terms may lead at once: as the user says, or else a few hops.
+ * Polled members report too late for any default, so they have no limit. */
 void judge_programs_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
     struct judge_programs *self = &monitor->programs;
@@ -58,20 +67,24 @@ void judge_programs_init(struct monitor *monitor) {
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
-        self->node[i].sent_us = self->node[i].missed_us = TIME_PAST;
+        self->node[i].sent_us = TIME_PAST;
+        self->node[i].missed_us = TIME_PAST;
         self->node[i].leads_us = TIME_NEVER;
     }
 }
 
-/* A majority is awake and connected, and no message is delayed or lost. */
+/* Can an election be expected to succeed: is a majority awake and connected, and no message
+ * delayed or lost? */
 static bool is_calm(const struct state *state) {
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
            quorum_is_connected(QUORUM_MAJORITY, state->elect.nodes, state->members,
                                state_awake(state), state->cuts.blocked);
 }
 
-/* ---- S1 and S3: terms ---- */
+/* ---- S1 (election safety) and S3 (vote and term) ---- */
 
+/* Records that the event's node leads, and reports S1 (election safety) for each other node that
+ * has led the same term. */
 static void judge_leader(struct monitor *monitor, const struct event *event) {
     monitor->programs.node[event->node].ever_led = true;
     if (subject_info[monitor->state.subject].is_polled || event->term == TERM_NONE)
@@ -86,7 +99,8 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* `Leader`, `leading`, `master` */
+/* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
+ * Only "leader" counts as leading, so the user gets a hint about such a word. */
 static bool may_mean_leader(const char *role) {
     static const char *const others[] = { "master", "primary", "coordinator", "chief" };
     const size_t length = strlen(role);
@@ -98,6 +112,8 @@ static bool may_mean_leader(const char *role) {
     return text_find(role, length, "lead") == 0;
 }
 
+/* Judges a program's report of its role and term.  A term that falls breaks S3 (vote and term);
+ * a new leader is checked for S1 (election safety). */
 static void judge_role(struct monitor *monitor, const struct event *event) {
     struct judged_program *node = &monitor->programs.node[event->node];
     if (event->term != TERM_NONE && !subject_info[monitor->state.subject].is_polled) {
@@ -122,13 +138,15 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
     } else if (!monitor->state.node[event->node].led) {
         judge_leader(monitor, event);
     } else if (event->term != TERM_NONE) {
-        term_set_add(&node->maybe_led, event->term); /* if it does, a LEASE follows */
+        term_set_add(&node->maybe_led, event->term); /* a LEASE follows if it leads this term */
     }
 }
 
-/* ---- S2: two leaders at once ---- */
+/* ---- S2 (lease exclusivity): two leaders at once ---- */
 
-/* Tracks since when each node leads.  A stalled node does not act as a leader. */
+/* Updates since when each node has led without a break (leads_us; TIME_NEVER if it does not
+ * lead).  A stalled node does not act as a leader.  When a node begins or ceases to lead, its
+ * reported overlaps are forgotten, so that a new one is reported again. */
 static void track_leaders(struct judge_programs *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct judged_program *node = &self->node[i];
@@ -146,11 +164,14 @@ static void track_leaders(struct judge_programs *self, const struct state *state
     }
 }
 
+/* Remembers that nodes a and b were reported for leading at once, so that it is not repeated. */
 static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
     self->node[a].overlaps = set_with(self->node[a].overlaps, b);
     self->node[b].overlaps = set_with(self->node[b].overlaps, a);
 }
 
+/* Reports S2 (lease exclusivity) for each other lease that runs while `holder` has one.  Only
+ * leases with a reported end count here; judge_overlaps() judges leaders without one. */
 static void judge_lease(struct monitor *monitor, uint8_t holder) {
     const struct state *state = &monitor->state;
     if (state->node[holder].lease_us == TIME_NEVER)
@@ -173,9 +194,12 @@ static void judge_lease(struct monitor *monitor, uint8_t holder) {
     }
 }
 
-/* By when one of two leaders must step down.  TIME_NEVER: a lease ends first, or it has been
- * reported.  Without terms an old leader cannot be told from a new one.  With terms the old one may
- * not know yet; but with `recover` it must find out if the two are connected. */
+/* Returns by when one of two nodes that both lead must step down.  Returns TIME_NEVER if they do
+ * not both lead, a lease ends first, or the overlap has been reported.
+ *
+ * Without terms an old leader cannot be told from a new one, so the limit is `overlap`.  With
+ * terms the old one may just not know yet; but with `recover` it must find out if the two are
+ * connected. */
 static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, uint8_t other) {
     const struct judge_programs *self = &monitor->programs;
     const struct judged_program *a = &self->node[one], *b = &self->node[other];
@@ -195,6 +219,9 @@ static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, u
     return end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER;
 }
 
+/* Reports each pair of leaders that is past its deadline at now_us.  Without terms that breaks
+ * S2 (lease exclusivity).  With terms it is safe, but the old leader is too slow to step down,
+ * which breaks L1 (recovery). */
 static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
     struct judge_programs *self = &monitor->programs;
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
@@ -212,7 +239,7 @@ static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
     }
 }
 
-/* ---- S6: a node that is followed leads ----
+/* ---- S6 (leader view): a node that is followed leads ----
  *
  * "I follow B in term 3" can be true before B says so: B tells the others first, or a third node
  * has chosen it.  So the claim stays open until the messages then on their way to B have arrived
@@ -220,10 +247,15 @@ static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
  * term, the claim cannot be judged.  `check` applies the same rule to its model of programs.
  */
 
+/* Returns the end of the grace period from from_us on, in which a leader may not yet have
+ * reported that it leads. */
 static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) {
     return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
 }
 
+/* Has the node led this term (with TERM_NONE: ever), or can that not be ruled out?  It cannot if
+ * the node died before it could report, if the term is too old to be remembered, or if the node
+ * has led without reporting terms. */
 static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t term) {
     const struct judged_program *node = &monitor->programs.node[leader];
     if (term == TERM_NONE)
@@ -233,6 +265,9 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
            (node->ever_led && node->term == TERM_NONE);
 }
 
+/* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
+ * due at now_us stays open.  The rest break S6 (leader view), unless the leader may have missed
+ * the news. */
 static void judge_claims(struct monitor *monitor, int64_t now_us) {
     struct judge_programs *self = &monitor->programs;
     int open = 0;
@@ -256,6 +291,8 @@ static void judge_claims(struct monitor *monitor, int64_t now_us) {
     self->claim_count = open;
 }
 
+/* Opens a claim for an EVENT_FOLLOW, unless one for the same leader and term is open already or
+ * the table is full. */
 static void add_claim(struct judge_programs *self, const struct event *event) {
     const struct judged_program *leader = &self->node[event->leader];
     for (int i = 0; i < self->claim_count; i++) {
@@ -278,6 +315,9 @@ static void add_claim(struct judge_programs *self, const struct event *event) {
     };
 }
 
+/* Takes note that a message was delivered or dropped.  If it was sent before a claim about its
+ * receiver, it may be the news that makes the receiver lead: the claim's grace period starts
+ * anew, and if the news was lost or came too late, the claim is marked as `missed`. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct judge_programs *self = &monitor->programs;
     struct judged_program *node = &self->node[event->to];
@@ -303,7 +343,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* A node wakes, finishes a `store`, or stops. */
+/* Updates the claims about a node that wakes, finishes a `store`, or stops.  If it stops in the
+ * middle of an answer, records that it may have led without being able to say so. */
 static void on_resume_or_stop(struct judge_programs *self, const struct event *event) {
     struct judged_program *node = &self->node[event->node];
     const bool stops = event->kind == EVENT_STOP;
@@ -325,12 +366,14 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
     /* An answer lasts until its value is stored. */
     if (node->hung_sender)
         node->sent_us = event->t_us;
-    node->hung = node->hung_sender = false;
+    node->hung = false;
+    node->hung_sender = false;
     if (!stops)
         return;
 
     node->restarted = true;
-    self->faulted_us = node->missed_us = event->t_us;
+    node->missed_us = event->t_us;
+    self->faulted_us = event->t_us;
     if (event->t_us > time_plus(node->sent_us, ANSWER_US))
         return;
 
@@ -342,33 +385,37 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
         node->maybe_led_any = true;
 }
 
-/* ---- L1: a leader within `recover` ---- */
+/* ---- L1 (recovery): a leader within `recover` ---- */
 
-/* A leader serves the nodes that it reaches directly, and those that follow it and reach it through
- * others (a database may have told them).  If no node reports its leader, any leader counts. */
+/* Does this leader serve a majority?  It serves the nodes that it reaches directly, and those
+ * that follow it in their current term and reach it through others (a database may have told
+ * them).  If no node reports its leader, any leader counts. */
 static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     const struct state *state = &monitor->state;
     const struct node_set group = state_component(state, leader);
     struct node_set served = cuts_mutual(&state->cuts, leader);
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const struct state_node *n = &state->node[i];
-        const bool current = set_has(group, i) && !term_is_newer(n->term, n->follows_term);
-        if (n->role == ROLE_FOLLOWER && n->follows == leader && current)
+        const struct state_node *other = &state->node[i];
+        const bool current = set_has(group, i) && !term_is_newer(other->term, other->follows_term);
+        if (other->role == ROLE_FOLLOWER && other->follows == leader && current)
             served = set_with(served, i);
     }
 
     return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
-/* Since when no leader serves a majority; TIME_NEVER: one does. */
+/* Returns since when no leader serves a majority, or TIME_NEVER if one does.  leaderless_us is
+ * updated only by events; `now` also knows of a lease that has run out since the last one. */
 static int64_t leaderless_since_us(const struct judge_programs *self,
                                    const struct availability *now) {
     return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_us)
                                       : self->leaderless_us;
 }
 
-/* TIME_NEVER: L1 is not judged now, is met, or has been reported. */
+/* Returns by when a leader must serve a majority: `recover` after the last fault or the loss of
+ * the leader, whichever is later.  Returns TIME_NEVER if L1 (recovery) is not judged now, is
+ * met, or has been reported for this leaderless time. */
 static int64_t recovery_deadline_us(const struct monitor *monitor, const struct availability *now) {
     const int64_t since_us = leaderless_since_us(&monitor->programs, now);
     if (monitor->header.programs.recover_us == 0 || since_us == TIME_NEVER)
@@ -380,6 +427,8 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
 
 /* ---- called by the monitor ---- */
 
+/* Reports what is overdue at now_us: two leaders at once, no leader, and claims that no leader
+ * has borne out.  Nothing is judged while a real system is still starting. */
 void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     if (!writes_ready(&monitor->state.writes))
         return;
@@ -402,6 +451,8 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     judge_claims(monitor, now_us);
 }
 
+/* Updates who leads and when the last fault was, and judges what the event reports.  The state
+ * already includes the event. */
 void judge_programs_event(struct monitor *monitor, const struct event *event) {
     struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
@@ -424,12 +475,14 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
             self->faulted_us = event->t_us;
         break;
     case EVENT_HANG:
+        /* If it has just sent a message, the disk hangs in the middle of that same answer. */
         self->node[at].hung = true;
         self->node[at].hung_sender |= event->t_us <= time_plus(self->node[at].sent_us, ANSWER_US);
         self->faulted_us = event->t_us;
         break;
     case EVENT_STORE:
-        self->reports = self->node[at].stored = true;
+        self->reports = true;
+        self->node[at].stored = true;
         on_resume_or_stop(self, event);
         break;
     case EVENT_WAKE:
@@ -459,7 +512,8 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
         judge_lease(monitor, at);
         break;
     case EVENT_FOLLOW:
-        self->reports = self->reports_leader = true;
+        self->reports = true;
+        self->reports_leader = true;
         if (!subject_info[state->subject].is_polled && event->leader != at &&
             event->leader < state->elect.nodes)
             add_claim(self, event);
@@ -474,13 +528,17 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     judge_claims(monitor, event->t_us); /* this event may have settled one */
 }
 
+/* A run that was to end at asked_us goes on until the deadlines that were running then have
+ * passed.  Returns the last of them, or TIME_PAST if there is none. */
 int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct judge_programs *self = &monitor->programs;
     const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
+    /* L1 (recovery), unless its time began after asked_us. */
     int64_t open_us = recovery_deadline_us(monitor, &now);
     if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
         open_us = TIME_PAST;
 
+    /* S6 (leader view): the open claims.  A stalled leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
         if (claim->made_us > asked_us || monitor->state.node[claim->leader].stalled)
@@ -489,6 +547,7 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
             time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
     }
 
+    /* Pairs of nodes that both lead. */
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const int64_t end_us = overlap_deadline_us(monitor, a, b);
@@ -501,6 +560,8 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
     return open_us;
 }
 
+/* Lists the properties that could not be judged in a run that ends at now_us, each with the
+ * reason: the nodes do not report enough, an option is missing, or faults lasted to the end. */
 struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
@@ -512,7 +573,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
             out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
         if (self->overlap_us == TIME_NEVER)
             out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
-    } else if (subject_info[state->subject].has_start_up) {
+    } else if (subject_info[state->subject].has_start_up) { /* a real system without clients */
         out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {

@@ -1,4 +1,22 @@
-/* Judges S1-S6 and S8 for the built-in election. */
+/* Judges the safety of the built-in election, from its events alone.
+ *
+ * In that election a heartbeat goes round the ring and collects votes.  Each vote comes with a
+ * promise to vote for nobody else for some time.  When the heartbeat returns to its origin with
+ * the votes of a quorum, the origin is granted a lease.  It then writes to a shared resource,
+ * with the term of the lease as its fencing token.  The properties are:
+ *
+ *   S1 (election safety)        at most one node leads a term
+ *   S2 (lease exclusivity)      no two leases run at once
+ *   S3 (vote and term)          one vote in a term; terms never fall; granted terms rise
+ *   S4 (certificate)            a lease rests on the votes of a quorum, given in its term
+ *   S5 (lease within promises)  while a lease runs, a quorum's promises to its holder run
+ *   S6 (leader view)            a node follows only a leader that has sent a heartbeat
+ *   S8 (fencing)                a write shows its lease's term; accepted terms never fall
+ *
+ * The functions add violations to `out`, whose t_us is the time of the current event.  With
+ * QUORUM_NONE a leader needs no votes, so the checks that rest on a quorum are left out.  After
+ * a `drift` command, the nodes in `restating` repeat their promise and lease with new ends.
+ */
 #include "judge/judge_safety.h"
 
 #include "base/node.h"
@@ -14,6 +32,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+/* Starts with all nodes as members, and with no vote, promise or lease. */
 void judge_safety_init(struct judge_safety *self, const struct trace_header *header) {
     *self = (struct judge_safety){
         .nodes = header->elect.nodes,
@@ -30,6 +49,8 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
     }
 }
 
+/* Records that `node` leads `term`, and returns the others that have led it.  A renewal returns
+ * the empty set, so that S1 (election safety) is reported only once. */
 struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint32_t term) {
     struct node_set rivals = SET_EMPTY;
     if (term_set_has(&self->node[node].led, term))
@@ -44,8 +65,9 @@ struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint3
     return rivals;
 }
 
-/* S3: the node is now in the event's term, where it has voted for `voted` (NODE_NONE: for nobody,
- * as far as it remembers). */
+/* Judges S3 (vote and term) for a start, vote or change of role: the node's term must not fall,
+ * and it must not vote for two nodes in one term.  The node is now in the event's term, where it
+ * has voted for `voted` (NODE_NONE: for nobody, as far as it remembers). */
 static void judge_vote(struct judge_safety *self, const struct event *event, uint8_t voted,
                        struct violations *out) {
     struct judged_node *node = &self->node[event->node];
@@ -60,6 +82,7 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
     if (term == node->term && (voted == node->voted || voted == NODE_NONE))
         return;
 
+    /* Look for an earlier vote in this term, also one that the node has forgotten in a restart. */
     uint8_t earlier = term == node->term ? node->voted : NODE_NONE;
     for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
         if (i != voted && term_set_has(&node->voted_for[i], term))
@@ -75,7 +98,9 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
     node->voted = voted;
 }
 
-/* S3: granted terms rise.  S1: each has one leader. */
+/* Judges the term of a lease.  By S3 (vote and term) a new lease must have a higher term than
+ * any that another node was granted; a renewal need not.  By S1 (election safety) no other node
+ * may have led the term. */
 static void judge_grant(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     const struct judged_node *node = &self->node[event->node];
@@ -99,7 +124,8 @@ static void judge_grant(struct judge_safety *self, const struct event *event,
     }
 }
 
-/* S4: a lease rests on the votes of a quorum. */
+/* Judges S4 (certificate) for a lease: each vote that it counts was really given in its term,
+ * they were counted by the current membership, and they make a quorum. */
 static void judge_certificate(const struct judge_safety *self, const struct event *event,
                               struct violations *out) {
     const char *holder = node_name(event->node);
@@ -130,7 +156,9 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                    quorum_size(self->policy, self->nodes, self->members));
 }
 
-/* S5: the promises of a quorum last as long as each running lease. */
+/* Judges S5 (lease within promises): for each running lease, a quorum's promises to its holder
+ * must last at least as long.  A lease is reported once.  The check waits while times are being
+ * restated. */
 static void judge_promises(struct judge_safety *self, struct violations *out) {
     if (self->policy == QUORUM_NONE || !set_is_empty(self->restating))
         return;
@@ -157,6 +185,7 @@ static void judge_promises(struct judge_safety *self, struct violations *out) {
     }
 }
 
+/* Records that the node holds no lease, and forgets what has been reported about its last one. */
 static void end_lease(struct judge_safety *self, uint8_t node) {
     self->node[node].lease_us = TIME_PAST;
     self->node[node].uncovered = false;
@@ -166,6 +195,9 @@ static void end_lease(struct judge_safety *self, uint8_t node) {
     }
 }
 
+/* Records a lease that was granted or renewed, and judges its term, its votes, other leases that
+ * still run, and the promises behind it.  A lease that is only restated has no new term or
+ * votes. */
 static void judge_lease(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     struct judged_node *holder = &self->node[event->node];
@@ -176,13 +208,13 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
         holder->members = self->members;
     }
 
-    self->restating = set_without(self->restating, event->node); /* its SIGN came before */
+    self->restating = set_without(self->restating, event->node); /* its vote came before */
     if (holder->lease_us <= event->t_us)
         end_lease(self, event->node);
     holder->lease_us = event->lease_until_us;
     holder->lease_term = event->term;
 
-    /* S2: no other lease runs. */
+    /* S2 (lease exclusivity): no other lease runs. */
     for (uint8_t i = 0; i < self->nodes && holder->lease_us > event->t_us; i++) {
         struct judged_node *other = &self->node[i];
         if (other == holder || other->lease_us <= event->t_us || set_has(holder->overlaps, i))
@@ -199,8 +231,9 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     judge_promises(self, out);
 }
 
-/* S6: a heartbeat keeps its origin and term all the way round.  Otherwise the nodes that sign it
- * would acknowledge something that was never sent. */
+/* Judges S6 (leader view) for a heartbeat that is sent: it must keep its origin and term all the
+ * way round.  Otherwise the nodes that vote for it would acknowledge something that was never
+ * sent.  At its origin the term is recorded, unless the network has made this copy. */
 static void judge_heartbeat(struct judge_safety *self, const struct event *event,
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].announced;
@@ -214,7 +247,7 @@ static void judge_heartbeat(struct judge_safety *self, const struct event *event
     }
 }
 
-/* S6: a node follows only a leader that has sent a heartbeat. */
+/* Judges S6 (leader view): a node follows only a leader that has sent a heartbeat in that term. */
 static void judge_follow(const struct judge_safety *self, const struct event *event,
                          struct violations *out) {
     if (event->leader < NODES_MAX &&
@@ -224,7 +257,8 @@ static void judge_follow(const struct judge_safety *self, const struct event *ev
                    node_name(event->node), node_name(event->leader), event->term);
 }
 
-/* S8: a leader writes under the term of its lease, whatever term it is in by now. */
+/* Judges S8 (fencing) for a write that a leader sends: it needs a running lease, and its fencing
+ * token is the term of that lease, whatever term the node is in by now. */
 static void judge_leader_write(struct judged_node *node, const struct event *event,
                                struct violations *out) {
     term_set_add(&node->worked, event->term);
@@ -238,7 +272,8 @@ static void judge_leader_write(struct judged_node *node, const struct event *eve
     }
 }
 
-/* S8: accepted fencing tokens never fall, and each belongs to one node. */
+/* Judges S8 (fencing) for the resource's answer to a write.  The write must show a fencing token
+ * that its node has used.  Accepted tokens never fall, and no two nodes share one. */
 static void judge_write(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     if (!term_set_may_have(&self->node[event->node].worked, event->term)) {
@@ -265,13 +300,14 @@ static void judge_write(struct judge_safety *self, const struct event *event,
         text_addf(&text, " of %s", node_name(self->fence_node));
 }
 
+/* Updates what the judge knows of the nodes, and adds to `out` what the event breaks. */
 void judge_safety_event(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     const uint8_t at = event->node;
     out->t_us = event->t_us;
 
-    /* A new clock rate moves promises and leases in cluster time.  Their SIGN and LEASE events come
-     * one by one, so S5 waits for the last of them. */
+    /* A new clock rate moves promises and leases in cluster time.  Their VOTE and LEASE events
+     * come one by one, so S5 (lease within promises) waits for the first other event. */
     if (!set_is_empty(self->restating) &&
         !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
           set_has(self->restating, at))) {
@@ -282,6 +318,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     switch (event->kind) {
     case EVENT_START:
     case EVENT_VOTE: {
+        /* A node that starts recalls its last vote, and may be held to the promise again. */
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
         judge_vote(self, event, candidate, out);
         if (event->kind == EVENT_START)

@@ -1,4 +1,5 @@
-/* Judges W1: no write that a real system has confirmed is lost. */
+/* Judges W1 (durability): no write that a real system has acknowledged is lost.  Its clients
+ * find that out by reading their writes back, which the command `read` asks for. */
 #include "judge/judge_writes.h"
 
 #include "base/node.h"
@@ -11,6 +12,8 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
+/* Reports a violation if more writes are lost than the run allows.  It then raises the
+ * allowance, so that the same loss is not reported again. */
 void judge_writes_check(struct monitor *monitor) {
     if (monitor->state.writes.lost <= monitor->may_lose)
         return;
@@ -19,6 +22,10 @@ void judge_writes_check(struct monitor *monitor) {
     monitor->may_lose = monitor->state.writes.lost;
 }
 
+/* Returns until when a run waits for the answer to a `read`, or TIME_PAST if none is pending or
+ * no node could answer.  Reading needs a leader, so the wait is ten seconds and some failovers
+ * (a real system's promise_us is the time of one).  It is shorter while faults last, because a
+ * leader may then never come. */
 int64_t judge_writes_open_us(const struct state *state) {
     enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
     const struct writes *writes = &state->writes;

@@ -1,4 +1,11 @@
-/* Numbers, counts and folds the events of a run, and calls the judges that apply to it. */
+/* The monitor of a run.  It numbers and counts each event, passes it on, folds it into the state
+ * (updates the state by it) and calls the judges, which check the properties.  The judges
+ * collect what is broken in self->found, and the monitor passes each of those on as an
+ * EVENT_VIOLATION.
+ *
+ * Which judges apply depends on the subject, that is, on what is under test: the built-in
+ * election, a program, a real system, or log files.  The verdict is the summary of the run.
+ */
 #include "judge/monitor.h"
 
 #include <string.h>
@@ -30,12 +37,16 @@ static bool is_comment(const struct event *event) {
     return event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION;
 }
 
+/* Checks the deadlines of the built-in election up to now_us.  Before idle_until_us, none of the
+ * liveness judge's deadlines can have passed. */
 static void election_time(struct monitor *self, int64_t now_us) {
     if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
         judge_liveness_time(self, now_us);
     judge_common_time(self, now_us);
 }
 
+/* Judges an event of the built-in election and folds it into the state.  Deadlines are checked
+ * against the state before the event. */
 HOT_PATH static void election_event(struct monitor *self, const struct event *event) {
     if (is_comment(event)) {
         election_time(self, event->t_us);
@@ -49,6 +60,7 @@ HOT_PATH static void election_event(struct monitor *self, const struct event *ev
 
     state_event(&self->state, event);
 
+    /* Most events are messages.  While the liveness judge is idle, they cannot concern it. */
     const bool message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     const bool idle = message && event->t_us < self->liveness.idle_until_us;
@@ -58,6 +70,8 @@ HOT_PATH static void election_event(struct monitor *self, const struct event *ev
     judge_common_event(self, event);
 }
 
+/* Returns the deadline of L1 (recovery) if its time had begun by asked_us, so that a run that
+ * was to end then can wait for it.  Otherwise returns TIME_PAST. */
 static int64_t election_open_us(const struct monitor *self, int64_t asked_us) {
     const struct judge_liveness *liveness = &self->liveness;
     const bool was_running = liveness->deadline_us != TIME_NEVER &&
@@ -65,6 +79,9 @@ static int64_t election_open_us(const struct monitor *self, int64_t asked_us) {
     return was_running ? liveness->deadline_us : TIME_PAST;
 }
 
+/* Lists the properties of the built-in election that could not be judged by now_us.  Those of
+ * liveness need a quorum and sound timers.  L1 (recovery) is also unjudged if nobody leads and
+ * the faults that last have set it no deadline. */
 static struct unjudged election_unjudged(const struct monitor *self, int64_t now_us) {
     const struct state *state = &self->state;
     const struct judge_liveness *liveness = &self->liveness;
@@ -85,11 +102,14 @@ static struct unjudged election_unjudged(const struct monitor *self, int64_t now
 
 /* ---- the judges of programs and real systems ---- */
 
+/* Checks the deadlines of programs or of a real system up to now_us. */
 static void programs_time(struct monitor *self, int64_t now_us) {
     judge_programs_time(self, now_us);
     judge_common_time(self, now_us);
 }
 
+/* Judges an event of programs or of a real system and folds it into the state.  Deadlines are
+ * checked against the state before the event. */
 static void programs_event(struct monitor *self, const struct event *event) {
     if (!is_comment(event))
         judge_common_before(self, event);
@@ -103,7 +123,8 @@ static void programs_event(struct monitor *self, const struct event *event) {
     judge_common_event(self, event);
 }
 
-/* The index of a program's message type in the verdict; type_count if it has none yet. */
+/* Returns the index of a program's message type in the verdict, or type_count if it is not
+ * there. */
 static int find_type(const struct trace_verdict *verdict, const char *word) {
     int i = 0;
     while (i < verdict->type_count && !text_equal(verdict->type[i].word, word))
@@ -111,6 +132,8 @@ static int find_type(const struct trace_verdict *verdict, const char *word) {
     return i;
 }
 
+/* If nobody was ever elected but a node has reported a role like "master", explains that only
+ * "leader" counts.  Returns whether it wrote a hint. */
 static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) {
     if (self->state.elections > 0 || self->programs.misnamed[0] == '\0')
         return false;
@@ -119,6 +142,9 @@ static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) 
     return true;
 }
 
+/* Explains why no program seems to lead, and returns whether it wrote a hint.  A program shows
+ * that it leads by reporting its role, or by sending the type of message that --leader-sends
+ * names.  If that never happened, the hint lists the types that were sent. */
 static bool program_hint(const struct monitor *self, struct text *out) {
     enum { TYPES_SHOWN = 4 };
     if (hint_at_misnamed_role(self, out))
@@ -146,6 +172,8 @@ static bool program_hint(const struct monitor *self, struct text *out) {
     return true;
 }
 
+/* Explains why no member of a real system seems to lead: a role is misnamed, or else see the
+ * run's last warning.  Returns whether it wrote a hint. */
 static bool system_hint(const struct monitor *self, struct text *out) {
     if (hint_at_misnamed_role(self, out))
         return true;
@@ -155,11 +183,13 @@ static bool system_hint(const struct monitor *self, struct text *out) {
 
 /* ---- the judges of logs ---- */
 
+/* Folds an event of log files into the state, and judges it. */
 static void logs_event(struct monitor *self, const struct event *event) {
     state_event(&self->state, event);
     judge_logs_event(self, event);
 }
 
+/* Adapts judge_logs_unjudged() to the table below. */
 static struct unjudged logs_unjudged(const struct monitor *self, int64_t now_us) {
     (void)now_us;
     return judge_logs_unjudged(self);
@@ -191,11 +221,13 @@ SUBJECT_TABLE_CHECK(judges_of);
 
 /* ---- events ---- */
 
+/* Receives an event from an engine through the monitor's sink. */
 static void put(struct event_sink *sink, const struct event *event) {
     monitor_event((struct monitor *)sink, event);
 }
 _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
+/* Prepares for the run that `header` describes.  Events will be passed on to `to`, if not NULL. */
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
     /* The large arrays are not cleared: sweep does this for every seed. */
     memset(self, 0, offsetof(struct monitor, state));
@@ -214,6 +246,9 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     judge_programs_init(self);
 }
 
+/* A violation fails the run unless the scenario expected it.  Nor does missed liveness of the
+ * built-in election on real threads, where a loaded machine can cause it, unless strict_liveness
+ * is set. */
 bool monitor_fails(const struct monitor *self, const struct event *violation) {
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
@@ -221,6 +256,8 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
     return !violation->expected && (!depends_on_load || self->strict_liveness);
 }
 
+/* Adds an event to the verdict: messages by type, expectations and violations.  A failed
+ * expectation or a violation sets the exit status.  It also keeps the last warning. */
 static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
@@ -251,6 +288,8 @@ static void count(struct monitor *self, const struct event *event) {
     }
 }
 
+/* Gives the event the next sequence number, counts it and hands it to the receiver.  The number
+ * goes into a copy, which is saved if the receiver does not need it (`unnumbered`). */
 static void pass_on(struct monitor *self, const struct event *event) {
     struct event numbered;
     self->seq++;
@@ -265,6 +304,9 @@ static void pass_on(struct monitor *self, const struct event *event) {
         self->to->put(self->to, event);
 }
 
+/* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
+ * number of the event that broke the property.  The violation is marked as expected if it is
+ * `excused` or the scenario asks for it. */
 static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
                            bool excused) {
     struct event event;
@@ -280,7 +322,10 @@ static void pass_violation(struct monitor *self, const struct violation *violati
     state_event(&self->state, &event);
 }
 
-/* may_end: the cause is the exit of a program that is allowed to exit. */
+/* Passes on the violations in self->found, except those of properties that are not judged in
+ * this run.  O1 (outage limit) is only ever found on request, so it always applies.  may_end
+ * says that the cause is the exit of a program that is allowed to exit, which excuses N1
+ * (program). */
 static void pass_found(struct monitor *self, bool may_end) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
@@ -303,6 +348,7 @@ static void judge(struct monitor *self, const struct event *event) {
     self->verdict.elections = self->state.elections;
 }
 
+/* Passes the event on, judges it, and then passes on the violations that it caused. */
 HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
     pass_on(self, event);
     judge(self, event);
@@ -312,6 +358,7 @@ HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
                event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
 
+/* Passes on a violation for each deadline that was missed by now_us.  Logs have no deadlines. */
 void monitor_time(struct monitor *self, int64_t now_us) {
     const struct judges *judges = &judges_of[self->state.subject];
     if (judges->time == NULL)
@@ -327,6 +374,8 @@ void monitor_violation(struct monitor *self, const struct violation *violation) 
     pass_violation(self, violation, self->seq, false);
 }
 
+/* Catches up with an event of an earlier run.  Its violations are in that trace already, so
+ * nothing is passed on. */
 void monitor_replay(struct monitor *self, const struct event *event) {
     self->seq = event->seq;
     count(self, event);
@@ -335,11 +384,14 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 
 /* ---- at the end of a run ---- */
 
+/* Returns until when a run that was to end at asked_us must go on to decide the properties that
+ * were open then, or TIME_PAST. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     const int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
     return time_max(open_us, judge_common_open_us(self, asked_us));
 }
 
+/* Asks the subject's judges why nobody seems to lead.  Returns whether they wrote a hint. */
 bool monitor_hint(const struct monitor *self, struct text *out) {
     const struct judges *judges = &judges_of[self->state.subject];
     return judges->hint != NULL && judges->hint(self, out);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "trace/property.h"
 
+/* Returns the words for a reason, such as "no node tells a term". */
 const char *unjudged_reason(enum unjudged_reason why) {
 #define X(symbol, reason) [UNJUDGED_##symbol] = reason,
     static const char *const reasons[] = { UNJUDGED_REASONS(X) };
@@ -14,6 +15,8 @@ const char *unjudged_reason(enum unjudged_reason why) {
     return reasons[why];
 }
 
+/* Is one of the `wanted` properties unjudged?  Bit i stands for property i, and bit
+ * PROPERTY_COUNT for all of them. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
@@ -23,6 +26,7 @@ bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     return false;
 }
 
+/* Writes the unjudged properties grouped by reason: "S1, S3 (no node tells a term), L1 (...)". */
 void unjudged_describe(const struct unjudged *self, struct text *out) {
     const char *separator = "";
     for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
@@ -41,6 +45,8 @@ void unjudged_describe(const struct unjudged *self, struct text *out) {
     }
 }
 
+/* Merges in the result of another run.  UNJUDGED_NOT is the smallest reason, so a property stays
+ * unjudged only if neither run could judge it. */
 void unjudged_add(struct unjudged *self, const struct unjudged *other) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (other->why[i] < self->why[i])

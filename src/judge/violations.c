@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "trace/property.h"
 
+/* Appends a violation at self->t_us; in a full list it replaces the last one.  Returns its text,
+ * which begins like "S1 election safety: ", so that the caller can add to it. */
 struct text violations_add(struct violations *self, enum property property, const char *format,
                            ...) {
     va_list arguments;

@@ -1,4 +1,14 @@
-/* The story of the last incident: which steps it has, and their words. */
+/* The story of the last incident: which steps it has, and their words.
+ *
+ * An incident begins with a cause, such as a kill or a cut.  Its effects follow as further
+ * steps: a heartbeat is lost, a lease ends, a node asks for votes.  It is `over` once one node
+ * leads steadily, and the next step then begins a new story.  A step that happens again is
+ * counted, not added.  Each step knows its range of events, from `first` to `last`.
+ *
+ * `before` is the state before the current event.  A promise is a voter's pledge to vote for
+ * nobody else for the time P; a hop is the time that one message takes; a side is a group of
+ * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
+ */
 #include "view/story.h"
 
 #include <string.h>
@@ -21,9 +31,9 @@
 #include "trace/term.h"
 #include "trace/writes.h"
 
-#define X(symbol, sign, style, ...) { sign, __VA_ARGS__ },
+#define X(symbol, glyph, style, ...) { glyph, __VA_ARGS__ },
 static const struct {
-    const char *sign;
+    const char *glyph;
     bool is_cause;
     const char *brief, *full;
 } kinds[] = { STORY_KINDS(X) };
@@ -33,8 +43,9 @@ bool story_step_is_cause(const struct story_step *step) {
     return kinds[step->kind].is_cause;
 }
 
+/* Returns the step's symbol.  A program that asks for votes (need is 0) has that of a candidate. */
 const char *story_step_glyph(const struct story_step *step) {
-    return step->kind == STORY_ASK && step->need == 0 ? "◆" : kinds[step->kind].sign;
+    return step->kind == STORY_ASK && step->need == 0 ? "◆" : kinds[step->kind].glyph;
 }
 
 void story_init(struct story *self) {
@@ -43,7 +54,8 @@ void story_init(struct story *self) {
 
 /* ---- the list of steps ---- */
 
-/* The last step of this kind and node; with `recent`, only since the last cause.  Or NULL. */
+/* Returns the last step of this kind about this node, or NULL.  With `recent` it looks back only
+ * as far as the last cause. */
 static struct story_step *find(struct story *self, enum story_kind kind, uint8_t node,
                                bool recent) {
     for (int i = self->count - 1; i >= 0; i--) {
@@ -57,12 +69,13 @@ static struct story_step *find(struct story *self, enum story_kind kind, uint8_t
     return NULL;
 }
 
-/* The newest step, if it is of this kind and the incident is not over. */
+/* Returns the newest step if it is of this kind and the incident is not over, else NULL. */
 static struct story_step *newest(struct story *self, enum story_kind kind) {
     return !self->over && self->step[self->count - 1].kind == kind ? &self->step[self->count - 1]
                                                                    : NULL;
 }
 
+/* Makes a step that happens once, at t_us and with the current event.  `node` may be NODE_NONE. */
 static struct story_step new_step(const struct state *state, enum story_kind kind, int64_t t_us,
                                   uint8_t node) {
     return (struct story_step){
@@ -83,6 +96,8 @@ static struct story_step new_step(const struct state *state, enum story_kind kin
     };
 }
 
+/* Appends a step and returns its place.  A full story drops its second step, since the first is
+ * the cause. */
 static struct story_step *append(struct story *self, struct story_step step) {
     if (self->count == STORY_STEPS_MAX) { /* drop the second step: the first is the cause */
         self->count--;
@@ -92,6 +107,9 @@ static struct story_step *append(struct story *self, struct story_step step) {
     return &self->step[self->count++];
 }
 
+/* Adds a step and returns it.  If the last incident is over, this begins a new one.  Unless the
+ * step is a cause, that incident then begins with the heartbeat that was lost while all seemed
+ * well (early_loss), if there is one. */
 struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
                              int64_t t_us, uint8_t node) {
     if (self->over) {
@@ -106,6 +124,7 @@ struct story_step *story_add(struct story *self, const struct state *state, enum
     return append(self, new_step(state, kind, t_us, node));
 }
 
+/* Counts that a step has happened again, at t_us and with the current event.  Returns the step. */
 struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us) {
     step->times++;
     step->last_us = t_us;
@@ -132,7 +151,8 @@ static void extend(struct story *self, const struct state *state, enum story_kin
     }
 }
 
-/* When the last cause happened; with `harmful`, the last that can cost a leader its majority. */
+/* Returns when the last cause happened, or TIME_PAST.  With `harmful` it skips repairs, which
+ * cannot cost a leader its majority. */
 static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
         const enum story_kind kind = self->step[i].kind;
@@ -152,6 +172,8 @@ static bool is_led(const struct state *state, uint8_t node, int64_t t_us) {
 
 /* ---- causes: several of one kind in a row are one step ---- */
 
+/* Adds a cause that happens to the event's node, or adds the node to the newest step if that is
+ * of the same kind.  If the node was leading, the step notes its term. */
 static void add_cause(struct story *self, const struct state *before, const struct event *event,
                       enum story_kind kind) {
     struct story_step *step = newest(self, kind), *first = &self->step[0];
@@ -168,7 +190,8 @@ static void add_cause(struct story *self, const struct state *before, const stru
         step->term = term;
 }
 
-/* A program's exit comes as an ERROR and as a STOP, in either order.  The two are one step. */
+/* Adds that a node was killed or has exited.  A program's exit comes as an ERROR and as a STOP,
+ * in either order; the two are one step, STORY_ENDED. */
 static void add_end(struct story *self, const struct state *before, const struct event *event) {
     const bool stop = event->kind == EVENT_STOP;
     struct story_step *other = newest(self, stop ? STORY_ENDED : STORY_KILL);
@@ -178,6 +201,8 @@ static void add_end(struct story *self, const struct state *before, const struct
         add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
 }
 
+/* Adds a cause for a command that changes links, clocks or disks, unless its effect is in place
+ * already.  Kills, stalls and the like get their steps from the events that they lead to. */
 static void on_command(struct story *self, const struct state *before, const struct event *event) {
     const struct command *command = &event->command;
     struct cuts cuts = before->cuts;
@@ -192,6 +217,7 @@ static void on_command(struct story *self, const struct state *before, const str
     if (ends_fault && self->over)
         return; /* the fault did no harm */
 
+    /* Commands of one kind in a row are one step, which names a link only if all name the same. */
     enum story_kind kind = STORY_FAULT;
     if (cut)
         kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
@@ -220,6 +246,8 @@ static void on_command(struct story *self, const struct state *before, const str
 
 /* ---- effects ---- */
 
+/* Adds that the node's lease ended at t_us, once for each term.  While another node leads, that
+ * begins no new incident. */
 static void add_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
     const struct story_step *known = find(self, STORY_LAPSE, node, true);
@@ -231,7 +259,9 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
     story_add(self, state, STORY_LAPSE, t_us, node)->term = term;
 }
 
-/* A heartbeat has not reached a majority, or will not. */
+/* Adds a step if the dropped message is an acting leader's heartbeat that has not reached a
+ * majority, or will not.  One such loss need not do harm, so outside an incident it is only kept
+ * in early_loss, until the next lease clears it. */
 static void on_drop(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->origin;
     if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes)
@@ -251,10 +281,12 @@ static void on_drop(struct story *self, const struct state *before, const struct
         self->early_loss = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
 }
 
-/* Simultaneous candidates are one step, and so is a node that stands again. */
+/* Adds that a node without a leader starts a pre-vote.  Nodes that do so one after the other
+ * share a step, and so does a node that tries again. */
 static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
     if (self->over || is_led(before, event->node, event->t_us))
         return;
+    /* A node in the minority is of no interest while another side can elect a leader. */
     if (!state_reaches_quorum(before, event->node) &&
         state_is_quorum(before, state_connected(before)))
         return;
@@ -275,6 +307,8 @@ static void on_pre_vote(struct story *self, const struct state *before, const st
     story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
 }
 
+/* Adds the step for a change of role in the built-in election: a node asks for votes, resigns,
+ * gives up without a majority, or steps down because its lease has ended. */
 static void on_role(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_CANDIDATE) {
@@ -299,6 +333,8 @@ static void on_role(struct story *self, const struct state *before, const struct
     }
 }
 
+/* Adds the step for a program's change of role: a leader steps down, or a candidate asks for
+ * votes. */
 static void on_program_role(struct story *self, const struct state *before,
                             const struct event *event) {
     const uint8_t node = event->node;
@@ -319,6 +355,8 @@ static void on_program_role(struct story *self, const struct state *before,
     ask->term = event->term;
 }
 
+/* Adds that a node leads, if this is its first lease.  A renewal only updates the term of that
+ * step. */
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
     struct story_step *lead = find(self, STORY_LEAD, event->node, true);
     self->early_loss.times = 0;
@@ -332,7 +370,8 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead->term = event->term;
 }
 
-/* A node finds the leader: a SIGN of the built-in election, or a program's FOLLOW. */
+/* Adds that a node has found a leader that is new to it, by a VOTE of the built-in election or a
+ * program's FOLLOW.  All followers of one leader share a step. */
 static void on_follow(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->leader;
     if (self->over || leader == event->node || leader >= before->elect.nodes)
@@ -348,7 +387,8 @@ static void on_follow(struct story *self, const struct state *before, const stru
     step->who = set_with(set_without(step->who, leader), event->node);
 }
 
-/* Damage is never a cause, and is added to an incident that is over, too. */
+/* Adds or repeats a step for a refused write, lost writes or a violation, and returns it.
+ * Damage never begins an incident: it is added to the last one even if that is over. */
 static struct story_step *add_damage(struct story *self, const struct state *before,
                                      const struct event *event, enum story_kind kind) {
     const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
@@ -361,6 +401,8 @@ static struct story_step *add_damage(struct story *self, const struct state *bef
     return step;
 }
 
+/* Adds that these nodes lead at once, unless the story already tells of as many.  More leaders
+ * within P of that step update it; later ones get a step of their own. */
 static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                             int64_t now_us) {
     struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
@@ -371,12 +413,13 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
     step->who = leaders;
 }
 
+/* Adds a violation as damage.  One of S2 (lease exclusivity) is told as two leaders instead. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct node_set leaders = state_leaders(before, event->t_us);
     const uint8_t property = event->property;
 
-    /* N1 and W1 have steps of their own, from the ERROR and the LOST. */
+    /* N1 (program) and W1 (durability) have steps of their own, from the ERROR and the LOST. */
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
         return;
     if (property == PROPERTY_S2 && leaders_conflict(leaders))
@@ -387,22 +430,26 @@ static void on_violation(struct story *self, const struct state *before,
 
 /* ---- what time alone does ---- */
 
-/* A promise has ended, so the node can be elected, or vote for a node that can. */
+/* Adds that the promises to a former leader are over, because that of `node` ended at t_us.  It
+ * is told once for each leader and term, and only if it matters: the node is awake, has no
+ * leader, and is connected to a quorum. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
-    const struct state_node *n = &state->node[node];
-    if (self->over || !n->live || n->stalled || n->voted == node || n->voted == NODE_NONE)
+    const struct state_node *voter = &state->node[node];
+    if (self->over || !voter->live || voter->stalled || voter->voted == node ||
+        voter->voted == NODE_NONE)
         return;
 
     for (const struct story_step *step = self->step; step < self->step + self->count; step++) {
-        if (step->kind == STORY_FREE && step->node == n->voted && step->term == n->term)
+        if (step->kind == STORY_FREE && step->node == voter->voted && step->term == voter->term)
             return;
     }
 
     if (state_reaches_quorum(state, node) && !is_led(state, node, t_us))
-        story_add(self, state, STORY_FREE, t_us, n->voted)->term = n->term;
+        story_add(self, state, STORY_FREE, t_us, voter->voted)->term = voter->term;
 }
 
-/* Once until the next leader: no side has a majority. */
+/* Adds that no side has a majority, if so; only once until the next leader.  It waits for a hop
+ * after the last cause, because further commands may belong to the same change. */
 static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
     if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
@@ -420,8 +467,10 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
     story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->largest_side = set_count(largest);
 }
 
-/* What a program needs to lead is unknown.  It is steady if all follow it, or if it has led for a
- * while: some nodes may be cut off, and not all report their leader. */
+/* Does this program lead steadily, so that the incident is over?  What it needs to lead is
+ * unknown.  It is steady if all follow it, or if it has led for a while: some nodes may be cut
+ * off, and not all report their leader.  It is not while a disk hangs or its side has a
+ * candidate. */
 static bool is_steady_program(const struct story *self, const struct state *state, uint8_t leader,
                               int64_t now_us) {
     enum { WHILE_HOPS = 100 };
@@ -436,8 +485,8 @@ static bool is_steady_program(const struct story *self, const struct state *stat
             return false;
     }
 
-    if (subject_info[state->subject]
-            .runs_in_real_time) { /* it may take a failover's time (P) to notice a fault */
+    /* A real system may take the time of a failover, P, to notice a fault. */
+    if (subject_info[state->subject].runs_in_real_time) {
         return writes_ready(&state->writes) && !cuts_any(&state->cuts) &&
                (caused_us < state->writes.ready_us ||
                 now_us >= time_plus(since_us, state->elect.timers.promise_us));
@@ -447,8 +496,9 @@ static bool is_steady_program(const struct story *self, const struct state *stat
            now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
 }
 
-/* The leader has had a majority since the last harm, and every node that can know it does.  With
- * one-way cuts that may never happen; then it is enough that it keeps leading. */
+/* Does the only leader lead steadily, so that the incident is over?  It does if it has had a
+ * majority since the last harm, and every node that can know it does.  With one-way cuts that
+ * may never happen; then it is enough that it keeps leading for P. */
 static bool is_steady(struct story *self, const struct state *state, uint8_t leader,
                       int64_t now_us) {
     if (!subject_info[state->subject].has_known_rules)
@@ -475,7 +525,8 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     return agreed || sent_us > since_us + state->elect.timers.promise_us;
 }
 
-/* Looks at the ring at the end of an instant, and ends the incident if one node leads steadily. */
+/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
+ * if no side can elect, and ends the incident if one node leads steadily. */
 static void settle(struct story *self, const struct state *state, int64_t now_us) {
     enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
     const struct node_set leaders = state_leaders(state, now_us);
@@ -507,6 +558,8 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     self->early_loss.times = 0;
 }
 
+/* Adds what time alone has done between the last event and now_us: leases and promises end.  It
+ * visits each instant at which one does. */
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
     if (subject_info[state->subject].has_log_events)
         return;
@@ -531,6 +584,7 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
         settle(self, state, now_us);
 }
 
+/* Adds the steps that the time up to this event, and then the event itself, give rise to. */
 void story_event(struct story *self, const struct state *before, const struct event *event) {
     const bool reports_roles = subject_info[before->subject].reports_roles;
     if (subject_info[before->subject].has_log_events) {
@@ -603,7 +657,11 @@ void story_event(struct story *self, const struct state *before, const struct ev
 
 /* ---- words ---- */
 
-/* Fills in a sentence of STORY_KINDS.  `who` is "A and B" ("AB" if brief), "7" or "all". */
+/* Writes a sentence of STORY_KINDS with its placeholders filled in from the step:
+ *   @      the nodes `who`: "A and B" ("AB" if brief), their number if many, or "all"
+ *   $      the step's node
+ *   *      " term 3"
+ *   {a|b}  a if `who` is one node, else b */
 static void expand(const char *sentence, const struct story_step *step, bool brief,
                    struct text *out) {
     const uint8_t count = set_count(step->who);
@@ -629,6 +687,8 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
     }
 }
 
+/* Writes a cut as its sides, "cut: AB | CDE", or as their number if there are many.  If all
+ * nodes are still connected, it names the link where it can. */
 static void describe_cut(const struct story_step *step, struct text *out) {
     if (step->side_count == 1 && step->command == COMMAND_CUT && step->from < NODES_MAX) {
         text_addf(out, "cut: %s from %s", node_name(step->from), node_name(step->to));
@@ -643,6 +703,8 @@ static void describe_cut(const struct story_step *step, struct text *out) {
     }
 }
 
+/* Writes a fault of disks, messages or clocks, or its end: "A's disk hangs", "delay 20 ms",
+ * "loss 5%", "no more loss". */
 static void describe_fault(const struct story_step *step, struct text *out) {
     const struct command_info *command = &command_info[step->command];
     const uint8_t count = set_count(step->who);
@@ -666,7 +728,8 @@ static void describe_fault(const struct story_step *step, struct text *out) {
     }
 }
 
-/* What only the full sentence has room for. */
+/* Appends what only the full sentence has space for.  step->need is the size of a quorum: 1 if a
+ * leader needs no votes, and 0 for programs. */
 static void describe_details(const struct story_step *step, struct text *out) {
     const uint8_t count = set_count(step->who);
     switch (step->kind) {
@@ -697,6 +760,7 @@ static void describe_details(const struct story_step *step, struct text *out) {
         break;
     case STORY_LEAD:
     case STORY_STILL_LEAD:
+        /* With a longer term the sentence would be too wide. */
         if (step->need > 1 && step->term < 100)
             text_addf(out, " with %u of %u votes", step->votes, step->voters);
         break;
@@ -708,7 +772,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
     }
 }
 
-/* The sentence of the table, and what it cannot say. */
+/* Writes the step's sentence from STORY_KINDS, and then what a fixed sentence cannot say.
+ * `brief` selects the short form. */
 void story_step_describe(const struct story_step *step, bool brief, struct text *out) {
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);

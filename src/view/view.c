@@ -1,4 +1,15 @@
-/* The view: the log, what programs reported, dropped messages, violations and the two clients. */
+/* The view: what the dashboard shows of a run besides its state.  It is built up event by event,
+ * and self->state is always the state before the event.  It has these parts:
+ *
+ *   - the log of notable events, a ring buffer in which repetitions share one line;
+ *   - what programs have last reported, and which types of message they send routinely;
+ *   - the last messages that were dropped;
+ *   - two imaginary clients, one on each side of a cut, which show what a split brain costs;
+ *   - the first violation of each property, and the story of the last incident (story.c).
+ *
+ * In the built-in election a message goes round the ring from its origin, or `direct` to one
+ * node, and each hop is acknowledged by a HOPACK.  "Programs" are other people's nodes.
+ */
 #include "view/view.h"
 
 #include <string.h>
@@ -20,6 +31,7 @@
 #include "trace/subject.h"
 #include "view/story.h"
 
+/* Starts an empty view of the run that `header` describes.  It borrows `state`. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);
     self->header = *header;
@@ -48,12 +60,15 @@ int view_log_count(const struct view *self) {
     return (int)(self->notable_count < VIEW_NOTABLE_MAX ? self->notable_count : VIEW_NOTABLE_MAX);
 }
 
+/* Returns the line of the log that is `back` lines before the newest. */
 const struct view_line *view_log_at(const struct view *self, int back) {
     REQUIRE(back >= 0 && back < view_log_count(self));
     return &self->notable[(self->notable_count - 1 - (uint64_t)back) % VIEW_NOTABLE_MAX];
 }
 
-/* For the built-in election: is it more than a renewal or a hop? */
+/* Does this event of the built-in election deserve a line in the log?  Renewals of a vote or
+ * lease and ordinary hops do not; a first vote, a new leader, or a message that was ignored
+ * does. */
 static bool is_notable(const struct view *self, const struct event *event) {
     const struct state_node *node =
         event->node < self->nodes ? &self->state->node[event->node] : NULL;
@@ -79,6 +94,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
     case EVENT_DROP:
         return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
     case EVENT_SEND:
+        /* Only where a node turns to the others directly, because the ring has failed it. */
         return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER:
         return false;
@@ -87,7 +103,8 @@ static bool is_notable(const struct view *self, const struct event *event) {
     }
 }
 
-/* For a program: is it news, or a message that is not routine? */
+/* Does this event of a program deserve a line in the log?  It does if it tells something new,
+ * such as another role or leader or a first lease, or if it sends a message that is not routine. */
 static bool is_news(const struct view *self, const struct event *event) {
     if (event->node >= self->nodes)
         return true;
@@ -112,44 +129,50 @@ static bool is_news(const struct view *self, const struct event *event) {
     }
 }
 
-static bool repeats(const struct view_line *line, const struct event *b, bool programs) {
-    const struct event *a = &line->event;
-    if (a->kind != b->kind || a->node != b->node)
+/* Is the event a repetition of the one in this line of the log, so that the line can count it?
+ * `programs` says that the nodes are programs, whose repetitions may differ in their terms. */
+static bool repeats(const struct view_line *line, const struct event *event, bool programs) {
+    const struct event *logged = &line->event;
+    if (logged->kind != event->kind || logged->node != event->node)
         return false;
-    if (a->kind == EVENT_LOG) {
-        return a->logged.what == b->logged.what && a->other_member == b->other_member &&
-               a->term == b->term && a->logged.watcher == b->logged.watcher &&
-               text_equal(a->topic, b->topic);
+    if (logged->kind == EVENT_LOG) {
+        return logged->logged.what == event->logged.what &&
+               logged->other_member == event->other_member && logged->term == event->term &&
+               logged->logged.watcher == event->logged.watcher &&
+               text_equal(logged->topic, event->topic);
     }
 
-    if (!programs && a->term != b->term)
+    if (!programs && logged->term != event->term)
         return false;
 
-    switch (a->kind) {
+    switch (logged->kind) {
     case EVENT_PRE_VOTE:
     case EVENT_STORE:
         return true;
     case EVENT_SKIP:
-        return a->skipped == b->skipped;
+        return logged->skipped == event->skipped;
     case EVENT_ROLE:
-        return programs && text_equal(a->role_name, b->role_name);
+        return programs && text_equal(logged->role_name, event->role_name);
     case EVENT_FOLLOW:
-        return programs && a->leader == b->leader;
+        return programs && logged->leader == event->leader;
     case EVENT_SEND:
         if (!programs)
-            return a->message == b->message;
-        return text_equal(a->message_type, b->message_type) &&
-               (b->t_us == line->last_us || set_has(line->to, b->to));
+            return logged->message == event->message;
+        /* The same broadcast to one more node, or a later one to a node that had it before. */
+        return text_equal(logged->message_type, event->message_type) &&
+               (event->t_us == line->last_us || set_has(line->to, event->to));
     case EVENT_DROP:
-        return a->reason == b->reason && a->message == b->message && a->origin == b->origin &&
-               a->from == b->from && a->to == b->to;
+        return logged->reason == event->reason && logged->message == event->message &&
+               logged->origin == event->origin && logged->from == event->from &&
+               logged->to == event->to;
     default:
         return false;
     }
 }
 
-/* A candidate without a quorum stands again and again.  One line counts such repetitions, so that
- * nothing worth reading scrolls away.  What is sent to several nodes at once is one line, too. */
+/* Adds the event to the log if it is worth reading.  A candidate without a quorum tries again
+ * and again; one line counts such repetitions, so that nothing else scrolls away.  What is sent
+ * to several nodes at once is one line, too. */
 static void log_event(struct view *self, const struct event *event) {
     const bool logs = subject_info[self->header.subject].has_log_events,
                programs = subject_info[self->header.subject].runs_command;
@@ -158,6 +181,7 @@ static void log_event(struct view *self, const struct event *event) {
     if (!logs && !(programs ? is_news(self, event) : is_notable(self, event)))
         return;
 
+    /* Look for a recent line that the event repeats. */
     for (int back = 0; back < view_log_count(self) && back < (logs ? 8 : 24); back++) {
         struct view_line *line = &self->notable[view_log_at(self, back) - self->notable];
         const struct event *old = &line->event;
@@ -171,6 +195,7 @@ static void log_event(struct view *self, const struct event *event) {
         if (!repeats(line, event, programs))
             continue;
 
+        /* Messages of one instant count as one time; those of a program add their receiver. */
         if (event->t_us > line->last_us || (!programs && event->kind != EVENT_SEND))
             line->times++;
         else if (programs && event->kind == EVENT_SEND)
@@ -189,9 +214,10 @@ static void log_event(struct view *self, const struct event *event) {
 
 /* ---- programs ---- */
 
-enum { MESSAGE_WEIGHT = 4096 };
+enum { MESSAGE_WEIGHT = 4096 }; /* of one new message; large, so that it can decay in integers */
 
-/* Each message makes all earlier ones count a little less. */
+/* Counts a program's message of the type `word` in a moving average: each message makes all
+ * earlier ones count 1/DECAY less.  A new type takes the place of the rarest one. */
 static void weigh_type(struct view *self, const char *word) {
     enum { DECAY = 64 };
     struct view_type *found = NULL, *least = self->type;
@@ -212,6 +238,9 @@ static void weigh_type(struct view *self, const char *word) {
     found->weight += MESSAGE_WEIGHT;
 }
 
+/* Is a message of this type, sent by `from` at sent_us, routine like a heartbeat?  It is if
+ * enough messages have been seen, at least a third of the recent ones have this type, and the
+ * sender's last change (of role, say) came before it. */
 bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us) {
     enum { MESSAGES_MIN = 24, SHARE = 3 };
     uint32_t weight = 0, all = 0;
@@ -225,6 +254,7 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
            sent_us > self->state->node[from].changed_us;
 }
 
+/* Keeps what a program reports with this event.  A restart clears all but the stored value. */
 static void note_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
     switch (event->kind) {
@@ -260,6 +290,7 @@ static void note_report(struct view *self, const struct event *event) {
 
 /* ---- messages ---- */
 
+/* Is any message but the acknowledgement of a hop still on its way at now_us? */
 bool view_any_travels(const struct view *self, int64_t now_us) {
     for (int i = 0; i < self->state->flight_count; i++) {
         const struct state_flight *flight = &self->state->flight[i];
@@ -269,7 +300,9 @@ bool view_any_travels(const struct view *self, int64_t now_us) {
     return false;
 }
 
-/* Keeps dropped tokens, except those that were replaced or had already done their job. */
+/* Keeps the last dropped messages for display, except those that were replaced or had already
+ * done their job.  A message that is delivered and then ignored is no longer in flight at its
+ * DROP, so the last delivery is kept in `arrived`. */
 static void note_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->reason;
     const struct state_flight *flight = state_flight(self->state, event->id);
@@ -291,7 +324,9 @@ static void note_arrival(struct view *self, const struct event *event) {
 
 /* ---- the clients on the two sides of a cut ---- */
 
-/* The leader that commits on this side with this event, or NODE_NONE. */
+/* Returns the leader that could commit a write on this side of a cut with this event, or
+ * NODE_NONE.  A leader with leases commits when it gets one, by a quorum of this side if votes
+ * are known.  A leader without leases commits whenever the state holds it to be `able`. */
 static uint8_t find_committer(const struct state *before, const struct event *event,
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
@@ -304,6 +339,9 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
     return able != NODE_NONE && before->node[able].lease_us == TIME_NEVER ? able : NODE_NONE;
 }
 
+/* Advances the two imaginary clients.  Each sends one write when a cut is made, which a leader
+ * on its side acknowledges as soon as it can commit.  After healing, if both writes were
+ * acknowledged, the one on the side that did not keep its leader is lost. */
 static void update_clients(struct side_clients *self, const struct state *before,
                            const struct event *event) {
     const bool both =
@@ -346,6 +384,7 @@ static void update_clients(struct side_clients *self, const struct state *before
     }
 }
 
+/* Updates each part of the view by the next event, which the state does not include yet. */
 void view_event(struct view *self, const struct event *event) {
     const struct subject_info *subject = &subject_info[self->header.subject];
     log_event(self, event);
