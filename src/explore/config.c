@@ -44,7 +44,7 @@ static int64_t scale(int64_t value, int64_t times, int64_t over) {
  * inequality: each extra unit multiplies the states.
  *
  * A heartbeat must not reach a node in the very tick in which that node gives up on the last of the
- * dead: it could take the older token's place for ever.  Where hops take time, N*d prevents that.
+ * dead: it could take the older one's place for ever.  Where hops take time, N*d prevents that.
  * With d = 0, H must be longer than R, unless all but one may be dead (then no node waits all R).
  */
 static struct timers derive(const struct explore_config *config, int64_t tick) {

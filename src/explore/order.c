@@ -164,8 +164,9 @@ static void take(struct survey *self, struct message message, uint8_t at, bool f
             message.need <= hard_state.term)
             message.need = hard_state.term + 1;
         send(self, message, at, message.direct ? message.origin : config->elect.next[at], first);
-    } else if (!is_heartbeat) { /* rule 5: directly if it was elected so; round if all have answered
-                                 */
+    } else if (!is_heartbeat) {
+        /* Its pre-vote is back, so it sends heartbeats (rule 5): directly if the pre-vote went so,
+         * and round the ring if it did not, or if all may have answered. */
         const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
         originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, first);
     } else if (may_raise_term(self, &message)) {

@@ -293,7 +293,7 @@ static void draw_swarm(struct generator *self) {
 }
 
 /* For programs: long phases with a few bad links each.  Elections drag on there, and several nodes
- * stand in the same term. */
+ * are candidates in the same term. */
 static void draw_bad_links(struct generator *self) {
     static const enum fault_kind cuts[] = { FAULT_CUT, FAULT_ISOLATE, FAULT_PARTITION };
     static const enum fault_kind others[] = { FAULT_CUT, FAULT_DELAY, FAULT_LOSS, FAULT_REORDER };
