@@ -121,10 +121,12 @@ static inline const char *command_word(enum command_kind kind) {
 static inline bool command_disturbs(enum command_kind kind) {
     return kind != COMMAND_NOTE && kind != COMMAND_READ;
 }
-bool command_affects_links(enum command_kind kind);  /* does it use `from` and `to`? */
-enum command_kind command_by_word(const char *word); /* COMMAND_COUNT: unknown */
-int64_t
-command_amount(const struct command *command); /* the us or ppm of a link fault or a drift */
+/* Does this kind of command use `from` and `to`? */
+bool command_affects_links(enum command_kind kind);
+/* Returns the kind of command that begins with this word, or COMMAND_COUNT. */
+enum command_kind command_by_word(const char *word);
+/* Returns the amount of a link fault or a drift: microseconds for a delay, else ppm. */
+int64_t command_amount(const struct command *command);
 /* The help of its kind, or of its word in DISK_VERBS. */
 const char *command_means(const struct command *command);
 /* Warns of a `drift` beyond the bound that the timers allow for.  False: nothing to warn of. */
@@ -155,7 +157,8 @@ struct unresolved {
 
 /* Reads the i-th WHO of a statement.  open NULL: only names are allowed.  False: there is none. */
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
-void who_print(struct node_set names, uint8_t words, struct text *out); /* " A C leader" */
+/* Writes " A C leader".  `words` has a bit for each enum who. */
+void who_print(struct node_set names, uint8_t words, struct text *out);
 /* open NULL: nothing may be unresolved.  False: there is no command (nothing is consumed or
  * written), or it is wrong (`in` has failed). */
 bool command_read(struct reader *in, struct command *out, struct unresolved *open);
@@ -163,5 +166,6 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
 /* The canonical text: names in order, single spaces. */
 void command_print(const struct command *command, struct text *out);
+/* Like command_print(), with the parts in `open` as the user gave them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *open,
                               struct text *out);

@@ -23,10 +23,10 @@ bool cuts_command(struct cuts *self, const struct command *command);
 static inline bool cuts_reach(const struct cuts *self, uint8_t from, uint8_t to) {
     return !set_has(self->blocked[from], to);
 }
-/* x and the nodes that have a working link with it in both directions. */
-struct node_set cuts_mutual(const struct cuts *self, uint8_t x);
-/* x and the nodes of `among` that are connected to it by a path of such links. */
-struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t x);
+/* The node and those that have a working link with it in both directions. */
+struct node_set cuts_mutual(const struct cuts *self, uint8_t node);
+/* The node and those of `among` that are connected to it by a path of such links. */
+struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t node);
 /* Splits all nodes into such groups, that of node A first.  Returns their number. */
 uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
 bool cuts_any(const struct cuts *self);

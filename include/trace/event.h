@@ -1,4 +1,4 @@
-/* Events.  Their JSON fields are listed in trace/jsonl.c. */
+/* The events of a trace.  Their JSON fields are listed in trace/jsonl.c. */
 #pragma once
 
 #include <stdbool.h>
@@ -100,8 +100,8 @@ struct event {
 
     /* Other nodes */
     union {
-        uint8_t leader;       /* SIGN FOLLOW RELEASE: whom `node` votes for, follows, is free of */
-        uint8_t voted_for;    /* START: the vote in its stable storage, or NODE_NONE */
+        uint8_t leader;       /* VOTE FOLLOW RELEASE: whom `node` votes for, follows, is free of */
+        uint8_t voted_for;    /* START: the vote in its hard state, or NODE_NONE */
         uint8_t other_member; /* LOG: the other member that it mentions, or NODE_NONE */
     };
     uint8_t from; /* SEND DELIVER DROP LOG: the sender of the message */
@@ -110,12 +110,12 @@ struct event {
         uint8_t skipped; /* SKIP: the node that did not answer */
         uint8_t follows; /* LOG: whom `node` follows after the event, or NODE_NONE */
     };
-    uint8_t origin; /* SEND DELIVER DROP SKIP: who began the token, or the acknowledged token */
+    uint8_t origin; /* SEND DELIVER DROP SKIP: who began the message, or the acknowledged one */
 
     /* Enumerations and flags */
     enum message_kind message; /* SEND DELIVER DROP SKIP */
     enum role role;            /* ROLE */
-    enum reason why;           /* STAND ROLE SIGN LEASE FOLLOW RELEASE SEND */
+    enum reason why;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
     enum drop_reason reason;   /* DROP */
     uint8_t property;          /* VIOLATION: enum property */
     bool accepted;             /* WRITE */
@@ -127,16 +127,16 @@ struct event {
     bool ended;                /* ERROR: the program exited */
     bool silent;               /* ROLE: the program has never reported a leader */
     bool routine;              /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
-    bool by_leader; /* CONFIRM LOST: `node` took them as the leader, not as the client's node */
+    bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
 
     /* Terms and counts */
-    uint32_t term; /* START STAND ROLE SIGN LEASE FOLLOW RELEASE DUTY WRITE SEND DELIVER DROP LOG:
-                      the term that the event is about */
+    uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
+                      DELIVER DROP LOG: the term that the event is about */
     uint32_t need; /* SEND: as in struct message */
     uint32_t hop;  /* SEND: as in struct message */
     union {
-        uint32_t write_number; /* DUTY WRITE: counted from 1 in each term */
-        uint32_t write_count;  /* CONFIRM LOST: how many writes */
+        uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
+        uint32_t write_count;  /* ACKNOWLEDGED LOST: how many writes */
         uint32_t packets;      /* SEND of a real system: those on the link since the last SEND */
         uint32_t waited_ms;    /* LOG: the timeout that had passed when the line was written */
     };
@@ -145,8 +145,7 @@ struct event {
         uint32_t highest_token; /* WRITE: the highest fencing token accepted so far */
         uint32_t term_after;    /* LOG: the term of `node` after the event, or TERM_NONE */
     };
-    uint32_t
-        membership_version; /* LIST, and LEASE ROLE with the quorum `active`: of the active list */
+    uint32_t membership_version; /* MEMBERSHIP, and LEASE ROLE with the quorum `active` */
     union {
         uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
         uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property */
@@ -159,15 +158,15 @@ struct event {
             uint64_t id;      /* SEND DELIVER DROP: of the message */
             uint64_t copy_of; /* SEND: the id of the duplicated message, or 0 */
             union {
-                int64_t promise_until_us; /* START SIGN: when the node's promise ends */
+                int64_t promise_until_us; /* START VOTE: when the node's promise ends */
                 int64_t lease_until_us;   /* LEASE: when it ends */
                 int64_t left_out_us;      /* CLOCK: how much time was left out */
-                int64_t last_write_us;    /* CONFIRM LOST: when the last of the writes was made */
+                int64_t last_write_us;    /* ACKNOWLEDGED LOST: when the last write was made */
                 int64_t checked_until_us; /* READ: the writes up to then were checked */
             };
             union {
-                int64_t sent_us;        /* SEND of a LEADER token: when it left its origin */
-                int64_t first_write_us; /* CONFIRM LOST: when the first of the writes was made */
+                int64_t sent_us;        /* SEND of a heartbeat: when it left its origin */
+                int64_t first_write_us; /* ACKNOWLEDGED LOST: when the first write was made */
             };
         };
         struct {
@@ -181,7 +180,7 @@ struct event {
         struct node_set votes;   /* LEASE SEND: the votes that were collected */
         struct node_set readers; /* READ: the nodes whose clients have read */
     };
-    struct node_set members, joining, leaving; /* LIST */
+    struct node_set members, joining, leaving; /* MEMBERSHIP */
 
     /* Texts, and the large parts of single kinds */
     union {
@@ -214,5 +213,5 @@ static inline const char *event_name(enum event_kind kind) {
 enum role role_by_name(const char *word);
 /* "B votes for A in term 1 (promised for 270 ms)" */
 void event_describe(const struct event *event, struct text *out);
-/* The same, without claiming the checks that a broken rule skips. */
+/* Like event_describe(), but without claiming the checks that a broken rule skips. */
 void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out);

@@ -25,14 +25,14 @@ struct programs {
     char command[PROGRAM_BYTES];         /* for a shell */
     char names[8];                       /* what programs call the first node: "n0"; "" for "A" */
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
-    int64_t overlap_us, recover_us;      /* the bounds of S2 (0: default) and L1 (0: not judged) */
+    int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     /* Only for a real system (assets/manual/systems.md). */
     char system[NAME_BYTES]; /* "Redis 7.0.15"; "" for the user's own service */
     char timeouts[8];        /* "short" or "shipped" */
-    int64_t max_lost;        /* W1: how many confirmed writes may be lost */
+    int64_t max_lost;        /* how many acknowledged writes W1 (durability) lets be lost */
     /* Not in the trace; "" and 0 mean the system's own. */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
-    int64_t failover_us;                              /* P */
+    int64_t failover_us;                              /* how long a failover takes, P */
 };
 
 /* A trace made from log files; otherwise all zero. */
@@ -62,7 +62,7 @@ struct trace_header {
     bool has_clients; /* each member of a real system has a client that writes */
     struct elect_config elect;
     struct programs programs;
-    int64_t max_outage_us;          /* O1; 0: not judged */
+    int64_t max_outage_us;          /* for O1 (outage limit); 0: not judged */
     char log_folder[PROGRAM_BYTES]; /* keeps a real system's logs; absolute or ""; not in the trace
                                      */
     struct logs_header logs;
@@ -84,5 +84,5 @@ struct trace_verdict {
     struct message_type {
         char word[EVENT_WORD_BYTES];
         uint64_t count;
-    } type[TYPES_MAX]; /* the same for programs; the last entry, "...", counts all further types */
+    } type[TYPES_MAX]; /* programs' messages, by type; the last entry, "...", counts the rest */
 };

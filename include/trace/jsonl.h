@@ -9,10 +9,12 @@
 #include "trace/event.h"
 #include "trace/header.h"
 
-/* Each writes a line without its newline, at most TRACE_LINE_BYTES long. */
+/* Writes the header's line without its newline.  No line is longer than TRACE_LINE_BYTES. */
 void jsonl_write_header(const struct trace_header *header, struct text *out);
+/* Writes an event's line without its newline.  The header's subject selects the fields. */
 void jsonl_write_event(const struct event *event, const struct trace_header *header,
                        struct text *out);
+/* Writes the verdict's line without its newline. */
 void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
                          struct text *out);
 

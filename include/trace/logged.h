@@ -1,4 +1,4 @@
-/* Traces made from log files (assets/manual/logs.md): only EVENT_LOG and violations */
+/* Traces made from log files (assets/manual/logs.md).  They have only EVENT_LOG and violations. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,9 +18,9 @@ enum logged_weight {
     WEIGHT_MARK,   /* on the timeline */
 };
 
-/* symbol, JSON name, sign, weight, sentence, short sentence ("": the same).  In a sentence @ is the
- * member, $ the other member, # the message, % the duration and * ", term 3"; a part in [] needs
- * another member. */
+/* symbol, JSON name, glyph, weight, sentence, short sentence ("": the same).  In a sentence @ is
+ * the member, $ the other member, # the message, % the duration and * ", term 3"; a part in []
+ * needs another member. */
 #define LOGGED_KINDS(X)                                                                            \
     X(BEGIN, "begin", "·", DETAIL, "the logs begin", "")                                           \
     X(END, "end", "·", DETAIL, "the logs end", "")                                                 \
@@ -82,12 +82,12 @@ enum logged_kind {
 };
 
 extern const struct logged_info {
-    const char *name, *sign;
+    const char *name, *glyph;
     enum logged_weight weight;
     const char *sentence, *brief;
 } logged_info[LOGGED_COUNT];
 
-/* symbol, JSON name, word on a panel (with ? if it is inferred), sign */
+/* symbol, JSON name, word on a panel (with ? if it is inferred), glyph */
 #define MEMBER_STATUSES(X)                                                                         \
     X(UNKNOWN, "unknown", "unknown", "?")                                                          \
     X(WATCHER, "watcher", "watcher", "○")                                                          \
@@ -112,7 +112,7 @@ enum member_status {
 };
 
 extern const struct member_status_info {
-    const char *name, *word, *sign;
+    const char *name, *word, *glyph;
     bool inferred;
 } member_status_info[MEMBER_COUNT];
 
@@ -147,7 +147,9 @@ void header_of_logs(struct trace_header *self, uint8_t members);
 
 /* These take any event of such a trace; a violation has WEIGHT_MARK. */
 enum logged_weight logged_weight(const struct event *event);
+/* Returns the event's symbol; a violation has "!". */
 const char *logged_glyph(const struct event *event);
+/* Writes the event's sentence, the short one if `brief`, calling the members by `names`. */
 void logged_describe(const struct trace_header *header, const struct names *names,
                      const struct event *event, bool brief, struct text *out);
 /* Its time with the digits that are known, after a space, or after ~ if it is uncertain. */
@@ -155,21 +157,28 @@ void logged_add_time(const struct logs_header *logs, const struct event *event, 
 enum { LOGGED_TIME_COLS = 13 };
 /* "between 22:02:25.1 and 22:02:27.0"; nothing if its time is known to the millisecond. */
 void logged_add_span(const struct logs_header *logs, const struct event *event, struct text *out);
+/* Returns how long what an EVENT_LOG tells of lasts, such as an outage. */
 static inline struct duration_range logged_duration(const struct event *event) {
     return (struct duration_range){ event->least_us, event->most_us, event->logged.assumed };
 }
 
 /* "5.4 to 7.3 s", "up to 40 ms", "at least 3 min 38 s": never more exact than it is known. */
 void duration_range_describe(struct duration_range range, struct text *out);
-int64_t duration_grain_us(int64_t us); /* what a duration of that size is rounded to */
+/* Returns the unit to which a duration of this size is rounded. */
+int64_t duration_grain_us(int64_t us);
 
-/* Times of the trace as the logs write them. */
-int64_t logs_local_us(const struct logs_header *logs, int64_t t_us); /* for calendar_*() */
+/* Converts a time of the trace to microseconds since 1970 in the zone of the logs, for
+ * calendar_*(). */
+int64_t logs_local_us(const struct logs_header *logs, int64_t t_us);
+/* Writes the date of a time of the trace, with the year if the logs have one. */
 void logs_add_date(const struct logs_header *logs, int64_t t_us, struct text *out);
+/* Writes the time of day, with `digits` decimals of the second. */
 void logs_add_time(const struct logs_header *logs, int64_t t_us, int digits, struct text *out);
+/* Writes the time zone of the logs, or "(no zone)". */
 void logs_add_zone(const struct logs_header *logs, struct text *out);
-void logs_add_moment(const struct logs_header *logs, int64_t t_us,
-                     struct text *out); /* all three */
+/* Writes the date, the time of day and the zone. */
+void logs_add_moment(const struct logs_header *logs, int64_t t_us, struct text *out);
+/* Do two times of the trace fall on the same day, in the zone of the logs? */
 bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other_us);
 /* Reads "22:03", "22:03:11.5" or "2026-12-23T22:03:11".  Without a date it is the first such time
  * in the logs, or else the nearest, so *out_us can be negative. */

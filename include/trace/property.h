@@ -80,5 +80,5 @@ static inline bool property_is_liveness(enum property property) {
 }
 enum property property_by_name(const char *name); /* PROPERTY_COUNT: unknown */
 /* Is it judged in this subject?  `policy` counts only if the subject has a known quorum.  Never
- * true for O1, which is judged only on request. */
+ * true for O1 (outage limit), which is judged only on request. */
 bool property_applies(enum property property, enum subject subject, enum quorum_policy policy);

@@ -49,7 +49,7 @@ struct subject_info {
     /* Roles are found by asking each node again and again.  A report is late by up to one poll,
      * may be "starting" or "unknown", and cannot be traced to the message that caused it. */
     bool is_polled;
-    /* A message has a type of the subject's own, in event.word, and no enum message_kind. */
+    /* A message has a type of the subject's own, in event.message_type, and no message_kind. */
     bool names_messages;
     /* Messages are network packets.  They are many, and few of the routine ones become events. */
     bool sends_packets;

@@ -1,4 +1,4 @@
-/* The writes of a real system's clients: what an outage costs them */
+/* The writes of a real system's clients, and what an outage costs them. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,10 +9,10 @@
 #include "base/time.h"
 
 #define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
-#define WRITES_LAG_US (1500 * US_PER_MS) /* a confirmed write has its event by then */
+#define WRITES_LAG_US (1500 * US_PER_MS) /* an acknowledged write has its event by then */
 enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
 
-/* A node confirmed writes without a pause; or (`lost`) those it confirmed then are lost. */
+/* A node acknowledged writes without a pause; or (`lost`) those it acknowledged then are lost. */
 struct write_span {
     int64_t from_us, until_us;
     uint8_t node;
@@ -23,7 +23,7 @@ struct write_span {
 struct write_cost {
     int64_t pause_us, pause_from_us; /* the longest time without a durable write */
     int64_t paused_us;               /* all such times together */
-    int64_t two_us;                  /* how long two leaders confirmed writes */
+    int64_t two_us;                  /* how long two leaders acknowledged writes */
     int64_t until_us;                /* counted up to here */
     int64_t kept_us;                 /* the last durable write before that */
 };
@@ -31,8 +31,8 @@ struct write_cost {
 /* Part of struct state. */
 struct writes {
     int64_t ready_us;   /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
-    int64_t last_us;    /* the last confirmation */
-    int64_t checked_us; /* everything confirmed until then was read back, or TIME_PAST */
+    int64_t last_us;    /* the last acknowledgement */
+    int64_t checked_us; /* all that was acknowledged until then was read back, or TIME_PAST */
     int64_t asked_us;   /* the last `read` command, or TIME_NEVER */
     uint64_t acknowledged, lost;
     struct node_writes {
@@ -44,6 +44,7 @@ struct writes {
     struct write_span span[WRITE_SPANS_MAX];
 };
 
+/* Has the cluster started?  Always true for a subject that needs no time to start. */
 static inline bool writes_ready(const struct writes *self) {
     return self->ready_us != TIME_NEVER;
 }
@@ -51,9 +52,9 @@ static inline bool writes_ready(const struct writes *self) {
 static inline bool writes_read_back(const struct writes *self) {
     return self->checked_us >= self->asked_us;
 }
-/* For how long no write has been confirmed; 0 while they are, and during the start. */
+/* For how long no write has been acknowledged; 0 while they are, and during the start. */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
-/* What became of the writes that a node confirmed in [from, until); GONE if any is lost. */
+/* What became of the writes that a node acknowledged in [from, until); LOST if any is lost. */
 enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
 enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
                             int64_t until_us);
@@ -61,8 +62,10 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
 /* "6,665 confirmed, 1,616 of them gone, written to A from 16.0 s to 51.2 s" */
 void writes_describe(const struct writes *self, struct text *out);
-struct short_text short_count(uint64_t count); /* "6,665" */
-struct short_text short_seconds(int64_t us);   /* "16.0 s": clients measure no finer */
+/* Returns a number with a comma between thousands: "6,665". */
+struct short_text short_count(uint64_t count);
+/* Returns a time as "16.0 s": clients measure no finer. */
+struct short_text short_seconds(int64_t us);
 
 struct event;
 

@@ -1,4 +1,14 @@
-/* Reads and prints commands, by the shape of their row in COMMANDS. */
+/* Reads and prints commands, the statements of a scenario that do something, such as "kill A" or
+ * "delay 20ms A > B".  Each has a row in COMMANDS, whose shape says what follows its word.
+ *
+ * A WHO is a list of nodes: names, or words such as `leader` and `others`.  Those words, and a
+ * delay that is counted in timers, can be resolved only when the command runs.  Until then they
+ * are kept in a struct unresolved, called `open`, whose who[i] has a bit for each word in the
+ * i-th WHO.  Where `open` is NULL they are not allowed.
+ *
+ * "hang disk A" and "free disk A" (disk_verbs) are other forms of "disk A hangs" and "disk A
+ * works".
+ */
 #include "trace/command.h"
 
 #include <string.h>
@@ -27,12 +37,14 @@ static const char *const midway_words[COMMAND_COUNT] = {
     [COMMAND_STALL] = "mid-duty",
 };
 
+/* Does this kind of command name a link, by `from` and `to`? */
 bool command_affects_links(enum command_kind kind) {
     const enum command_shape shape = command_info[kind].shape;
     return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_DURATION ||
            shape == SHAPE_PERCENT;
 }
 
+/* Returns the kind of command that begins with this word, or COMMAND_COUNT if none does. */
 enum command_kind command_by_word(const char *word) {
     if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
         return COMMAND_DISK;
@@ -42,11 +54,14 @@ enum command_kind command_by_word(const char *word) {
     return kind;
 }
 
+/* Returns the help text for a command.  A disk that hangs or works again has that of its verb. */
 const char *command_means(const struct command *command) {
     const bool verb = command->kind == COMMAND_DISK && !command->fails && command->delay_us == 0;
     return verb ? disk_verbs[command->hangs].help : command_info[command->kind].help;
 }
 
+/* Returns the amount of a link fault or a drift: microseconds for a delay, else parts per
+ * million. */
 int64_t command_amount(const struct command *command) {
     const enum command_shape shape = command_info[command->kind].shape;
     if (shape == SHAPE_DRIFT)
@@ -54,6 +69,8 @@ int64_t command_amount(const struct command *command) {
     return shape == SHAPE_DURATION ? command->delay_us : command->ppm;
 }
 
+/* Writes a warning if the command makes a clock drift by more than bound_ppm, which is what the
+ * timers allow for.  Returns whether it did. */
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
@@ -65,6 +82,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 /* ---- printing ---- */
 
+/* Writes a WHO, each item after a space: " A C leader".  `words` has a bit for each enum who. */
 void who_print(struct node_set names, uint8_t words, struct text *out) {
     if (!set_is_empty(names))
         text_addf(out, " %s", short_set(names).data);
@@ -78,6 +96,7 @@ void command_print(const struct command *command, struct text *out) {
     command_print_unresolved(command, &(struct unresolved){ 0 }, out);
 }
 
+/* Writes the canonical text of a command, with the parts in `open` as the user gave them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *open,
                               struct text *out) {
     const enum command_shape shape = command_info[command->kind].shape;
@@ -116,6 +135,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
+    /* The link comes last, unless the command applies to all links. */
     if (!links || (command->from == NODE_NONE && open->who[0] == 0))
         return;
 
@@ -127,7 +147,8 @@ void command_print_unresolved(const struct command *command, const struct unreso
 
 /* ---- reading ---- */
 
-/* A word such as `leader` that the statement has not used yet. */
+/* Reads a word such as `leader` into the i-th WHO of the statement.  Returns false if none is
+ * next, if the statement has used it already, or if `open` is NULL. */
 static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
     uint8_t used = 0;
     if (open == NULL)
@@ -145,6 +166,8 @@ static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
     return false;
 }
 
+/* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
+ * false if it is empty. */
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
     *names = SET_EMPTY;
     for (uint8_t node;;) {
@@ -157,7 +180,9 @@ bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set
     return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
 }
 
-/* X > Y or X Y, as the shape allows.  Only `cut` requires a link. */
+/* Reads the link at the end of a command: "A > B" for a link fault, "A B" for `heal`, and either
+ * for `cut`.  Only `cut` requires one; without it, the others apply to all links.  Returns false
+ * if the syntax is wrong. */
 static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
     const enum command_shape shape = command_info[out->kind].shape;
     if (!reader_node(in, &out->from) && !read_who_word(in, 0, open))
@@ -169,6 +194,8 @@ static bool read_link(struct reader *in, struct command *out, struct unresolved 
     return reader_node(in, &out->to) || read_who_word(in, 1, open);
 }
 
+/* Reads a duration.  A plain time goes into the command; one that is counted in timers goes into
+ * `open`.  Returns false if there is none. */
 static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
     struct duration delay;
     if (open == NULL)
@@ -183,6 +210,8 @@ static bool read_delay(struct reader *in, struct command *out, struct unresolved
     return true;
 }
 
+/* Reads what follows the word of a command of the kind out->kind.  Returns false if it does not
+ * fit the command's shape. */
 static bool read_arguments(struct reader *in, struct command *out, struct unresolved *open) {
     const char *midway = midway_words[out->kind];
     int64_t ppm;
@@ -234,10 +263,13 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     UNREACHABLE();
 }
 
+/* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
+ * wrong, and then the reader has failed. */
 bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
     enum command_kind kind = 0;
     while (kind < COMMAND_COUNT && !reader_word(in, command_word(kind)))
         kind++;
+    /* If no command has this word, it may still be "hang disk" or "free disk". */
     const bool verb = kind == COMMAND_COUNT;
     const bool hangs = verb && reader_word(in, disk_verbs[true].word);
     if (verb && !hangs && !reader_word(in, disk_verbs[false].word))
@@ -255,6 +287,8 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
     return good || reader_fail(in);
 }
 
+/* Reads a whole string as one command for a cluster of `nodes` nodes, with nothing unresolved.
+ * Returns false if it is not one. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {
     struct reader in;
     reader_init(&in, string, strlen(string), nodes);

@@ -1,4 +1,11 @@
-/* The tables of events and properties, and events in words. */
+/* The table of events, and events in words.
+ *
+ * In the built-in election a message goes round the ring from its origin and returns there, or
+ * goes `direct` to one node.  A pre-vote asks whether the origin could win; a heartbeat collects
+ * votes, each with a promise to vote for nobody else for some time.  Other people's programs
+ * have words of their own for messages and roles, and may report no term.  A broken rule is one
+ * that the user has switched off with --break.
+ */
 #include "trace/event.h"
 
 #include "base/node.h"
@@ -17,6 +24,7 @@
 const struct event_info event_info[] = { EVENTS(X) };
 #undef X
 
+/* Returns the role for a program's word.  Any but "leader" and "candidate" means a follower. */
 enum role role_by_name(const char *word) {
     if (text_equal(word, "leader"))
         return ROLE_LEADER;
@@ -25,7 +33,9 @@ enum role role_by_name(const char *word) {
 
 /* ---- events in words ---- */
 
-/* "B > C heartbeat of A, term 3"; for a program "B > C ask, term 3" */
+/* Writes the link and content of a message: "B > C heartbeat of A, term 3", or for a program "B
+ * > C ask, term 3".  At its sending, the votes that it carries and the term that it asks for
+ * follow. */
 static void describe_message(const struct event *event, struct text *out) {
     const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
     if (send && event->copy_of != 0)
@@ -48,6 +58,7 @@ static void describe_message(const struct event *event, struct text *out) {
         text_addf(out, ", needs term %u", event->need);
 }
 
+/* Writes that a message arrived and was ignored, or was lost on its way, and why. */
 static void describe_drop(const struct event *event, struct text *out) {
     if (drop_table[event->reason].arrived) {
         const char *whose =
@@ -62,7 +73,8 @@ static void describe_drop(const struct event *event, struct text *out) {
     text_addf(out, ": %s", drop_table[event->reason].words);
 }
 
-/* The reason for a change of role, without the checks that a broken rule skips. */
+/* Writes the reason for a change of role.  The usual words name the checks that were passed, so
+ * if a broken rule skips one of them, this says so instead. */
 static void describe_reason(enum reason why, struct rule_set broken, struct text *out) {
     const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
     const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
@@ -87,6 +99,8 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
     }
 }
 
+/* Writes a node's new role and term, with the reason.  A program, which has a role_name, is
+ * quoted in its own words. */
 static void describe_role(const struct event *event, struct rule_set broken, struct text *out) {
     static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
                                            [ROLE_CANDIDATE] = "asks for votes",
@@ -109,7 +123,8 @@ static void describe_role(const struct event *event, struct rule_set broken, str
         text_addf(out, ": %s", event->explanation);
 }
 
-/* A broken rule can leave out the promise of a node that had voted. */
+/* Writes that a node starts, with the term and vote that it recalls.  A node that had voted
+ * waits before it votes for another, unless a broken rule leaves that promise out. */
 static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
@@ -125,7 +140,7 @@ static void describe_start(const struct event *event, struct text *out) {
     }
 }
 
-/* A broken rule can leave out the promise that goes with a vote. */
+/* Writes a vote and the length of its promise.  A broken rule can leave the promise out. */
 static void describe_vote(const struct event *event, struct text *out) {
     text_addf(out, "%s votes for %s in term %u", node_name(event->node),
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
@@ -138,6 +153,8 @@ static void describe_vote(const struct event *event, struct text *out) {
     }
 }
 
+/* Writes a lease: how long it runs and, in the built-in election, whose votes it rests on.  A
+ * program that reports no lease leads without an end. */
 static void describe_lease(const struct event *event, struct text *out) {
     const char *node = node_name(event->node);
     const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
@@ -157,6 +174,8 @@ void event_describe(const struct event *event, struct text *out) {
     event_describe_broken(event, (struct rule_set){ 0 }, out);
 }
 
+/* Writes any event as one sentence.  `broken` holds the rules that are switched off in its run,
+ * so that the sentence claims no check that was skipped. */
 void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {

@@ -31,7 +31,7 @@ enum field_type {
     FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
     FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
     FIELD_SET,          /* ["A","B"] */
-    FIELD_CHANGES,      /* of the active list, ["+B","-C"] */
+    FIELD_CHANGES,      /* of the membership, ["+B","-C"] */
     FIELD_NODES,        /* the number of nodes, as their names */
     FIELD_RING,         /* the nodes in their order */
     FIELD_RULES,        /* the names of broken rules */

@@ -1,7 +1,13 @@
-/* A trace as JSON Lines.  The tables list the fields of each record; writer and reader follow them.
+/* Writes and reads a trace as JSON Lines: a header, the events and a verdict, one object a line.
  *
- * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable; if it is, or if
- * a name changes, SCHEMA must rise.
+ * The tables list the fields of each record, and both the writer and the reader follow them.  A
+ * row (struct json_field, see fields.h) has the field's JSON name, its type, and the offset and
+ * size of its member in the record: a struct trace_header, event or trace_verdict.  The types
+ * are ordered: those up to FIELD_WORD are stored as integers, those up to FIELD_SEED are JSON
+ * scalars, and those from FIELD_SET on are lists.  Traces of other people's programs have other
+ * fields for some events.
+ *
+ * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
  */
 #include "trace/jsonl.h"
 
@@ -177,20 +183,27 @@ static const struct json_field *const verdict_fields[] = {
 };
 #undef RECORD
 
+/* Returns the table of fields for a kind of event.  `programs` says that the nodes are programs. */
 static const struct json_field *event_fields(enum event_kind kind, bool programs) {
     REQUIRE(kind < EVENT_COUNT);
     return programs && program_events[kind] != NULL ? program_events[kind] : events[kind];
 }
 
+/* Returns the name of an enum's value.  field->words points at the name in the first row of the
+ * enum's table, and the rows are row_bytes apart. */
 static const char *field_word(const struct json_field *field, int64_t value) {
     REQUIRE(value < field->max);
     return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
 }
 
+/* Returns the name of field i of a kind of event, not counting t_us, seq and event; NULL after
+ * the last. */
 const char *event_field_name(enum event_kind kind, int i) {
     return events[kind][STAMP_FIELDS + i].name;
 }
 
+/* Returns the name of the first field in which two events differ, or NULL if none does.  `seq`
+ * and the text of a command are not compared. */
 const char *event_difference(const struct event *a, const struct event *b, bool programs) {
     if (a->kind != b->kind)
         return "event";
@@ -204,15 +217,14 @@ const char *event_difference(const struct event *a, const struct event *b, bool 
             return field->name;
     }
 
+    /* The field "pending" covers two members, but its row points only at `joining`. */
     return set_equal(a->leaving, b->leaving) ? NULL : "pending";
 }
 
-/* ---- the header in words ---- */
-
 /* ---- writing ---- */
 
-/* Puts a comma before it if it follows another string or value of the same list or object.  Bytes
- * that are not UTF-8 become '?', so that no text gets too long to be read back. */
+/* Writes a JSON string, after a comma unless it begins a list or object or follows a colon.
+ * Bytes that are not UTF-8 become '?', so that no text gets too long to be read back. */
 static void write_string(struct text *out, const char *string) {
     if (strchr("{[:", out->data[out->length - 1]) == NULL)
         text_add_char(out, ',');
@@ -235,6 +247,7 @@ static void write_string(struct text *out, const char *string) {
     text_add_char(out, '"');
 }
 
+/* Writes the name of each node in the set as an item of a list, after `prefix`. */
 static void write_nodes(struct text *out, const char *prefix, struct node_set set) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(set, i))
@@ -243,6 +256,8 @@ static void write_nodes(struct text *out, const char *prefix, struct node_set se
     }
 }
 
+/* Writes a field whose type is a list.  Only the part for that type does anything; types that
+ * belong to the header take their items from `header`. */
 static void write_list(const struct json_field *field, const void *record,
                        const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
@@ -286,7 +301,8 @@ static void write_list(const struct json_field *field, const void *record,
 static void write_object(const struct json_field *fields, const void *record,
                          const struct trace_header *header, struct text *out);
 
-/* number: the member's value, if it is one. */
+/* Writes the value of a field of the record.  `number` is the value of its member, if that is
+ * stored as an integer. */
 static void write_value(const struct json_field *field, const void *record, int64_t number,
                         const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
@@ -358,12 +374,15 @@ static void write_value(const struct json_field *field, const void *record, int6
     }
 }
 
-/* The fields of an object that has been opened, and its end. */
+/* Writes the fields of an object whose "{" has been written, and its "}".  Optional fields are
+ * left out if they are not set. */
 static void write_object(const struct json_field *fields, const void *record,
                          const struct trace_header *header, struct text *out) {
     for (const struct json_field *field = fields; field->name != NULL; field++) {
         const void *at = (const char *)record + field->offset;
-        int64_t number = *(const uint8_t *)at; /* of a text: its first byte */
+        /* Load the member as an integer of its size.  A text yields its first byte, 0 if it is
+         * empty. */
+        int64_t number = *(const uint8_t *)at;
         if (field->type != FIELD_TEXT && field->bytes == sizeof(uint32_t))
             number = *(const uint32_t *)at;
         if (field->type != FIELD_TEXT && field->bytes == sizeof(int64_t))
@@ -381,12 +400,14 @@ static void write_object(const struct json_field *fields, const void *record,
     text_add_char(out, '}');
 }
 
+/* Writes the first line of a trace, without a newline.  A trace of logs has fields of its own. */
 void jsonl_write_header(const struct trace_header *header, struct text *out) {
     text_add(out, "{\"type\":\"header\"");
     write_object(header->subject == SUBJECT_LOGS ? log_header_fields : header_fields, header,
                  header, out);
 }
 
+/* Writes the line of an event, without a newline.  `header` is that of its trace. */
 void jsonl_write_event(const struct event *event, const struct trace_header *header,
                        struct text *out) {
     text_add(out, "{\"type\":\"event\"");
@@ -394,6 +415,7 @@ void jsonl_write_event(const struct event *event, const struct trace_header *hea
                  header, out);
 }
 
+/* Writes the last line of a trace, without a newline.  `header` is that of the trace. */
 void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
                          struct text *out) {
     text_add(out, "{\"type\":\"verdict\"");
@@ -416,38 +438,43 @@ struct json_parser {
     char string[512]; /* the last one decoded; ours are all shorter */
 };
 
-__attribute__((format(printf, 2, 3))) static void fail(struct json_parser *p, const char *format,
-                                                       ...) {
+/* Records a problem, unless there was one before.  The message begins with where it is: the kind
+ * of event or record, and the inner object. */
+__attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parser,
+                                                       const char *format, ...) {
     va_list arguments;
-    if (p->failed)
+    if (parser->failed)
         return;
 
-    p->failed = true;
-    struct text message = text_in(p->info->text, sizeof p->info->text);
-    if (p->event != NULL)
-        text_addf(&message, "event `%s`: ", p->event);
-    else if (p->record != NULL)
-        text_addf(&message, "%s: ", p->record);
-    if (p->object != NULL)
-        text_addf(&message, "%s: ", p->object);
+    parser->failed = true;
+    struct text message = text_in(parser->info->text, sizeof parser->info->text);
+    if (parser->event != NULL)
+        text_addf(&message, "event `%s`: ", parser->event);
+    else if (parser->record != NULL)
+        text_addf(&message, "%s: ", parser->record);
+    if (parser->object != NULL)
+        text_addf(&message, "%s: ", parser->object);
 
     va_start(arguments, format);
     text_vaddf(&message, format, arguments);
     va_end(arguments);
 }
 
-/* value NULL: the field is missing. */
-static void fail_value(struct json_parser *p, const char *name, const char *value,
+/* Records that the field `name` has a value other than `expected`.  `value` points at its JSON
+ * text, or is NULL if the field is missing. */
+static void fail_value(struct json_parser *parser, const char *name, const char *value,
                        const char *expected) {
     struct text shown = text_local(80);
     if (value != NULL)
         json_quote(value, &shown);
-    fail(p, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
+    fail(parser, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
          expected);
 }
 
-/* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
-static bool check_type(struct json_parser *p, const struct json_field *field, const char *value) {
+/* Does the JSON value have the type that the field needs?  If not, or if it is missing (NULL),
+ * this records the problem.  It relies on the order of enum field_type. */
+static bool check_type(struct json_parser *parser, const struct json_field *field,
+                       const char *value) {
     enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
     if (field->type <= FIELD_SEED)
         type = JSON_STRING;
@@ -457,105 +484,121 @@ static bool check_type(struct json_parser *p, const struct json_field *field, co
         return true;
 
     const bool is_node = field->type == FIELD_NODE || field->type == FIELD_NODE_OR_NULL;
-    fail_value(p, field->name, value, is_node ? "a node's name" : json_type_words[type]);
+    fail_value(parser, field->name, value, is_node ? "a node's name" : json_type_words[type]);
     return false;
 }
 
-static const char *read_string(struct json_parser *p, const char *value) {
-    struct text text = text_in(p->string, sizeof p->string);
+/* Decodes a JSON string.  The result is valid until the next call. */
+static const char *read_string(struct json_parser *parser, const char *value) {
+    struct text text = text_in(parser->string, sizeof parser->string);
     json_string(value, &text);
-    return p->string;
+    return parser->string;
 }
 
-static int64_t read_integer(struct json_parser *p, const char *value, int64_t min, int64_t max) {
+/* Returns a JSON integer from min to max.  For anything else it records a problem and returns 0. */
+static int64_t read_integer(struct json_parser *parser, const char *value, int64_t min,
+                            int64_t max) {
     int64_t number = 0;
     if (json_integer(value, min, max, &number))
         return number;
-    fail_value(p, p->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
+    fail_value(parser, parser->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
     return 0;
 }
 
-static uint8_t read_node(struct json_parser *p, const char *name) {
-    if (name[0] >= 'A' && name[0] < 'A' + p->nodes && name[1] == '\0')
+/* Returns the node with this name, "A" for 0.  If the trace has no such node, it records a
+ * problem and returns 0. */
+static uint8_t read_node(struct json_parser *parser, const char *name) {
+    if (name[0] >= 'A' && name[0] < 'A' + parser->nodes && name[1] == '\0')
         return (uint8_t)(name[0] - 'A');
-    fail(p, "field `%s` names `%.80s`; expected a node, A to %c", p->field->name, name,
-         'A' + p->nodes - 1);
+    fail(parser, "field `%s` names `%.80s`; expected a node, A to %c", parser->field->name, name,
+         'A' + parser->nodes - 1);
     return 0;
 }
 
-static uint32_t read_term(struct json_parser *p, const char *value) {
+/* Reads a program's term: null for none, a number, or a number with the name of a node that
+ * breaks ties, as in [3,"B"] or [3,null]. */
+static uint32_t read_term(struct json_parser *parser, const char *value) {
     struct json_member number, name;
     if (json_type_of(value) == JSON_NULL)
         return TERM_NONE;
     if (json_type_of(value) != JSON_LIST)
-        return (uint32_t)read_integer(p, value, 0, TERM_NAMED - 1);
+        return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
     if (!json_next(&value, &number) || !json_next(&value, &name)) {
-        fail(p, "`%s` must be a number, or a number and a name", p->field->name);
+        fail(parser, "`%s` must be a number, or a number and a name", parser->field->name);
         return 0;
     }
 
-    const uint32_t term = (uint32_t)read_integer(p, number.value, 0, TERM_NUMBER_MAX);
+    const uint32_t term = (uint32_t)read_integer(parser, number.value, 0, TERM_NUMBER_MAX);
     if (json_type_of(name.value) == JSON_NULL)
         return term_with_name(term, NODE_NONE);
     if (json_type_of(name.value) != JSON_STRING)
-        fail_value(p, p->field->name, name.value, "a node's name");
+        fail_value(parser, parser->field->name, name.value, "a node's name");
 
-    return p->failed ? 0 : term_with_name(term, read_node(p, read_string(p, name.value)));
+    return parser->failed
+               ? 0
+               : term_with_name(term, read_node(parser, read_string(parser, name.value)));
 }
 
-/* One string of a list.  The nodes of SET and NODES go into *set. */
-static void read_item(struct json_parser *p, const char *item, void *record, struct node_set *set) {
-    const enum field_type type = p->field->type;
-    const char *name = p->field->name;
+/* Stores one string of the list that is being read, as the field's type demands.  The nodes of
+ * FIELD_SET and FIELD_NODES go into *set.  `record` is an event for FIELD_CHANGES, and the
+ * header for the ring, the rules and the members. */
+static void read_item(struct json_parser *parser, const char *item, void *record,
+                      struct node_set *set) {
+    const enum field_type type = parser->field->type;
+    const char *name = parser->field->name;
     struct event *event = record;
     struct trace_header *header = record;
     if (type == FIELD_CHANGES) {
         set = item[0] == '+' ? &event->joining : &event->leaving;
         if (item[0] == '+' || item[0] == '-')
-            *set = set_with(*set, read_node(p, item + 1));
+            *set = set_with(*set, read_node(parser, item + 1));
         else
-            fail(p, "`%s` has `%.80s`; expected +X or -X", name, item);
+            fail(parser, "`%s` has `%.80s`; expected +X or -X", name, item);
     } else if (type == FIELD_RING) {
-        const uint8_t node = read_node(p, item);
-        if (set_has(p->ring, node))
-            fail(p, "`%s` must name each node once", name);
+        const uint8_t node = read_node(parser, item);
+        if (set_has(parser->ring, node))
+            fail(parser, "`%s` must name each node once", name);
         else
-            header->ring[set_count(p->ring)] = node;
-        p->ring = set_with(p->ring, node);
+            header->ring[set_count(parser->ring)] = node;
+        parser->ring = set_with(parser->ring, node);
     } else if (type == FIELD_RULES) {
         const enum rule rule = rule_by_name(item);
         if (rule == RULE_COUNT)
-            fail(p, "`%s` names the unknown rule `%.80s`", name, item);
+            fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
         else
             header->elect.broken = rule_break(header->elect.broken, rule);
     } else if (type == FIELD_MEMBERS) {
-        if (p->members == NODES_MAX)
-            fail(p, "`%s` must name each node once", name);
+        if (parser->members == NODES_MAX)
+            fail(parser, "`%s` must name each node once", name);
         else
-            text_format(header->logs.name[p->members++], NAME_BYTES, "%s", item);
+            text_format(header->logs.name[parser->members++], NAME_BYTES, "%s", item);
     } else {
-        *set = set_with(*set, read_node(p, item));
+        *set = set_with(*set, read_node(parser, item));
     }
 }
 
-static void read_list(struct json_parser *p, const char *list, void *record) {
-    const struct json_field *field = p->field;
+/* Reads a JSON list into the current field of the record.  FIELD_TIMES has a number or null for
+ * each node, and all other lists have strings.  Of the header's FIELD_NODES only the count is
+ * stored. */
+static void read_list(struct json_parser *parser, const char *list, void *record) {
+    const struct json_field *field = parser->field;
     void *at = (char *)record + field->offset;
     struct node_set set = SET_EMPTY;
     struct json_member item;
 
-    for (int i = 0; !p->failed && json_next(&list, &item); i++) {
+    for (int i = 0; !parser->failed && json_next(&list, &item); i++) {
         const enum json_type type = json_type_of(item.value);
         if (field->type != FIELD_TIMES) {
             if (type == JSON_STRING)
-                read_item(p, read_string(p, item.value), record, &set);
+                read_item(parser, read_string(parser, item.value), record, &set);
             else
-                fail(p, "field `%s` must be a list of strings", field->name);
+                fail(parser, "field `%s` must be a list of strings", field->name);
         } else if (i < NODES_MAX) {
-            ((int64_t *)at)[i] = type == JSON_NULL ? TIME_NEVER
-                                                   : read_integer(p, item.value, -TRACE_TIME_MAX_US,
-                                                                  TRACE_TIME_MAX_US);
+            ((int64_t *)at)[i] =
+                type == JSON_NULL
+                    ? TIME_NEVER
+                    : read_integer(parser, item.value, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US);
         }
     }
 
@@ -564,46 +607,48 @@ static void read_list(struct json_parser *p, const char *list, void *record) {
     if (field->type != FIELD_NODES)
         return;
 
-    *(uint8_t *)at = p->nodes = set_count(set); /* later names are checked against these */
-    if (p->nodes < (p->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(p->nodes)))
-        fail(p, "`%s` must name 2 to 10 nodes from A on", field->name);
+    *(uint8_t *)at = parser->nodes = set_count(set); /* later names are checked against these */
+    if (parser->nodes < (parser->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(parser->nodes)))
+        fail(parser, "`%s` must name 2 to 10 nodes from A on", field->name);
 }
 
-static void read_types(struct json_parser *p, const char *object, struct trace_verdict *out) {
+/* Reads the verdict's counts of programs' messages by type, such as {"ask":12,"vote":9}. */
+static void read_types(struct json_parser *parser, const char *object, struct trace_verdict *out) {
     struct json_member member;
-    while (!p->failed && json_next(&object, &member)) {
+    while (!parser->failed && json_next(&object, &member)) {
         int64_t count;
         if (!json_integer(member.value, 0, INT64_MAX, &count)) {
-            fail_value(p, p->field->name, member.value, "a number of messages");
+            fail_value(parser, parser->field->name, member.value, "a number of messages");
         } else if (out->type_count == TYPES_MAX) {
-            fail(p, "`%s` names more than %d types", p->field->name, (int)TYPES_MAX);
+            fail(parser, "`%s` names more than %d types", parser->field->name, (int)TYPES_MAX);
         } else {
             text_copy(out->type[out->type_count].word, EVENT_WORD_BYTES,
-                      read_string(p, member.name));
+                      read_string(parser, member.name));
             out->type[out->type_count++].count = (uint64_t)count;
         }
     }
 }
 
-/* The value of a field whose member is an integer, bool, node or enum. */
-static int64_t read_number(struct json_parser *p, const char *value) {
-    const struct json_field *field = p->field;
+/* Returns the value of the current field, whose member is stored as an integer: a number, term,
+ * bool, node or enum.  If it is wrong, this records a problem and returns 0. */
+static int64_t read_number(struct json_parser *parser, const char *value) {
+    const struct json_field *field = parser->field;
     if (field->type == FIELD_TERM)
-        return read_term(p, value);
+        return read_term(parser, value);
     if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL)
         return TIME_NEVER;
     if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL)
         return NODE_NONE;
-    if (!check_type(p, field, value))
+    if (!check_type(parser, field, value))
         return 0;
 
     switch (field->type) {
     case FIELD_NUMBER:
-        return read_integer(p, value, field->min, field->max);
+        return read_integer(parser, value, field->min, field->max);
     case FIELD_VERSION:
-        return read_integer(p, value, 0, INT32_MAX);
+        return read_integer(parser, value, 0, INT32_MAX);
     case FIELD_NUMBER_OR_NULL:
-        return read_integer(p, value, 0, TIME_NEVER - 1);
+        return read_integer(parser, value, 0, TIME_NEVER - 1);
     case FIELD_BOOL:
         return *value == 't';
     case FIELD_WORD:
@@ -612,22 +657,24 @@ static int64_t read_number(struct json_parser *p, const char *value) {
                 return i;
         }
         if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
-            fail(p, "field `%s` is `%.80s`, which is unknown", field->name, read_string(p, value));
+            fail(parser, "field `%s` is `%.80s`, which is unknown", field->name,
+                 read_string(parser, value));
         return 0;
     default:
-        return read_node(p, read_string(p, value));
+        return read_node(parser, read_string(parser, value));
     }
 }
 
-static void read_object(struct json_parser *p, const char *object, const struct json_field *fields,
-                        void *record);
+static void read_object(struct json_parser *parser, const char *object,
+                        const struct json_field *fields, void *record);
 
-static void read_value(struct json_parser *p, const struct json_field *field, const char *value,
-                       void *record) {
+/* Checks the JSON value of a field, and stores it in the field's member of the record. */
+static void read_value(struct json_parser *parser, const struct json_field *field,
+                       const char *value, void *record) {
     void *at = (char *)record + field->offset;
-    p->field = field;
+    parser->field = field;
     if (field->type <= FIELD_WORD) {
-        const int64_t number = read_number(p, value);
+        const int64_t number = read_number(parser, value);
         if (field->bytes == sizeof(uint8_t))
             *(uint8_t *)at = (uint8_t)number;
         if (field->bytes == sizeof(uint32_t))
@@ -635,44 +682,48 @@ static void read_value(struct json_parser *p, const struct json_field *field, co
         if (field->bytes == sizeof(int64_t))
             *(int64_t *)at = number;
         if (field->type == FIELD_VERSION && number != SCHEMA)
-            fail(p, "schema version %d; this program reads version %d", (int)number, SCHEMA);
+            fail(parser, "schema version %d; this program reads version %d", (int)number, SCHEMA);
 
         return;
     }
 
-    if (!check_type(p, field, value))
+    if (!check_type(parser, field, value))
         return;
 
     if (field->type == FIELD_TEXT) {
         struct text text = text_in(at, field->bytes);
         json_string(value, &text);
         if (text.cut)
-            fail(p, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
+            fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
-        if (!command_parse(read_string(p, value), p->nodes, at))
-            fail(p, "field `%s` is `%.80s`, which is not a statement", field->name, p->string);
+        if (!command_parse(read_string(parser, value), parser->nodes, at))
+            fail(parser, "field `%s` is `%.80s`, which is not a statement", field->name,
+                 parser->string);
     } else if (field->type == FIELD_SEED) {
-        const char *seed = read_string(p, value);
+        const char *seed = read_string(parser, value);
         if (!text_parse_uint(seed, strlen(seed), at))
-            fail(p, "field `%s` is `%.80s`; expected a number in a string", field->name, seed);
+            fail(parser, "field `%s` is `%.80s`; expected a number in a string", field->name, seed);
     } else if (field->type == FIELD_OBJECT) {
-        p->object = field->name;
-        read_object(p, value, field->inner, record);
-        p->object = NULL;
+        parser->object = field->name;
+        read_object(parser, value, field->inner, record);
+        parser->object = NULL;
     } else if (field->type == FIELD_TYPES) {
-        read_types(p, value, record);
+        read_types(parser, value, record);
     } else {
-        read_list(p, value, record);
+        read_list(parser, value, record);
     }
 }
 
-static void read_object(struct json_parser *p, const char *object, const struct json_field *fields,
-                        void *record) {
+/* Reads a JSON object into the record, by the table `fields`.  Unknown fields are ignored, since
+ * a newer version may have written them.  A field that is there twice, or is required and
+ * missing, is a problem. */
+static void read_object(struct json_parser *parser, const char *object,
+                        const struct json_field *fields, void *record) {
     const struct json_field *next = fields;
     struct json_member member;
-    uint32_t seen = 0;
+    uint32_t seen = 0; /* a bit for each row of the table */
 
-    while (!p->failed && json_next(&object, &member)) {
+    while (!parser->failed && json_next(&object, &member)) {
         const struct json_field *field = next; /* they usually come in the order of the table */
         if (field->name == NULL || !json_string_is(member.name, field->name)) {
             field = fields;
@@ -684,9 +735,9 @@ static void read_object(struct json_parser *p, const char *object, const struct 
 
         const uint32_t bit = UINT32_C(1) << (field - fields);
         if ((seen & bit) != 0)
-            fail(p, "field `%s` is there twice", field->name);
+            fail(parser, "field `%s` is there twice", field->name);
         else
-            read_value(p, field, member.value, record);
+            read_value(parser, field, member.value, record);
 
         seen |= bit;
         next = field + 1;
@@ -694,15 +745,16 @@ static void read_object(struct json_parser *p, const char *object, const struct 
 
     for (int i = 0; fields[i].name != NULL; i++) {
         if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0)
-            check_type(p, &fields[i], NULL);
+            check_type(parser, &fields[i], NULL);
     }
 }
 
-/* The string that decides what the rest of the record is; "" after a failure. */
-static const char *read_tag(struct json_parser *p, const char *object, const char *name) {
+/* Returns the string in the field `name`, which decides what the rest of the record is.  If
+ * there is none, it records a problem and returns "". */
+static const char *read_tag(struct json_parser *parser, const char *object, const char *name) {
     const struct json_field field = { .name = name, .type = FIELD_TEXT };
     const char *value = json_find(object, name);
-    return check_type(p, &field, value) ? read_string(p, value) : "";
+    return check_type(parser, &field, value) ? read_string(parser, value) : "";
 }
 
 static bool is_of_earlier_version(const char *header) {
@@ -711,34 +763,36 @@ static bool is_of_earlier_version(const char *header) {
     return value != NULL && json_integer(value, 1, SCHEMA - 1, &version);
 }
 
-static void read_header(struct json_parser *p, const char *object, struct trace_header *out) {
+/* Reads the header of a trace, checks that its lists of nodes agree, and derives what a trace
+ * does not store: the successors on the ring, the remaining timers and the subject. */
+static void read_header(struct json_parser *parser, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
 
     /* This comes first, because `v` may follow a field whose name has changed. */
     if (is_of_earlier_version(object)) {
-        p->record = NULL;
-        fail(p, "this trace was written by an earlier ringleader, whose words have changed; "
-                "record the run again");
+        parser->record = NULL;
+        fail(parser, "this trace was written by an earlier ringleader, whose words have changed; "
+                     "record the run again");
         return;
     }
 
-    p->nodes = NODES_MAX;
-    p->logs = json_find(object, "logs") != NULL;
-    read_object(p, object, p->logs ? log_header_fields : header_fields, out);
-    if (p->logs) {
-        if (p->members != p->nodes)
-            fail(p, "`members` must name each node once");
-        if (out->logs.clock >= p->nodes)
-            fail(p, "`clock_of` must be one of the nodes");
-        if (!p->failed)
-            header_of_logs(out, p->nodes);
+    parser->nodes = NODES_MAX;
+    parser->logs = json_find(object, "logs") != NULL;
+    read_object(parser, object, parser->logs ? log_header_fields : header_fields, out);
+    if (parser->logs) {
+        if (parser->members != parser->nodes)
+            fail(parser, "`members` must name each node once");
+        if (out->logs.clock >= parser->nodes)
+            fail(parser, "`clock_of` must be one of the nodes");
+        if (!parser->failed)
+            header_of_logs(out, parser->nodes);
 
         return;
     }
 
-    if (!set_equal(p->ring, set_all(p->nodes)))
-        fail(p, "`ring` must name each node once");
-    if (p->failed)
+    if (!set_equal(parser->ring, set_all(parser->nodes)))
+        fail(parser, "`ring` must name each node once");
+    if (parser->failed)
         return;
 
     struct elect_config *elect = &out->elect;
@@ -757,35 +811,40 @@ static void read_header(struct json_parser *p, const char *object, struct trace_
     out->has_clients &= subject_info[out->subject].has_start_up;
 }
 
-static void read_event(struct json_parser *p, const char *object, bool programs,
+/* Reads an event by the table for its kind.  `programs` says that the nodes report roles in
+ * words of their own, from which the enum role is derived. */
+static void read_event(struct json_parser *parser, const char *object, bool programs,
                        struct event *out) {
-    const char *name = read_tag(p, object, "event");
+    const char *name = read_tag(parser, object, "event");
     enum event_kind kind = 0;
     while (kind < EVENT_COUNT && !text_equal(name, event_name(kind)))
         kind++;
     if (kind == EVENT_COUNT) {
-        p->record = NULL;
-        fail(p, "unknown event `%.80s` (ringleader list events)", name);
+        parser->record = NULL;
+        fail(parser, "unknown event `%.80s` (ringleader list events)", name);
         return;
     }
 
-    p->event = event_name(kind);
-    if (p->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
-        fail(p, "a trace of logs has only `log` and `violation`");
+    parser->event = event_name(kind);
+    if (parser->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
+        fail(parser, "a trace of logs has only `log` and `violation`");
     memset(out, 0, sizeof *out);
     out->node = NODE_NONE;
-    read_object(p, object, event_fields(kind, programs), out);
+    read_object(parser, object, event_fields(kind, programs), out);
     if (programs && kind == EVENT_ROLE)
         out->role = role_by_name(out->role_name);
 }
 
+/* Reads one line of a trace into *out, as a header, event or verdict.  `header` is that of the
+ * trace, once it has been read.  On ERR_TRACE, `info` tells what is wrong and *column where the
+ * JSON is broken, or 1. */
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject_info *subject = &subject_info[header->subject];
-    struct json_parser p = { .record = "line",
-                             .nodes = header->elect.nodes,
-                             .logs = subject->has_log_events,
-                             .info = info };
+    struct json_parser parser = { .record = "line",
+                                  .nodes = header->elect.nodes,
+                                  .logs = subject->has_log_events,
+                                  .info = info };
     size_t wrong;
     *column = 1;
 
@@ -795,24 +854,24 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
                             wrong == length ? "the record ends in the middle; " : "");
     }
 
-    const char *type = read_tag(&p, line, "type");
+    const char *type = read_tag(&parser, line, "type");
     if (text_equal(type, "event")) {
         out->kind = LINE_EVENT;
-        p.record = "event";
-        read_event(&p, line, subject->reports_roles, &out->event);
+        parser.record = "event";
+        read_event(&parser, line, subject->reports_roles, &out->event);
     } else if (text_equal(type, "header")) {
         out->kind = LINE_HEADER;
-        p.record = "header";
-        read_header(&p, line, &out->header);
+        parser.record = "header";
+        read_header(&parser, line, &out->header);
     } else if (text_equal(type, "verdict")) {
         out->kind = LINE_VERDICT;
-        p.record = "verdict";
+        parser.record = "verdict";
         out->verdict = (struct trace_verdict){ 0 };
-        read_object(&p, line, verdict_fields[subject->names_messages], &out->verdict);
+        read_object(&parser, line, verdict_fields[subject->names_messages], &out->verdict);
     } else {
-        p.record = NULL;
-        fail(&p, "`type` is `%.80s`; expected header, event or verdict", type);
+        parser.record = NULL;
+        fail(&parser, "`type` is `%.80s`; expected header, event or verdict", type);
     }
 
-    return p.failed ? ERR_TRACE : ERR_NONE;
+    return parser.failed ? ERR_TRACE : ERR_NONE;
 }

@@ -1,4 +1,11 @@
-/* Traces made from log files: their state, and their events and times in words. */
+/* Traces made from the log files of a cluster: their state, and their events and times in words.
+ *
+ * Each EVENT_LOG tells what a line says of a member, or what is inferred from one, and carries
+ * that member's status afterwards.  An actor is a member that can act as the leader; a claimant
+ * says that it leads, or is said to, whether or not it can act.  A watcher is a process that
+ * monitors members, such as a Redis Sentinel.  Logs are not exact, so times and durations are
+ * ranges.  A time t_us counts from the beginning of the logs.
+ */
 #include "trace/logged.h"
 
 #include <string.h>
@@ -19,22 +26,26 @@
 #include "trace/subject.h"
 #include "trace/term.h"
 
-#define X(symbol, name, sign, weight, ...) { name, sign, WEIGHT_##weight, __VA_ARGS__ },
+#define X(symbol, name, glyph, weight, ...) { name, glyph, WEIGHT_##weight, __VA_ARGS__ },
 const struct logged_info logged_info[] = { LOGGED_KINDS(X) };
 #undef X
 
-#define X(symbol, name, word, sign) { name, word, sign, (word)[sizeof(word) - 2] == '?' },
+#define X(symbol, name, word, glyph) { name, word, glyph, (word)[sizeof(word) - 2] == '?' },
 const struct member_status_info member_status_info[] = { MEMBER_STATUSES(X) };
 #undef X
 
+/* Returns how prominently the event is shown.  Any other event than a LOG is a violation. */
 enum logged_weight logged_weight(const struct event *event) {
     return event->kind == EVENT_LOG ? logged_info[event->logged.what].weight : WEIGHT_MARK;
 }
 
+/* Returns the event's symbol; a violation has "!". */
 const char *logged_glyph(const struct event *event) {
-    return event->kind == EVENT_LOG ? logged_info[event->logged.what].sign : "!";
+    return event->kind == EVENT_LOG ? logged_info[event->logged.what].glyph : "!";
 }
 
+/* Fills in the parts of a header that logs do not have, so that code for any trace can read it:
+ * no quorum, default timers, and a ring of the members in their order. */
 void header_of_logs(struct trace_header *self, uint8_t members) {
     REQUIRE(members >= 1 && members <= NODES_MAX);
 
@@ -54,6 +65,7 @@ void header_of_logs(struct trace_header *self, uint8_t members) {
 
 /* ---- the state ---- */
 
+/* Returns the members that have one of two statuses. */
 static struct node_set members_with(const struct logs_state *self, enum member_status one,
                                     enum member_status other) {
     struct node_set set = SET_EMPTY;
@@ -64,20 +76,26 @@ static struct node_set members_with(const struct logs_state *self, enum member_s
     return set;
 }
 
+/* Returns the members that can act as the leader, by their own log or by what others say. */
 struct node_set logs_actors(const struct logs_state *self) {
     return members_with(self, MEMBER_LEADER, MEMBER_HEARSAY);
 }
 
+/* Returns the actors, and the members that say they lead but cannot act yet, or no longer can. */
 struct node_set logs_claimants(const struct logs_state *self) {
     return set_or(logs_actors(self), members_with(self, MEMBER_ELECTED, MEMBER_POWERLESS));
 }
 
+/* Records a sign of life of a member at t_us.  NODE_NONE is ignored. */
 static void note_alive(struct logs_state *self, uint8_t node, int64_t t_us) {
     if (node < NODES_MAX)
         self->member[node].heard_us = time_max(self->member[node].heard_us, t_us);
 }
 
-/* Each event carries the status of its member. */
+/* Takes over the member's status from the event, and updates what depends on it: the latest
+ * leader's term, whether the member has logged its term since its role or leader changed,
+ * whether the logs show what became of the leader (`accounted`), and which two members can both
+ * act. */
 static void update_member(struct logs_state *self, const struct event *event) {
     struct logged_member *member = &self->member[event->node];
     const enum logged_kind what = event->logged.what;
@@ -112,6 +130,8 @@ static void update_member(struct logs_state *self, const struct event *event) {
         self->two_act = SET_EMPTY;
 }
 
+/* Folds an EVENT_LOG into the state: the outages, who has shown a sign of life, and the member
+ * that the event is about. */
 void logs_state_event(struct state *state, const struct event *event) {
     struct logs_state *self = &state->logs;
     const enum logged_kind what = event->logged.what;
@@ -128,6 +148,8 @@ void logs_state_event(struct state *state, const struct event *event) {
         self->longest.most_us = time_max(self->longest.most_us, event->most_us);
     }
 
+    /* A member is alive if another hears from it, or if it wrote the line itself.  A pause is
+     * logged only afterwards, so it shows no life at its own time. */
     if (what == LOGGED_HEARS || what == LOGGED_RIVAL || what == LOGGED_COPIES ||
         what == LOGGED_FOLLOWS)
         note_alive(self, event->other_member, event->t_us);
@@ -143,7 +165,8 @@ void logs_state_event(struct state *state, const struct event *event) {
 
     update_member(self, event);
 
-    /* The same in the terms of any other node. */
+    /* Mirror the member in state->node, so that questions about any trace work for logs, too.
+     * An actor has a lease without an end; that of a powerless leader ended when it became so. */
     struct state_node *node = &state->node[event->node];
     const enum member_status status = event->logged.status;
     state->elections += what == LOGGED_LEADS || what == LOGGED_ELECTED || what == LOGGED_HEARSAY;
@@ -167,6 +190,8 @@ void logs_state_event(struct state *state, const struct event *event) {
 
 #define TENTH_US (US_PER_S / 10)
 
+/* Returns the unit to which a duration of this size is rounded: a millisecond, a tenth of a
+ * second, a second or a minute. */
 int64_t duration_grain_us(int64_t us) {
     if (us < TENTH_US)
         return US_PER_MS;
@@ -175,7 +200,8 @@ int64_t duration_grain_us(int64_t us) {
     return us < 3600 * US_PER_S ? US_PER_S : 60 * US_PER_S;
 }
 
-/* us is a multiple of its grain. */
+/* Writes a duration that is a multiple of grain_us: "40 ms", "5.4 s", "3 min 38 s".  Without
+ * `unit`, the first two forms leave out their unit, as the lower end of "5.4 to 7.3 s" does. */
 static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit) {
     const long seconds = (long)(us / US_PER_S);
     if (grain_us == US_PER_MS)
@@ -190,8 +216,11 @@ static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit
         text_addf(out, "%ld h %ld min", seconds / 3600, seconds / 60 % 60);
 }
 
-/* The ends are rounded outwards, unless they are very close. */
+/* Writes a range of durations: "5.4 to 7.3 s", "up to 40 ms", or "at least 3 s" if it has no
+ * upper end.  The ends are rounded outwards; if they are very close, their middle is written
+ * instead. */
 void duration_range_describe(struct duration_range range, struct text *out) {
+    /* An unknown end is TIME_NEVER, or close to it after arithmetic. */
     const bool open = range.most_us > TIME_NEVER / 4;
     const int64_t grain_us = duration_grain_us(open ? range.least_us : range.most_us);
     int64_t least_us = range.least_us / grain_us * grain_us;
@@ -215,6 +244,14 @@ void duration_range_describe(struct duration_range range, struct text *out) {
 
 /* ---- events ---- */
 
+/* Writes the event's sentence from LOGGED_KINDS, the short one if `brief`, with its placeholders
+ * filled in:
+ *   @     the member
+ *   $     the other member, or a description if the line names none
+ *   #     the message, or what is warned of
+ *   %     the duration
+ *   *     ", term 3", in the system's own word for a term
+ *   [..]  only if the line names another member */
 void logged_describe(const struct trace_header *header, const struct names *names,
                      const struct event *event, bool brief, struct text *out) {
     if (event->kind != EVENT_LOG) {
@@ -260,6 +297,7 @@ void logged_describe(const struct trace_header *header, const struct names *name
 
 /* ---- times ---- */
 
+/* Converts a time of the trace to microseconds since 1970 in the time zone of the logs. */
 int64_t logs_local_us(const struct logs_header *logs, int64_t t_us) {
     return time_plus(logs->began_us + logs->zone_us, t_us);
 }
@@ -272,6 +310,7 @@ void logs_add_time(const struct logs_header *logs, int64_t t_us, int digits, str
     calendar_add_time(out, logs_local_us(logs, t_us), digits);
 }
 
+/* Writes the time zone of the logs, or "(no zone)" if their time stamps have none. */
 void logs_add_zone(const struct logs_header *logs, struct text *out) {
     if (logs->zoned)
         calendar_add_zone(out, (int32_t)(logs->zone_us / US_PER_S));
@@ -279,6 +318,7 @@ void logs_add_zone(const struct logs_header *logs, struct text *out) {
         text_add(out, "(no zone)");
 }
 
+/* Writes the date, the time of day to a tenth of a second, and the zone. */
 void logs_add_moment(const struct logs_header *logs, int64_t t_us, struct text *out) {
     logs_add_date(logs, t_us, out);
     text_add_char(out, ' ');
@@ -287,11 +327,14 @@ void logs_add_moment(const struct logs_header *logs, int64_t t_us, struct text *
     logs_add_zone(logs, out);
 }
 
+/* Do two times of the trace fall on the same day, in the time zone of the logs? */
 bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other_us) {
     return calendar_days(calendar_date(logs_local_us(logs, one_us))) ==
            calendar_days(calendar_date(logs_local_us(logs, other_us)));
 }
 
+/* Writes the event's time of day with only as many decimals as are known.  It begins with "~" if
+ * the event is inferred or uncertain by more than a second, else with a space. */
 void logged_add_time(const struct logs_header *logs, const struct event *event, struct text *out) {
     const bool logged = event->kind == EVENT_LOG, inferred = logged && event->logged.inferred;
     const int64_t doubt_us = logged ? event->latest_us - event->earliest_us : US_PER_S;
@@ -303,6 +346,9 @@ void logged_add_time(const struct logs_header *logs, const struct event *event, 
     logs_add_time(logs, event->t_us, digits, out);
 }
 
+/* Writes "between 22:02:25.1 and 22:02:27.0" for an event whose time is uncertain by more than a
+ * millisecond.  The later end is rounded up, and dates are added if the ends are on different
+ * days. */
 void logged_add_span(const struct logs_header *logs, const struct event *event, struct text *out) {
     if (event->kind != EVENT_LOG || event->latest_us - event->earliest_us <= US_PER_MS)
         return;
@@ -321,7 +367,9 @@ void logged_add_span(const struct logs_header *logs, const struct event *event, 
     }
 }
 
-/* Reads the character `before` (unless 0) and a number; -1 if they are missing or it is too big. */
+/* Reads the character `before` (unless it is 0) and then a number of exactly `digits` digits,
+ * and moves *at past them.  Returns -1, leaving *at alone, if they are missing or the number is
+ * above `most`. */
 static int take_number(const char **at, char before, int digits, int most) {
     const char *next = *at;
     int number = 0;
@@ -341,7 +389,8 @@ static int take_number(const char **at, char before, int digits, int most) {
     return number;
 }
 
-/* Microseconds since midnight; -1: the string is not a time of day. */
+/* Reads "9:03", "22:03:11" or "22:03:11.5" as microseconds since midnight.  Returns -1 if the
+ * whole string is not such a time. */
 static int64_t parse_time_of_day(const char *at) {
     int hours = take_number(&at, '\0', 2, 23);
     if (hours < 0)
@@ -361,6 +410,8 @@ static int64_t parse_time_of_day(const char *at) {
     return *at == '\0' ? us : -1;
 }
 
+/* Converts a time that the user gives, "22:03" or "2026-12-23T22:03:11", to a time of the trace.
+ * Returns false if the string is not a time. */
 bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t *out_us) {
     const char *at = string;
     struct date date;
@@ -375,6 +426,8 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
 
     const int64_t after_us = of_day_us - logs_local_us(logs, 0);
     *out_us = dated ? calendar_days(date) * US_PER_DAY + after_us : calendar_time_of_day(after_us);
+    /* Without a date it is the first such time after the logs begin.  If that lies beyond their
+     * end, and the same time a day earlier is nearer to the logs, that one is meant. */
     if (!dated && *out_us - logs->last_us > US_PER_DAY - *out_us)
         *out_us -= US_PER_DAY;
     return true;

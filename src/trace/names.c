@@ -1,4 +1,7 @@
-/* The names of members, shortened but still distinct. */
+/* Shortens the names of a cluster's members, as its logs give them, to a number of columns while
+ * keeping them distinct.  What all names share is dropped first: "etcd-1.example" becomes
+ * "etcd-1", then "…1".  Lengths and positions count characters, not bytes.
+ */
 #include "trace/names.h"
 
 #include <string.h>
@@ -11,7 +14,7 @@
 /* A printable name, indexed by character. */
 struct spelling {
     char text[NAME_BYTES];
-    uint8_t at[NAME_BYTES]; /* where each begins, and the last one ends */
+    uint8_t at[NAME_BYTES]; /* the byte at which each character begins, and the last ends */
     int count;
 };
 
@@ -20,6 +23,7 @@ struct common {
     int head, tail;
 };
 
+/* Makes a printable copy of the name, "?" if it is empty, and finds where its characters begin. */
 static void spell(struct spelling *out, const char *name) {
     struct text text = text_in(out->text, sizeof out->text);
     text_addf(&text, "%s", name[0] != '\0' ? name : "?");
@@ -33,6 +37,7 @@ static void spell(struct spelling *out, const char *name) {
     out->at[out->count] = (uint8_t)at;
 }
 
+/* Returns the code point of the name's character i. */
 static uint32_t letter(const struct spelling *name, int i) {
     return text_code(name->text + name->at[i], (size_t)(name->at[i + 1] - name->at[i]));
 }
@@ -41,7 +46,8 @@ static bool is_separator(uint32_t code) {
     return code == '.' || code == '-' || code == '_' || code == ':' || code == '@' || code == '/';
 }
 
-/* How many characters all names share at one end, leaving at least `kept` in each. */
+/* Returns how many characters all `count` names share at their beginning, or with from_end at
+ * their end, leaving at least `kept` in each. */
 static int shared_length(const struct spelling *names, int count, bool from_end, int kept) {
     for (int same = 0;; same++) {
         for (int i = 0; i < count; i++) {
@@ -54,7 +60,8 @@ static int shared_length(const struct spelling *names, int count, bool from_end,
     }
 }
 
-/* Drops a whole suffix first (".example", ":6379"), then as much of the prefix as needed. */
+/* Decides how much of what all names share is dropped to fit them into `cols` columns.  It drops
+ * a whole suffix first (".example", ":6379"), then as much of the prefix as is needed. */
 static struct common common_of(const struct spelling *names, int count, int cols) {
     struct common common = { 0, 0 };
     int longest = 0;
@@ -69,6 +76,7 @@ static struct common common_of(const struct spelling *names, int count, int cols
     if (longest - common.tail <= cols)
         return common;
 
+    /* Dropping a prefix costs one column for "…".  If possible, it ends with a separator. */
     const int most = shared_length(names, count, false, common.tail + 1);
     common.head = longest - common.tail - cols + 1;
     for (int head = common.head; head <= most; head++) {
@@ -76,41 +84,47 @@ static struct common common_of(const struct spelling *names, int count, int cols
             return (struct common){ head, common.tail };
     }
 
+    /* Too little is shared: drop all of that, unless "…" would only replace one character. */
     if (common.head > most)
         common.head = most > 1 ? most : 0;
     return common;
 }
 
+/* Appends the characters of the name from `from` up to, but not including, `to`. */
 static void add_part(struct text *out, const struct spelling *name, int from, int to) {
     text_add_n(out, name->text + name->at[from], (size_t)(name->at[to] - name->at[from]));
 }
 
-/* The ways to shorten what is still too long; the last one cannot fail. */
-enum way { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
+/* How to abbreviate what is still too long.  The last style always gives distinct names. */
+enum abbreviation { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
 
-static void shorten(struct text *out, const struct spelling *name, struct common common, int cols,
-                    enum way way, int number) {
-    const int end = name->count - common.tail, room = cols - (common.head > 0);
-    if (way == NUMBERED) {
+/* Writes the name in at most `cols` columns, without the common parts.  If it is still too long,
+ * `style` says which part is kept, with "…" for the rest.  NUMBERED writes its beginning and
+ * "#3", with the last digit of `number`. */
+static void abbreviate(struct text *out, const struct spelling *name, struct common common,
+                       int cols, enum abbreviation style, int number) {
+    const int end = name->count - common.tail, space = cols - (common.head > 0);
+    if (style == NUMBERED) {
         add_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
         text_addf(out, "#%d", number % 10);
-    } else if (end - common.head <= room) {
+    } else if (end - common.head <= space) {
         if (common.head > 0)
             text_add(out, "…");
         add_part(out, name, common.head, end);
-    } else if (way == KEEP_BEGINNING) {
+    } else if (style == KEEP_BEGINNING) {
         if (common.head > 0)
             text_add(out, "…");
-        add_part(out, name, common.head, common.head + room - 1);
+        add_part(out, name, common.head, common.head + space - 1);
         text_add(out, "…");
     } else {
-        const int first = way == KEEP_BOTH ? (cols - 1) / 2 : 0;
+        const int first = style == KEEP_BOTH ? (cols - 1) / 2 : 0;
         add_part(out, name, 0, first);
         text_add(out, "…");
         add_part(out, name, end - (cols - 1 - first), end);
     }
 }
 
+/* Do the first `count` names all differ? */
 static bool are_distinct(const struct names *self, int count) {
     for (int one = 0; one < count; one++) {
         for (int other = 0; other < one; other++) {
@@ -122,6 +136,8 @@ static bool are_distinct(const struct names *self, int count) {
     return true;
 }
 
+/* Fits the members' names into `cols` columns, in the first style that keeps them distinct.  A
+ * numbered name gets at most 12 columns, since its number tells it apart. */
 void names_fit(struct names *out, const struct trace_header *header, int cols) {
     struct spelling names[NODES_MAX];
     const int count = header->elect.nodes;
@@ -134,16 +150,18 @@ void names_fit(struct names *out, const struct trace_header *header, int cols) {
         spell(&names[i], header->logs.name[i]);
 
     const struct common common = common_of(names, count, cols);
-    for (enum way way = KEEP_BEGINNING; way <= NUMBERED; way++) {
+    for (enum abbreviation style = KEEP_BEGINNING; style <= NUMBERED; style++) {
         for (int i = 0; i < count; i++) {
             struct text text = text_in(out->of[i], sizeof out->of[i]);
-            shorten(&text, &names[i], common, way == NUMBERED && cols > 12 ? 12 : cols, way, i + 1);
+            abbreviate(&text, &names[i], common, style == NUMBERED && cols > 12 ? 12 : cols, style,
+                       i + 1);
         }
         if (are_distinct(out, count))
             return;
     }
 }
 
+/* Returns the width of the longest name, in columns. */
 int names_cols(const struct names *self) {
     int most = 0;
     for (int i = 0; i < NODES_MAX; i++) {
@@ -153,6 +171,7 @@ int names_cols(const struct names *self) {
     return most;
 }
 
+/* Writes the names of the nodes in the set: "a, b and c". */
 void names_add(struct text *out, const struct names *self, struct node_set set) {
     int index = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {

@@ -5,12 +5,14 @@
 #include "base/node.h"
 #include "base/text.h"
 
+/* Returns a term as "3", or as "3/B" if it has the name of a node. */
 struct short_text short_term(uint32_t term) {
     if (term_name(term) == NODE_NONE)
         return short_format("%u", term_number(term));
     return short_format("%u/%s", term_number(term), node_name(term_name(term)));
 }
 
+/* Writes `before` and "term 3", or nothing for TERM_NONE. */
 void term_describe(const char *before, uint32_t term, struct text *out) {
     if (term != TERM_NONE)
         text_addf(out, "%sterm %s", before, short_term(term).data);

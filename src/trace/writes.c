@@ -1,4 +1,15 @@
-/* The writes of a real system's clients, from CONFIRM, LOST and READ events. */
+/* The writes of a real system's clients, and what faults cost them.
+ *
+ * Each member has a client that writes all the time.  EVENT_ACKNOWLEDGED tells that writes were
+ * acknowledged; after the clients have read back (EVENT_READ), EVENT_LOST tells which of them
+ * are missing.  Both are kept as spans: a stretch of time, including its end, in which one node
+ * acknowledged writes, or in which those that it acknowledged are lost.  A write is durable if
+ * it was acknowledged and is not lost, and a pause is a time of more than WRITES_GAP_US without
+ * one.
+ *
+ * A struct write_cost sums up the pauses until its until_us; kept_us is the last durable write
+ * before then.  self->past holds that sum for the spans that are no longer kept.
+ */
 #include "trace/writes.h"
 
 #include <inttypes.h>
@@ -10,6 +21,8 @@
 #include "trace/event.h"
 #include "trace/leaders.h"
 
+/* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
+ * remembers it if it is the longest. */
 static void count_pause(struct write_cost *cost) {
     const int64_t pause_us = cost->until_us - cost->kept_us;
     if (pause_us <= WRITES_GAP_US)
@@ -23,12 +36,15 @@ static void count_pause(struct write_cost *cost) {
     cost->pause_from_us = cost->kept_us;
 }
 
-/* Walks from one edge of a span to the next.  A pause is counted once it is over. */
+/* Advances the cost to until_us.  It walks from one edge of a span to the next, since the same
+ * nodes write between two edges.  A pause is counted once it is over, and so is time in which
+ * two leaders acknowledged writes. */
 static void count_until(const struct writes *self, int64_t until_us, struct write_cost *cost) {
     while (cost->until_us < until_us) {
         struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
         int64_t next_us = until_us;
 
+        /* Find the spans that cover cost->until_us, and the next edge after it. */
         for (int i = 0; i < self->span_count; i++) {
             const struct write_span *span = &self->span[i];
             const bool begun = span->from_us <= cost->until_us;
@@ -58,11 +74,17 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
     }
 }
 
+/* Returns for how long no write has been acknowledged.  It is 0 before the first write, during
+ * the start, and as long as the events of recent writes may still be on their way
+ * (WRITES_LAG_US). */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
     const bool stopped = self->acknowledged > 0 && now_us - self->last_us > WRITES_LAG_US;
     return stopped && writes_ready(self) ? now_us - self->last_us : 0;
 }
 
+/* Returns the pauses, and the time with two leaders, between from_us and until_us.  If from_us
+ * reaches back into the spans that are no longer kept, the sums cover the whole run; but a
+ * longest pause that ended before from_us is left out. */
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
     struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
     if (!writes_ready(self) || self->acknowledged == 0)
@@ -78,6 +100,8 @@ struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_
     return cost;
 }
 
+/* Tells what became of the writes that a node acknowledged in [from_us, until_us): there were
+ * none, all are kept, or some are lost. */
 enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
                             int64_t until_us) {
     enum write_fate fate = WRITES_NONE;
@@ -95,11 +119,13 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
 
 /* ---- the fold ---- */
 
+/* Returns the span of the writes in an EVENT_ACKNOWLEDGED or EVENT_LOST. */
 static struct write_span span_of(const struct event *event) {
     return (struct write_span){ event->first_write_us, event->last_write_us, event->node,
                                 event->by_leader, event->kind == EVENT_LOST };
 }
 
+/* Extends a span so that it also covers `by`. */
 static void widen(struct write_span *self, struct write_span by) {
     if (by.from_us < self->from_us)
         self->from_us = by.from_us;
@@ -107,6 +133,9 @@ static void widen(struct write_span *self, struct write_span by) {
         self->until_us = by.until_us;
 }
 
+/* Adds a span.  Acknowledged writes that follow a span of the same node without a pause extend
+ * it.  If the array is full, the span that ends first is replaced, after the cost up to its end
+ * has been added to self->past. */
 static void add_span(struct writes *self, struct write_span added) {
     struct write_span *oldest = self->span;
     for (struct write_span *span = self->span; span < self->span + self->span_count; span++) {
@@ -129,6 +158,8 @@ static void add_span(struct writes *self, struct write_span added) {
     *oldest = added;
 }
 
+/* Folds an event into the writes: the start of the cluster, from which costs count; a request to
+ * read back and its answer; and writes that were acknowledged or are lost. */
 void writes_event(struct writes *self, const struct event *event) {
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
@@ -160,6 +191,7 @@ void writes_event(struct writes *self, const struct event *event) {
 
 /* ---- words ---- */
 
+/* Returns a number with a comma between thousands: "6,665". */
 struct short_text short_count(uint64_t count) {
     struct short_text out;
     struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
@@ -174,6 +206,7 @@ struct short_text short_count(uint64_t count) {
     return out;
 }
 
+/* Returns a time rounded to tenths of a second: "16.0 s". */
 struct short_text short_seconds(int64_t us) {
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
     struct short_text out;
@@ -182,6 +215,8 @@ struct short_text short_seconds(int64_t us) {
     return out;
 }
 
+/* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
+ * client's node, and not known as the leader. */
 static void describe_span(struct write_span span, struct text *out) {
     const struct short_text from = short_seconds(span.from_us), to = short_seconds(span.until_us);
     text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
@@ -191,6 +226,8 @@ static void describe_span(struct write_span span, struct text *out) {
         text_addf(out, " from %s to %s", from.data, to.data);
 }
 
+/* Writes how many writes were acknowledged and how many of them are lost, with where and when
+ * each node took those.  It says that none is lost only once they have been read back. */
 void writes_describe(const struct writes *self, struct text *out) {
     const char *before = ", written";
     text_addf(out, "%s confirmed", short_count(self->acknowledged).data);
@@ -208,6 +245,7 @@ void writes_describe(const struct writes *self, struct text *out) {
     }
 }
 
+/* Writes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
 void writes_describe_event(const struct event *event, struct text *out) {
     const bool one = event->write_count == 1;
     text_addf(out, "%s confirmed write%s", short_count(event->write_count).data, one ? "" : "s");

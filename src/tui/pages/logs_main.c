@@ -83,7 +83,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     if (selected)
         cells_mark(show->cells, rect, 0, 1, cols, true);
 
-    text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
+    text_addf(&words, " %s %s%s", member_status_info[member->status].glyph,
               fits ? member_status_info[member->status].word : "", fits ? " " : "");
     const int end =
         glyph_col - 1 + cells_text(show->cells, rect, 0, glyph_col - 1, style, words.data);
