@@ -1,5 +1,5 @@
-/* One run of the model checker, on the built-in election or on programs: it searches, shortens the
- * counterexample and writes it.  check/report.h prints the rest of the result. */
+/* One run of the model checker, on the built-in election or on programs: it searches, shrinks
+ * the counterexample and writes it.  check/report.h prints the rest of the result. */
 #pragma once
 
 #include <stdbool.h>
@@ -28,13 +28,13 @@ struct check_request {
     struct search_limits limits;
     int64_t time_limit_us; /* real time; 0: none */
 
-    bool as_found;     /* the counterexample is not shortened */
+    bool as_found;     /* the counterexample is not shrunk */
     bool quiet;        /* its steps are not printed, and progress only on a terminal */
     const char *trace; /* borrowed: the file for it; - is stdout; NULL: none */
     struct overwrite_policy overwrite;
 };
 
-/* Large. */
+/* A check and its result.  It is too large for the stack. */
 struct check {
     struct check_request request;
     char command[PROGRAM_COMMAND_BYTES]; /* that starts a program */
@@ -49,7 +49,7 @@ struct check {
     char detail[EVENT_TEXT_BYTES];
     struct unjudged unjudged;
     bool walked;     /* a random walk found the violation */
-    int steps_found; /* before the election's counterexample was shortened */
+    int steps_found; /* before the election's counterexample was shrunk */
     struct explore_result election;
     struct program_check program; /* one of these two stays zero */
 };

@@ -1,4 +1,4 @@
-/* `check -- PROGRAM`: every order of messages, wakes and crashes (see explore.h).
+/* `check -- PROGRAM`: explores every order of messages, wakes and crashes, within bounds.
  *
  * The programs must hand over their `memory`.  check/cache.h and check/model.h say how it works. */
 #pragma once
@@ -52,6 +52,9 @@ struct program_check {
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info);
+
+/* Ends the programs and frees the explorer.  The result stays valid, but can no longer be
+ * replayed. */
 void program_check_close(struct program_check *self);
 
 #define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)

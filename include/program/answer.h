@@ -34,20 +34,32 @@ enum answer_end {
 #define ANSWER_STEP_NS (2 * NS_PER_S)
 #define ANSWER_INIT_NS (10 * NS_PER_S)
 
-/* A program has written nothing for ANSWER_STEP_NS since its `init`. */
+/* Tells the launcher's owner, once, that a program has written nothing for ANSWER_STEP_NS since
+ * its `init`. */
 void answer_note_slow_init(struct launcher *launcher);
+
+/* Replaces *self by the program's next answer, and returns how that ended.  A program that is
+ * busy gets longer than timeout_ns: see silence_is_too_long(). */
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
-/* Returns WHOLE, TOO_LONG or NO_MEMORY. */
+
+/* Appends a line, which has no newline.  Returns ANSWER_WHOLE, ANSWER_TOO_LONG or
+ * ANSWER_NO_MEMORY. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length);
-/* Iterates, from *at == 0.  False: there are no more lines. */
+
+/* Iterates over the lines, from *at == 0.  Returns false if there are no more. */
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length);
+
 /* The offset of the first line in which two answers differ; their end if they are equal. */
 size_t answer_difference(const struct answer *self, const struct answer *other);
+
+/* Frees the lines, and leaves an empty answer. */
 void answer_free(struct answer *self);
 
 struct silence {
     int64_t from_ns;           /* real time; 0: it is not silent */
     int64_t first_ns, last_ns; /* its CPU time at the first and at the last check */
 };
-/* Ask about once a second.  True: timeout_ns are over, and a busy machine is not to blame. */
+
+/* Returns true if timeout_ns are over, and a busy machine is not to blame.  Call it about once a
+ * second. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -79,17 +79,21 @@ struct line_head {
 static inline bool program_is_for_maelstrom(const struct trace_header *header) {
     return header->programs.leader_sends[0] != '\0';
 }
+
 /* What programs call a node, or with NODE_NONE ringleader. */
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node);
+
 /* A line to a program is this, a body, and `}`. */
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out);
+
 /* The body of `init`.  stored: JSON or NULL; life: from 1. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out);
 
-/* False: the line is wrong, and *wrong (empty, or NULL) says how.  *out is then IGNORED, or a
- * STATE without the wrong fields.  An UNKNOWN line may fill *wrong, too. */
+/* Parses a line that a program wrote.  Returns false if it is wrong, and *wrong (empty, or NULL)
+ * says how.  *out is then IGNORED, or a STATE without the wrong fields.  An UNKNOWN line may
+ * fill *wrong, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *wrong);
 
@@ -99,9 +103,16 @@ enum {
     REPORTS_LEADS = 1 << 1,  /* it leads: from now, in another term, or for longer */
     REPORTS_FOLLOW = 1 << 2, /* another leader, or the same one in another term */
 };
-struct reported reported_none(void);                        /* never started */
-struct reported reported_dead(const struct reported *self); /* what outlasts a life */
-void reported_restart(struct reported *self);               /* a follower without a leader */
+
+/* Returns the reports of a node that has never started. */
+struct reported reported_none(void);
+
+/* Returns the part of a node's reports that outlasts a crash. */
+struct reported reported_dead(const struct reported *self);
+
+/* Makes the node a follower without a leader, as at the start of a life. */
+void reported_restart(struct reported *self);
+
 /* Returns REPORTS_….  A field that is left out keeps its value, but is not claimed again: a new
  * term alone claims neither to lead nor to follow in it. */
 unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state);

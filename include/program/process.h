@@ -38,35 +38,57 @@ struct process {
 /* Before its first start: appends its stderr to this absolute path, which is never trimmed and
  * outlasts the launcher.  False: errno. */
 bool process_keep_log(struct process *self, struct launcher *launcher, const char *path);
+
 /* Runs the command in a shell.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process). */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info);
-void process_freeze(struct process *self, bool frozen); /* SIGSTOP or SIGCONT to its group */
+
+/* Sends SIGSTOP or SIGCONT to its group. */
+void process_freeze(struct process *self, bool frozen);
+
 /* If it has ended, sets pid to 0 and `status`, and kills the rest of its group. */
 void process_reap(struct process *self);
-void process_hang_up(struct process *self); /* closes its stdin and stdout */
-void process_kill(struct process *self);    /* its whole group; waits until it is gone */
+
+/* Closes its stdin and stdout. */
+void process_hang_up(struct process *self);
+
+/* Kills its whole group, and waits until the process has ended. */
+void process_kill(struct process *self);
+
 /* Closes its stdin, and kills it if it is still there after timeout_ns. */
 void process_end(struct process *self, int64_t timeout_ns);
-void process_close(struct process *self); /* kills it; *self is then as if never started */
 
-/* The line has no newline.  False: PROCESS_BACKLOG_BYTES are unread, or no memory. */
+/* Kills it and frees its buffers; *self is then as if it had never been started. */
+void process_close(struct process *self);
+
+/* Queues a line, which has no newline, for its stdin.  Returns false if PROCESS_BACKLOG_BYTES
+ * are unread, or if there is no memory. */
 bool process_write_line(struct process *self, const char *line, size_t length);
 
 enum process_read {
     PROCESS_LINE,    /* without its newline; valid until the next call */
     PROCESS_NOTHING, /* for now */
-    PROCESS_LONG,    /* skipped a line of more than PROGRAM_LINE_BYTES, or a further piece of it */
+    PROCESS_LONG,    /* skipped a line of more than PROGRAM_LINE_BYTES, or a further chunk of it */
     PROCESS_ENDED,   /* and all its lines were taken */
 };
+
+/* Takes its next line if there is one; *line points into the process's buffer. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length);
 
-void process_log(const struct process *self, struct text *path); /* the file with its stderr */
-void process_trim_log(struct process *self); /* call it now and then: stderr may fill the disk */
-/* The last line that is not empty, of its stderr or of any text. */
+/* Adds the path of the file with its stderr. */
+void process_log(const struct process *self, struct text *path);
+
+/* Empties that file if it is very large.  Call it now and then, or stderr may fill the disk. */
+void process_trim_log(struct process *self);
+
+/* Adds the last line of its stderr that is not blank. */
 void process_last_stderr(const struct process *self, struct text *out);
+
+/* Adds the last line of a text that is not blank. */
 void process_log_last_line(const char *log, size_t length, struct text *out);
-/* "status 1; its last words: KeyError: 'term' (raft.py, line 12)", "signal 9 (Killed)". */
+
+/* Adds how it has ended, for example "signal 9 (Killed)", or "status 1; its last words:
+ * KeyError: 'term' (raft.py, line 12)". */
 void process_describe_exit(const struct process *self, struct text *out);
 
 /* Any process, from /proc. */
@@ -77,12 +99,28 @@ struct process_seen {
     unsigned long used_ticks;  /* CPU time, with that of children it has waited for */
     unsigned long begun_ticks; /* since boot */
 };
-/* proc: from opendir("/proc").  False: there are no more. */
+
+/* Reads the next process from `proc`, which is opendir("/proc").  Returns false if there are no
+ * more. */
 bool process_next(DIR *proc, struct process_seen *out);
 
-bool process_flush(struct process *self);           /* true: all its input is written */
-bool process_has_files(const struct process *self); /* in its $NODE_DIR */
+/* Writes what is queued for its stdin.  Returns true if nothing is left. */
+bool process_flush(struct process *self);
+
+/* Returns whether there are files in its $NODE_DIR. */
+bool process_has_files(const struct process *self);
+
 /* Does its group run now, or wait for a CPU?  *used_ns: its CPU time.  False without /proc. */
 bool process_is_busy(const struct process *self, int64_t *used_ns);
+
 /* The line of stderr that says why a program ended, and for Python where. */
 void process_log_exit_reason(const char *log, size_t length, struct text *out);
+
+/* Reads what /proc says about one process.  Returns false if there is no such process. */
+bool process_inspect(long pid, struct process_seen *out);
+
+/* Runs /bin/sh with `in` and `out` as its stdin and stdout, and appends its stderr to the file
+ * `log`; its stdout, too, if `out` is negative.  `group` is POSIX_SPAWN_SETPGROUP or
+ * POSIX_SPAWN_SETSID.  The guard is not told.  Returns 0 or an errno. */
+int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
+                        const char *log, short group);

@@ -1,4 +1,15 @@
-/* The cache of answers for `check -- PROGRAM`: see check/cache.h. */
+/* The cache of answers for `check -- PROGRAM`.  It asks the programs that play the nodes what
+ * they answer to each input, and remembers that for the search.
+ *
+ * A node's `memory` is the JSON value in which its program hands over all that it knows.  A
+ * "local state" is the state of one node: that memory, what it has stored on disk, and what it
+ * has reported.  An "input" is a message (its sender << 16 | its body), a wake (its timer runs
+ * out), a request to resign, or the `init` that begins a life.  A "step" is a node's answer to
+ * one input in one local state.  Its first "outcome" is the whole answer; in the others the node
+ * crashes part of the way through.
+ *
+ * JSON values, sets of them, local states and steps are known by numbers from 1.  After an
+ * error, functions return 0 and self->err says why. */
 #include "check/cache.h"
 
 #include <stdlib.h>
@@ -43,6 +54,7 @@ void *cache_allocated(struct cache *self, void *memory) {
     return memory;
 }
 
+/* Enters `number` under `key`.  The table is doubled whenever it would get more than half full. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
     const struct index old = *index;
     const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
@@ -63,6 +75,7 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
     return number;
 }
 
+/* Frees what a step owns, but not the step itself. */
 static void free_step(struct step *step) {
     if (!step->shares_answer)
         answer_free(&step->answer);
@@ -88,7 +101,9 @@ void cache_close(struct cache *self) {
 
 /* ---- JSON values and local states ---- */
 
-/* Copies a value without its blanks.  Returns a fingerprint that ignores the order of keys. */
+/* Copies a JSON value to `out` without its blanks.  Unless `rename` is NULL, the name of each
+ * node n is replaced by that of rename[n].  Returns a fingerprint of the copy; it is a sum over
+ * the members, so the order of an object's keys does not matter. */
 static uint64_t copy_json(const struct cache *self, const char *value, const uint8_t *rename,
                           struct text *out) {
     const enum json_type type = json_type_of(value);
@@ -128,6 +143,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     return search_fingerprint(out->data + start, out->length - start);
 }
 
+/* Returns the number of a JSON value, and keeps a copy if the value is new. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
     struct text text = text_in(self->line, sizeof self->line);
     const uint64_t key = copy_json(self, json, rename, &text);
@@ -150,6 +166,9 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
 }
 
+/* Returns the number of the set that has `value` and all of `set`.  A set is a list in falling
+ * order, so equal sets get one number.  Unless the caller is `alone` (no other thread reads the
+ * cache), a set that is not known yet is not made, and the result is 0. */
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
     const uint32_t key = (uint32_t)set << 16 | value;
     const struct value_set old = self->set[set];
@@ -169,6 +188,8 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool a
     return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
+/* Returns the number of a local state, and keeps a copy if it is new.  The fields from `killed`
+ * on are notes of the search, and no part of its identity. */
 uint16_t cache_local(struct cache *self, const struct local *local) {
     const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
     const uint32_t known = index_find(&self->local_index, key);
@@ -185,7 +206,8 @@ uint16_t cache_local(struct cache *self, const struct local *local) {
     return (uint16_t)cache_index_add(self, &self->local_index, key, self->locals);
 }
 
-/* The local state of a node that does not run. */
+/* Returns the local state of a node that does not run: it has only its stored value, and the
+ * part of its reports that outlasts a crash. */
 static uint16_t dead_local(struct cache *self, uint8_t node, struct reported reported,
                            uint16_t stored) {
     struct local dead;
@@ -196,6 +218,7 @@ static uint16_t dead_local(struct cache *self, uint8_t node, struct reported rep
     return cache_local(self, &dead);
 }
 
+/* Returns the local state that a crash makes of local state `number`; it is computed only once. */
 uint16_t cache_killed(struct cache *self, uint16_t number) {
     struct local *local = &self->local[number];
     if (local->killed == 0)
@@ -205,7 +228,10 @@ uint16_t cache_killed(struct cache *self, uint16_t number) {
 
 /* ---- understanding an answer ---- */
 
-/* Fills in the outcomes.  output: messages, and stores as messages to NODE_NONE. */
+/* Lists the outcomes of a step: the whole answer, which leads to the local state `after`, and
+ * every crash in the middle of it.  `output` has the answer's messages and stores in their
+ * order; a store is a message to NODE_NONE.  An outcome's `done` has a bit for each output that
+ * has happened. */
 static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
                           const struct send *output, int outputs) {
     const struct local *before = &self->local[step->local];
@@ -224,6 +250,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
 
         const bool subsets = end - first <= SUBSETS_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
+        /* Of a short run any subset may have left (`some` is its mask), of a long one any prefix
+         * (`some` is its length). */
         for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
             const uint64_t left = subsets ? some : (UINT64_C(1) << some) - 1;
             struct outcome_of_step crash = { .done = ((UINT64_C(1) << first) - 1) | left << first };
@@ -258,7 +286,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
     step->outcomes = count;
 }
 
-/* Fills in a step from its answer. */
+/* Reads the lines of step->answer, and fills in the rest of the step: whether the answer is
+ * wrong, what the node sends and reports, and the outcomes. */
 static void parse_answer(struct cache *self, struct step *step) {
     const struct local *before = &self->local[step->local];
     struct local after;
@@ -330,7 +359,9 @@ static void parse_answer(struct cache *self, struct step *step) {
 
 /* ---- asking a program ---- */
 
-/* Time stands still, and the seed is always the same. */
+/* Writes the line for an input to the process of a node in this local state.  If with_memory,
+ * the line has the memory from which the program is to go on.  The time and the seed are always
+ * the same, except while self->later tests whether they matter. */
 static void write_input(struct cache *self, const struct local *local, uint32_t input,
                         bool with_memory) {
     struct text line = text_in(self->line, sizeof self->line);
@@ -367,8 +398,9 @@ static void replace_process(struct cache *self, struct process *process) {
     }
 }
 
-/* Fills in a step that has only `local` and `input`.  Without its memory, the node goes on from
- * where it is. */
+/* Asks the node's program, and fills in a step that has only `local` and `input` so far.  Unless
+ * with_memory, the process goes on from where its last answer has left it.  An `init` goes to a
+ * new process, because a crash leaves nothing but what was stored. */
 static void ask(struct cache *self, struct step *step, bool with_memory) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
@@ -401,6 +433,9 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     parse_answer(self, step);
 }
 
+/* Returns the number of the step for this input in this local state, and asks the program if it
+ * is not known yet.  A `speculative` input may be one that the node never gets in a real run, so
+ * a wrong answer to it is not entered in the index. */
 uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative) {
     const uint32_t known = cache_lookup(self, local, input);
     if (known != 0 || self->err != ERR_NONE)
@@ -437,7 +472,8 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     if (self->err != ERR_NONE)
         return 0;
 
-    /* one that hangs would be blamed for the next question, too; its first `init` is the last */
+    /* A process that hangs would be blamed for the next question, too, so it is killed.  After a
+     * wrong answer to the first `init` there is no next question. */
     if (step->wrong && input != INPUT_INIT + 1)
         process_kill(&self->process[node->node]);
     if (step->wrong && speculative)
@@ -452,12 +488,14 @@ uint32_t cache_first_step(struct cache *self, uint8_t node) {
 
 /* ---- is `memory` all that a node needs? ---- */
 
+/* Returns the local state after the whole answer of a step. */
 static uint16_t local_after(const struct cache *self, uint32_t step) {
     return self->step[step].outcome[0].local;
 }
 
-/* Asks again.  True: the answer is the same, or there was an error.  Otherwise gap, unless it is
- * NULL, gets the first line in which the answers differ. */
+/* Asks for step `number` again, as ask() does.  Returns true if the answer has the same effect
+ * as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first line
+ * in which the two answers differ. */
 static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
     const struct step *step = &self->step[number];
     struct step again = { .local = step->local, .input = step->input };
@@ -487,6 +525,7 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     return same;
 }
 
+/* Asks for all steps again with another time and seed.  Returns true if any answer changes. */
 bool cache_depends_on_time(struct cache *self) {
     bool same = true;
     self->later = true;
@@ -500,7 +539,7 @@ bool cache_depends_on_time(struct cache *self) {
     return !same;
 }
 
-/* "\"vote\" from B" */
+/* Names an input for the user, for example: "vote" from B. */
 static void describe_input(const struct cache *self, uint32_t input, struct text out) {
     if (input >= INPUT_INIT) {
         text_add(&out, "\"init\"");
@@ -516,8 +555,9 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
     }
 }
 
-/* Lets one node take these steps, and gives it its memory only where one step does not follow from
- * the last.  False: it answers differently, as *gap says. */
+/* Lets one node take these steps, and gives it its memory only where a step does not follow from
+ * the one before.  If `memory` is complete, the node answers as it did when it was given its
+ * memory each time.  Returns false if it does not; *gap then says what differs. */
 static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
                          struct memory_gap *gap) {
     size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
@@ -566,6 +606,7 @@ struct tour {
     uint32_t *pending;      /* [step]: not in the tour yet */
 };
 
+/* Returns a step from this local state that is not in the tour yet, or 0. */
 static uint32_t first_pending(const struct tour *tour, uint16_t local) {
     uint32_t step = tour->first[local];
     while (step != 0 && !tour->pending[step])
@@ -573,8 +614,8 @@ static uint32_t first_pending(const struct tour *tour, uint16_t local) {
     return step;
 }
 
-/* Appends every step of the node, in chains as long as possible, and then a random walk, because
- * the same may have to happen often. */
+/* Appends every step of the node to the tour, in chains that are as long as possible.  A random
+ * walk follows, because a gap in `memory` may show only when the same thing happens often. */
 static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
     memset(tour->first, 0, (self->locals + 1) * sizeof *tour->first);
     for (uint32_t i = self->steps; i > 0; i--) {
@@ -622,8 +663,12 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
     }
 }
 
+/* Checks that `memory` is all that a node needs.  Each node in turn takes its steps of `path` (a
+ * counterexample) and then a tour of all its steps.  Returns false if an answer differs from the
+ * cached one; *gap then says how. */
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
     const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
+    /* One allocation holds all four arrays of the tour. */
     struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
     if (cache_allocated(self, tour.step) == NULL)
         return true;

@@ -99,20 +99,28 @@ struct cache {
 
 /* Notes the first error; a NULL text says that memory ran out.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text);
-/* Returns the result of an allocation, and fails if that is NULL. */
+
+/* Returns `memory`, the result of an allocation.  If that is NULL, it notes the error. */
 void *cache_allocated(struct cache *self, void *memory);
-/* Returns `number`; fails if there is no memory. */
+
+/* Enters `number` under a new key, and returns it.  Fails if there is no memory. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
+
 /* Ends the processes, and frees all that it owns. */
 void cache_close(struct cache *self);
 
-/* Values that differ only in blanks and the order of keys get one number.  rename: a new place for
- * each node, whose names are replaced accordingly; or NULL. */
+/* Returns the number of a JSON value.  Values that differ only in blanks and the order of keys
+ * get one number.  Unless `rename` is NULL, the name of each node n is replaced by that of
+ * rename[n]. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename);
-/* The set with one more value.  alone: the cache may be written; else 0 says that it must be. */
+
+/* Returns the set with one more value.  Only a caller that is `alone` may write the cache; any
+ * other gets 0 if the set is not known yet. */
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone);
+
 /* The number of a local state; a new one is copied. */
 uint16_t cache_local(struct cache *self, const struct local *local);
+
 /* The local state that a crash makes of this one. */
 uint16_t cache_killed(struct cache *self, uint16_t number);
 
@@ -120,14 +128,18 @@ uint16_t cache_killed(struct cache *self, uint16_t number);
 static inline uint32_t cache_lookup(const struct cache *self, uint16_t local, uint32_t input) {
     return index_find(&self->step_index, (uint64_t)local << 32 | input);
 }
+
 /* Looks a step up, or asks the program.  speculative: the input may be impossible, so a wrong
  * answer is not cached. */
 uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative);
+
 /* The step with which a node starts its first life. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);
 
 /* Would any answer differ at another time, or with another `seed`? */
 bool cache_depends_on_time(struct cache *self);
-/* Do the nodes answer the same when they go on by themselves, without being given their memory?
- * path: the steps of a counterexample, which are tried first.  False: *gap says what differs. */
+
+/* Returns whether the nodes answer as cached when they go on by themselves, without being given
+ * their memory.  `path` has the steps of a counterexample, which are tried first.  If the result
+ * is false, *gap says what differs. */
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap);

@@ -1,3 +1,8 @@
+/* One run of the model checker.  It searches all states of the built-in election or of the
+ * user's programs, within bounds, and writes a counterexample if a property is violated.
+ *
+ * L1 is the property that a leader emerges once the faults are over.  N1 is that programs keep
+ * to the node protocol, which includes that the `memory` they hand over has all that they know. */
 #include "check/check.h"
 
 #include <inttypes.h>
@@ -23,6 +28,8 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+/* Searches the states of the built-in election, and fills in the result in *self.  Returns
+ * ERR_USAGE for a request that cannot be checked.  A violation is a result, not an error. */
 static enum err search_election(struct check *self, struct err_info *info) {
     struct explore_config *config = &self->config;
     struct explore_result *result = &self->election;
@@ -76,6 +83,8 @@ static enum err search_election(struct check *self, struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Searches the states of the user's programs, and fills in the result in *self.  Besides a
+ * violation, it is a failure if their `memory` has a gap, or if no node leads in any state. */
 static enum err search_programs(struct check *self, struct err_info *info) {
     struct program_check *check = &self->program;
     struct settings settings = self->request.settings;
@@ -115,6 +124,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Searches, shrinks a counterexample of the built-in election, and writes it. */
 enum err check_run(struct check *self, const struct check_request *request, FILE *out,
                    struct err_info *info) {
     *self = (struct check){ .request = *request, .config = request->config };

@@ -1,4 +1,6 @@
-/* Readable times: a tick is 10 ms, or 12 ms with drifting clocks, so that theirs are round too. */
+/* Writes the counterexample of a check, as numbered steps for the user and as a trace.  The path
+ * that the search has found is replayed as events.  They pass through the monitor, which judges
+ * every other trace, too, and so confirms the violation and puts it into words. */
 #include "check/counterexample.h"
 
 #include <inttypes.h>
@@ -30,6 +32,8 @@
 #include "trace/property.h"
 #include "why/why.h"
 
+/* The unit of time for showing the built-in election: a tick is 10 ms, or 12 ms with drifting
+ * clocks, so that their times are round, too. */
 enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 
 /* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
@@ -48,27 +52,30 @@ struct path_writer {
     int64_t step_us;
 };
 
-/* Describes an event that is worth a line below its step's heading; else adds nothing. */
+/* Describes an event of the built-in election that is worth a line below its step's heading, and
+ * adds nothing for any other.  `last` says that it is the last event of its step. */
 static void describe_event(const struct event *event, bool last, struct text *out) {
-    const bool leader = event->message == MESSAGE_HEARTBEAT;
+    const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
     case EVENT_LEADER_WRITE:
         return;
     case EVENT_DELIVER: /* if anything follows, that says the rest */
-        if (!last || !event->direct || !leader || event->origin == event->to)
+        if (!last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
         text_addf(out, "%s does not answer", node_name(event->node));
         return;
-    case EVENT_SEND: /* signing a LEADER token is an event of its own */
+    /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
+     * told. */
+    case EVENT_SEND:
         if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
             return;
         text_addf(out, "%s %s%s%s", node_name(event->from),
                   event->message == MESSAGE_PRE_VOTE ? "has no objection and " : "",
                   event->direct ? "sends it back" : "passes it on",
-                  leader ? " without a vote" : "");
-        if (leader && event->need != 0)
+                  is_heartbeat ? " without a vote" : "");
+        if (is_heartbeat && event->need != 0)
             text_addf(out, ", asking for term %u", event->need);
         return;
     case EVENT_ROLE:
@@ -92,7 +99,9 @@ static void describe_event(const struct event *event, bool last, struct text *ou
     event_describe(event, out);
 }
 
-/* Other events give their own reason or need none, unless a broken rule made a difference. */
+/* Returns whether a line "because ..." is printed below an event; `why` is its explanation.  The
+ * other events give their own reason or need none, unless a rule that was broken on purpose
+ * (--break) made a difference. */
 static bool needs_reason(const struct event *event, const struct why *why) {
     for (int i = 0; i < why->count; i++) {
         if (why->line[i].kind == WHY_IS_BROKEN)
@@ -105,7 +114,10 @@ static bool needs_reason(const struct event *event, const struct why *why) {
            (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
 }
 
-/*     13     30 ms  A > C heartbeat of B, term 1 arrives
+/* Prints a step of the built-in election and its events, which begin at index `first` of the
+ * history.  For example:
+ *
+ *     13     30 ms  A > C heartbeat of B, term 1 arrives
  *           C votes for B in term 1 (promised for 50 ms)
  *             because rule 3: free to vote: C has promised nobody its vote */
 static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
@@ -136,6 +148,9 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         fputs("----- what follows can repeat for ever -----\n", self->text);
 }
 
+/* Is called for each step of the built-in election's replay: gives its events to the monitor and
+ * prints it.  In a counterexample to liveness, it adds a note at the step after which no more
+ * faults happen.  `context` is the path_writer. */
 static void take_step(void *context, const struct explore_step *step) {
     struct path_writer *self = context;
     struct explore_path *path = &self->path;
@@ -165,7 +180,8 @@ static void take_step(void *context, const struct explore_step *step) {
     monitor_event(&self->monitor, &event);
 }
 
-/* "shortened from 50 steps to 12: 2 nodes instead of 5" */
+/* Prints what shrinking has changed, if it has made the counterexample shorter.  For example:
+ * "shortened from 50 steps to 12: 2 nodes instead of 5". */
 static void print_shrinking(const struct check *check, FILE *out) {
     const struct explore_path *path = &check->election.path;
     const struct explore_config *was = &check->config, *is = &path->config;
@@ -189,6 +205,7 @@ static void print_shrinking(const struct check *check, FILE *out) {
           check->steps_found, path->length, changes.data);
 }
 
+/* If a random walk has found the violation, says so, and how deep the exhaustive search got. */
 static void print_walked(const struct check *check, FILE *out) {
     if (out == NULL || !check->walked)
         return;
@@ -196,6 +213,9 @@ static void print_walked(const struct check *check, FILE *out) {
     print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
 }
 
+/* Replays a counterexample of the built-in election.  Its text goes to `out` and its events to
+ * `trace`; either may be NULL.  Returns ERR_TRACE if the monitor does not confirm a violation of
+ * safety. */
 static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
                                struct err_info *info) {
     struct explore_path *path = &self->path;
@@ -230,7 +250,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     trace_file_begin(&self->trace, header, trace);
     explore_replay(path, take_step, self);
 
-    const bool acknowledged = self->found || liveness;
+    const bool verified = self->found || liveness;
     if (!self->found)
         monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
@@ -238,14 +258,15 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     if (self->text != NULL && path->race)
         fputs("----- and so on: the search followed it until terms were too far apart -----\n",
               out);
-    if (acknowledged)
+    if (verified)
         return ERR_NONE;
 
     return err_describe(info, ERR_TRACE,
                         "the trace's judge does not find this violation: a bug of the explorer");
 }
 
-/* The first line of a step says what happened, the others what came of it. */
+/* Prints an event of a counterexample of programs.  The first line of a step says what happened
+ * and has the step's number; the others say what came of it. */
 static void print_program_event(struct path_writer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_VIOLATION)
@@ -273,6 +294,8 @@ static void print_program_event(struct path_writer *self, const struct event *ev
         print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
 }
 
+/* Replays a counterexample of programs.  Its text goes to `out` and its events to `trace`;
+ * either may be NULL. */
 static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
                                struct err_info *info) {
     struct program_check *check = &self->check->program;
@@ -296,6 +319,8 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
+/* Takes each event that comes out of the monitor: writes it to the trace, and keeps or prints
+ * it.  The words for the first violation become the check's `detail`. */
 static void take_judged_event(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink;
     trace_file_event(&self->trace, event);
@@ -311,6 +336,7 @@ static void take_judged_event(struct event_sink *sink, const struct event *event
     self->monitor.judged = 0; /* once is enough */
 }
 
+/* Writes the steps and the trace, then the violation and how to open the trace. */
 enum err counterexample_write(struct check *check, FILE *out, struct err_info *info) {
     static struct path_writer self; /* large */
     memset(&self, 0, sizeof self);

@@ -1,11 +1,26 @@
-/* A ring of programs as a model for the search.
+/* A cluster of programs as a model for the search: its states, and the moves between them.
  *
- * The first message on a link arrives, arrives and will do so again, or is lost.  A node that asked
- * for a wake is woken, at any moment.  A node crashes, also in the middle of an answer, and starts
- * again.  A leader is asked to resign.  Time plays no part.  A link holds `channel` messages, and
- * none twice in a row; further ones are lost.
+ * The first message on a link arrives, arrives and will do so again, or is lost.  A node that
+ * asked for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an
+ * answer, and starts again.  A leader is asked to resign.  Time plays no part.  A link holds
+ * `channel` messages, and none twice in a row; further ones are lost.
  *
- * S1, S3, S6 and N1 are judged as they are in a trace of programs. */
+ * A state is an array of 16-bit numbers: the local state of each node; the budget of faults that
+ * are left; whether a link has been full; an entry for each term, and a last one for "no term",
+ * that says who has led and who is followed in it; and the messages on each link.  The
+ * explorer's `budget`, `full`, `terms` and `links` are the offsets of these parts.  A term may
+ * be "named": a pair of a number and a node.
+ *
+ * Local states, message bodies, sets of those, and steps are numbers in the cache (cache.c); 0
+ * is none.  A "step" is a node's answer to one input.  Its outcome 0 is the whole answer; in the
+ * others the node crashes part of the way through.  An action's `broken` is the property that it
+ * violates, or PROPERTY_COUNT.
+ *
+ * These are judged as in a trace of programs: S1 (at most one leader in a term), S3 (a node's
+ * term never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep
+ * to the node protocol).  A "calm" search has no faults and judges none of them.  It asks
+ * whether a leader can still come, so it reports one as a "violation" of L1, which ends the
+ * search. */
 #include "check/model.h"
 
 #include <stdlib.h>
@@ -54,16 +69,20 @@ struct expander {
     uint32_t rank; /* of the move that has been drawn so far */
 };
 
+/* Returns how many more faults of one kind may happen.  `unit` is KILL, LOSS, DUPLICATE or
+ * RESIGN. */
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
     return state[self->budget] / unit & BOUND_MAX;
 }
 
+/* Returns the budget of faults at the start, packed as in a state. */
 static uint16_t whole_budget(const struct explorer *self) {
     const uint8_t *bound = self->check->config.bound;
     return (uint16_t)(bound[BOUND_KILLS] * KILL + bound[BOUND_LOSSES] * LOSS +
                       bound[BOUND_DUPLICATES] * DUPLICATE + bound[BOUND_RESIGNS] * RESIGN);
 }
 
+/* Returns how many faults of all kinds have happened on the path to a state. */
 int model_faults(const struct explorer *self, const uint16_t *state) {
     int faults = 0;
     for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
@@ -73,10 +92,12 @@ int model_faults(const struct explorer *self, const uint16_t *state) {
 
 /* ---- links ---- */
 
+/* Returns the offset in a state of the first message on a link. */
 static int link_at(const struct explorer *self, int from, int to) {
     return self->links + (from * self->nodes + to) * self->channel;
 }
 
+/* Removes the first message from the link on which the action's message arrives. */
 static void take_first(const struct explorer *self, uint16_t *state, const struct action *action) {
     uint16_t *link = state + link_at(self, action->from, action->node);
     for (int i = 1; i < self->channel; i++)
@@ -84,7 +105,9 @@ static void take_first(const struct explorer *self, uint16_t *state, const struc
     link[self->channel - 1] = 0;
 }
 
-/* Puts the messages of an action's answer on their links.  Returns the bits of the lost ones. */
+/* Puts the messages of an action's answer on their links, as far as its outcome sends them.  A
+ * message is lost if its link is full or already ends with the same one.  Returns a bit for each
+ * lost message, at its place in the answer. */
 static uint64_t send_all(const struct explorer *self, uint16_t *state,
                          const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
@@ -114,6 +137,8 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
     return lost;
 }
 
+/* Returns the messages that an action loses, as send_all() does, but changes no state.  `before`
+ * is the state before the action, or NULL at the start. */
 uint64_t model_overflow(const struct explorer *self, const uint16_t *before, struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
     if (before != NULL)
@@ -129,6 +154,7 @@ static bool is_judged(const struct explorer *self, enum property property) {
     return (self->check->config.properties >> property & 1) != 0;
 }
 
+/* Returns the offset in a state of the entry for a term. */
 static int term_at(const struct explorer *self, uint32_t term) {
     if (term == TERM_NONE)
         return self->links - 1;
@@ -136,7 +162,8 @@ static int term_at(const struct explorer *self, uint32_t term) {
     return self->terms + (int)term_number(term) * self->names + (int)name;
 }
 
-/* Has the node led, or may it have, in the term whose entry is at `at`? */
+/* Has the node led, or may it have, in the term whose entry is at offset `at`?  Leading without
+ * a term counts for every term, and if `at` is the entry for no term, every term counts. */
 static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t node, int at) {
     const int none = self->links - 1;
     unsigned sets = state[at] | state[none];
@@ -145,13 +172,16 @@ static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t 
     return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
 }
 
-/* Notes who leads and who is followed after an answer.  True: it violates S1. */
+/* Notes in the entry of its term that the action's node leads, or whom it follows.  Returns true
+ * if it is the second node to lead in that term, which violates S1. */
 static bool note_leader(struct explorer *self, uint16_t *state, const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
     const int at = term_at(self, step->term);
     const unsigned me = 1u << action->node;
     const bool whole = action->outcome == 0;
     if (step->leads && (state[at] & me) == 0) {
+        /* It has not said so in this term, or has crashed first; but others may have heard from
+         * it. */
         if (!whole || !step->claims) {
             if (whole || step->outcome[action->outcome].sends > 0)
                 state[at] |= me << MAY_HAVE_LED;
@@ -174,7 +204,8 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
     return false;
 }
 
-/* Is a message in flight, or may one have been lost? */
+/* Is a message in flight, or may one have been lost?  It may if a link has been full, or if a
+ * crash or a loss was spent: those are the units of the budget below DUPLICATE. */
 static bool has_news(const struct explorer *self, const uint16_t *state) {
     bool news =
         state[self->full] != 0 || (whole_budget(self) - state[self->budget]) % DUPLICATE > 0;
@@ -183,10 +214,10 @@ static bool has_news(const struct explorer *self, const uint16_t *state) {
     return news;
 }
 
-/* S6: is a node followed in a term in which it has not led, and never can?  Once it has gone on to
- * a later term, that question is settled.
- *   action, term  what has just happened, and the term of its node now
- *   before        the state before it */
+/* Returns whether S6 is violated: a node is followed in a term in which it has not led, and
+ * never can.  Once that node has gone on to a later term the question is settled, and its mark
+ * is taken out of `state`.  `action` has led from `before` to `state`, and has left its node in
+ * `term`. */
 static bool follows_no_leader(const struct explorer *self, const uint16_t *before, uint16_t *state,
                               const struct action *action, uint32_t term) {
     for (int at = self->terms; at < self->links; at++) {
@@ -195,7 +226,7 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
             if ((followed >> leader & 1) == 0)
                 continue;
             if (self->check->sets)
-                return true; /* they cannot tell whether news is still to come */
+                return true; /* sets cannot tell whether news is still to come */
             const uint32_t number = (uint32_t)((at - self->terms) / self->names);
             const uint32_t name = (uint32_t)((at - self->terms) % self->names);
             const uint32_t in =
@@ -221,12 +252,16 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
 
 /* ---- moves ---- */
 
+/* Begins a move with a copy of the current state, and returns that copy for the caller to
+ * change. */
 static inline uint16_t *begin_move(const struct expander *self) {
     return memcpy(self->next, self->state,
                   (size_t)self->scope.explorer->length * sizeof *self->next);
 }
 
-/* Of the moves so far, is this the one to take at random?  A fault is the last resort. */
+/* For a random walk: returns whether this move replaces the one drawn so far.  A violation beats
+ * all others, then comes the sort of move that is wanted, then a message, then a wake or
+ * revival, and last a fault.  Within a sort, a random number decides. */
 static bool is_drawn(struct expander *self, const struct action *action) {
     enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
     const int budget = self->scope.explorer->budget;
@@ -244,7 +279,9 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     return rank == self->rank;
 }
 
-/* The move is complete, and has led to self->next. */
+/* Finishes a move that has led to self->next.  In a search (out->next is set), it adds that
+ * state to the successors, or notes the violation.  Otherwise the caller looks for one move, and
+ * this one is kept in self->found if it matches or is drawn. */
 static void end_move(struct expander *self, const struct action *action) {
     struct explorer *explorer = self->scope.explorer;
     struct successors *out = self->out;
@@ -252,6 +289,7 @@ static void end_move(struct expander *self, const struct action *action) {
     if (out->next != NULL && action->broken != PROPERTY_COUNT) {
         if (self->scope.sets && out->violation != 0)
             return; /* one is enough */
+        /* The lowest rank is reported: the first property, and then the fewest faults. */
         const uint32_t rank =
             (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
         if (out->violation == 0 || rank < out->violation)
@@ -263,6 +301,8 @@ static void end_move(struct expander *self, const struct action *action) {
 
     if (out->next == NULL && self->found == NULL)
         return;
+    /* With message sets, a move that changes nothing is left out, and too many moves are a
+     * failure. */
     if (action->broken == PROPERTY_COUNT && action->step != 0 && self->scope.sets) {
         if (memcmp(self->next, self->state, bytes) == 0)
             return;
@@ -298,17 +338,22 @@ static void end_move(struct expander *self, const struct action *action) {
         self->found = NULL;
 }
 
+/* May another fault of this kind happen?  `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
 static bool may_fail(const struct expander *self, unsigned unit) {
     return !self->scope.calm && faults_left(self->scope.explorer, self->state, unit) > 0;
 }
 
+/* Returns whether the search does not go on into a term: its number is above `highest`, or it
+ * has a name and states are laid out without names. */
 static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highest) {
     if (term == TERM_NONE)
         return false;
     return term_number(term) > highest || (term_is_named(term) && self->names == 1);
 }
 
-/* A node's answer to an input.  0: it is not known yet. */
+/* Returns the step with which a node answers an input.  Returns 0 and sets self->unknown if the
+ * program would have to be asked while other threads run, or if its answer with message sets is
+ * wrong. */
 static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
     struct cache *cache = &self->scope.explorer->cache;
     uint32_t step = cache_lookup(cache, self->state[node], input);
@@ -321,7 +366,7 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
     return step;
 }
 
-/* Message sets: adds a message to a link of self->next. */
+/* With message sets: adds a message to its link in self->next, and counts it if it is new there. */
 static inline void add_message(struct expander *self, uint8_t from, struct send send) {
     struct explorer *explorer = self->scope.explorer;
     uint16_t *set = self->next + link_at(explorer, from, send.to);
@@ -331,7 +376,8 @@ static inline void add_message(struct expander *self, uint8_t from, struct send 
     *set = with;
 }
 
-/* Gives a node an input, and makes a move for each outcome of its answer. */
+/* Gives the action's node an input, and makes a move for each outcome of its answer: the whole
+ * answer, and crashes in the middle while the budget allows them.  Each move is judged. */
 static void give_input(struct expander *self, struct action action, uint32_t input) {
     struct explorer *explorer = self->scope.explorer;
     const bool calm = self->scope.calm;
@@ -349,6 +395,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         return;
     }
 
+    /* A move into a term beyond the bound is only counted, but it may still settle S6. */
     if (is_beyond(explorer, step->term, self->scope.terms)) {
         self->out->beyond_terms++;
         if (calm)
@@ -396,7 +443,9 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
     }
 }
 
-/* What can become of the first message on a link. */
+/* Makes the moves for the first message on a link: it arrives, is duplicated or is lost.  At a
+ * dead node it vanishes, which costs no fault.  With message sets, any message of the link may
+ * arrive. */
 static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
     const struct explorer *explorer = self->scope.explorer;
     const uint16_t body = self->state[link_at(explorer, from, to)];
@@ -429,7 +478,7 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
     end_move(self, &action);
 }
 
-/* A node is woken, or starts again. */
+/* Makes the move that wakes a node if it waits for that, or starts it again if it is dead. */
 static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     const struct local *local = &explorer->cache.local[self->state[node]];
@@ -439,6 +488,8 @@ static void expand_node(struct expander *self, uint8_t node) {
     if (local->alive)
         return;
 
+    /* The number of its life is derived from the crashes of all nodes, so that states need no
+     * counter. */
     const unsigned kills =
         explorer->check->config.bound[BOUND_KILLS] - faults_left(explorer, self->state, KILL);
     action.kind = ACTION_REVIVE;
@@ -462,6 +513,9 @@ static void expand_node(struct expander *self, uint8_t node) {
  *   - So are stale messages: those that some step in the cache sends to this node in a lower term
  *     than it has now.  Then it no longer matters which of them were really sent. */
 
+/* Switches to message sets.  From the steps in the cache it makes the sets of the start state
+ * (what the nodes send at their first `init`), and for each link and term the set of stale
+ * messages (those sent in a lower term). */
 void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
@@ -484,7 +538,7 @@ void model_start_sets(struct explorer *self) {
     }
 }
 
-/* Adds what a node sends on this input, if it stays as it is. */
+/* With message sets: adds what a node sends on this input, if its local state stays as it is. */
 static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
     const uint32_t number = step_for(self, node, input);
     const struct step *step = &self->scope.explorer->cache.step[number];
@@ -494,7 +548,9 @@ static inline void add_replies(struct expander *self, uint8_t node, uint32_t inp
         add_message(self, node, step->send[i]);
 }
 
-/* Makes the move that adds all stale messages and replies.  False: none is missing. */
+/* With message sets: makes the one move that adds all stale messages, and all replies that
+ * change no node, until nothing more can be added.  Returns true if the state is to have no
+ * other moves: this one was made, or an answer is unknown. */
 static bool add_missing(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     const struct value_set *sets = explorer->cache.set;
@@ -530,7 +586,8 @@ static bool add_missing(struct expander *self) {
 
 /* ---- all moves ---- */
 
-/* Plain crashes come first: of two shortest paths, the one that is found first is shown. */
+/* Makes every move from self->state.  Plain crashes come first, because of two shortest paths
+ * the one that is found first is shown. */
 static void expand_all(struct expander *self) {
     struct explorer *explorer = self->scope.explorer;
     struct cache *cache = &explorer->cache;
@@ -559,6 +616,10 @@ static void expand_all(struct expander *self) {
     }
 }
 
+/* Makes one move from at[0], and puts it into at[1]: the first that violates `broken`
+ * (PROPERTY_COUNT: nothing) and leads to the state with this fingerprint (0: any).  In a random
+ * walk it draws the move instead.  The result matters only then: it says whether there was any
+ * move. */
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
@@ -571,6 +632,9 @@ bool model_find(const struct scope *scope, struct transition *at, uint8_t broken
     return self.rank > 0;
 }
 
+/* Makes one move without a fault, and replaces *at by it: delivers the first message from `from`
+ * to `node`, or wakes or revives `node` if `from` is NODE_NONE.  Returns false if there is no
+ * such move.  Sets *lost if a message found no space on its link. */
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost) {
     const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
@@ -587,6 +651,9 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     return self.found == NULL;
 }
 
+/* Lays the states out, and makes the start state in *out by giving each node its first `init`.
+ * Returns false after an error in the cache, if terms turn out to have names, or if out->action
+ * already violates a property. */
 bool model_start(struct explorer *self, struct transition *out) {
     const struct explore_config *config = &self->check->config;
     struct cache *cache = &self->cache;
@@ -657,6 +724,7 @@ struct symmetry {
     uint16_t image[];                        /* [number][table][permutation] */
 };
 
+/* Allocates self->symmetry, and lists all permutations of the nodes in it. */
 void model_symmetry_open(struct explorer *self) {
     const int nodes = self->nodes;
     REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
@@ -692,7 +760,8 @@ void model_symmetry_open(struct explorer *self) {
 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number);
 
-/* A local state, a JSON value or a set with the names permuted. */
+/* Returns the image of a local state, a JSON value or a set: what it becomes when the nodes are
+ * renamed by permutation p.  `table` says which of the three `number` is.  Images are cached. */
 static inline uint16_t image_of(struct explorer *self, enum table table, int p, uint16_t number) {
     struct symmetry *symmetry = self->symmetry;
     if (number == 0)
@@ -704,6 +773,7 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
     return *image;
 }
 
+/* Computes what image_of() returns, and enters it in the cache of answers if it is new there. */
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
     if (table == VALUES)
@@ -725,6 +795,8 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
     return cache_local(&self->cache, &local);
 }
 
+/* Returns the lowest of all images of a local state, value or set.  That number is the same for
+ * all that differ only in the names of the nodes. */
 static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_t number) {
     uint16_t *orbit = &self->symmetry->orbit[table][number];
     if (*orbit != 0)
@@ -741,7 +813,8 @@ static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_
     return lowest;
 }
 
-/* Is outcome k of `other` what outcome i of `step` becomes under the permutation? */
+/* Is outcome k of `other` what outcome i of `step` becomes under permutation p?  It must lead to
+ * the renamed local state, and send the renamed messages, in the same order on each link. */
 static bool is_image(struct explorer *self, int p, const struct step *step, uint32_t i,
                      const struct step *other, uint32_t k) {
     const struct outcome_of_step *outcome = &step->outcome[i];
@@ -768,6 +841,8 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
     return true;
 }
 
+/* Asks for step `number` again with the nodes renamed by permutation p, in its local state and
+ * in its input.  Returns whether the answer is the old one, renamed in the same way. */
 static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     struct cache *cache = &self->cache;
     const uint16_t local = image_of(self, LOCALS, p, cache->step[number].local);
@@ -800,6 +875,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     return true;
 }
 
+/* Checks each step that is new in the cache under every permutation.  Returns false once the
+ * nodes have turned out not to be interchangeable. */
 bool model_symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
@@ -812,6 +889,7 @@ bool model_symmetry_holds(struct explorer *self) {
     return !symmetry->broken;
 }
 
+/* Writes to `out` what a state becomes when the nodes are renamed by permutation p. */
 void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
@@ -839,8 +917,10 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     }
 }
 
-/* Sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
- * permutations do that: the one that gives the lowest state wins. */
+/* Writes to `out` the one state that stands for all renamings of `state`, and returns the
+ * permutation that leads there.  It sorts the nodes by a hash that does not depend on names.
+ * Where hashes are equal, several permutations do that, and the one that gives the lowest state
+ * wins. */
 int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
     const int nodes = self->nodes, channel = self->channel;
     const uint16_t *link = state + self->links;
@@ -886,6 +966,7 @@ int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t
 
 /* ==== The model for the search. */
 
+/* Gives the search its only start state, as a move that changes nothing. */
 static void start(void *context, uint32_t index, struct successors *out) {
     const struct scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
@@ -895,6 +976,9 @@ static void start(void *context, uint32_t index, struct successors *out) {
     end_move(&self, &(struct action){ .broken = PROPERTY_COUNT });
 }
 
+/* Gives the search the successors of a state.  Programs can be asked only while this thread is
+ * `alone`; if it is not and an answer is missing, EXPAND_ALONE asks the search to call again
+ * when it is. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
                              struct successors *out) {
     const struct scope *scope = context;
@@ -914,7 +998,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
 }
 
-/* Computes ahead all that threads would compute on demand, so that they only read. */
+/* Computes ahead all that threads would compute on demand, so that they only read.  Returns
+ * false after an error. */
 static bool prepare(void *context) {
     const struct scope *scope = context;
     struct explorer *self = scope->explorer;
@@ -934,6 +1019,7 @@ static bool prepare(void *context) {
     return cache->err == ERR_NONE;
 }
 
+/* Returns the callbacks and sizes with which the generic search explores this scope. */
 struct model model_for_search(struct scope *scope) {
     const struct explorer *self = scope->explorer;
     const size_t nodes = (size_t)self->nodes;

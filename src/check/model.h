@@ -1,5 +1,5 @@
-/* A ring of programs as a model for the search: its states, their moves, message sets and symmetry.
- * A state is an array of 16-bit numbers, laid out as struct explorer says. */
+/* A cluster of programs as a model for the search: its states, their moves, message sets and
+ * symmetry.  A state is an array of 16-bit numbers, laid out as struct explorer says. */
 #pragma once
 
 #include <pthread.h>
@@ -88,28 +88,40 @@ struct scope {
 /* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have
  * names, or out->action violates something. */
 bool model_start(struct explorer *self, struct transition *out);
+
 /* Switches to message sets: sets check->sets and `stale`, and converts the start state. */
 void model_start_sets(struct explorer *self);
-/* The rank of a violation is (its property + 1) << 8 | the faults before it. */
+
+/* Returns the model that search_run() takes; it borrows `scope`.  The rank of a violation is
+ * (its property + 1) << 8 | the faults before it. */
 struct model model_for_search(struct scope *scope);
+
 /* Makes a move from at[0] to at[1]: the first that violates `broken`; or, with PROPERTY_COUNT, that
  * leads to the fingerprint.  With scope->chance it draws one, and returns whether there is any. */
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint);
+
 /* Makes a calm move in place: delivers the first message of a link, or with NODE_NONE as `from`
  * wakes or revives the node.  False: there is no such move.  Sets *lost if a link is full. */
 bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost);
+
 /* The messages of an action's answer that find no space on their links: bits as in `done`.
  * before: NULL at the start. */
 uint64_t model_overflow(const struct explorer *self, const uint16_t *before, struct action action);
-int model_faults(const struct explorer *self, const uint16_t *state); /* that have happened */
+
+/* Returns how many faults have happened on the path to a state. */
+int model_faults(const struct explorer *self, const uint16_t *state);
 
 /* Sets self->symmetry, to be freed with free(), or fails for lack of memory. */
 void model_symmetry_open(struct explorer *self);
+
 /* Checks the steps that are new in the cache.  False: the nodes are not interchangeable. */
 bool model_symmetry_holds(struct explorer *self);
+
 /* Picks one state for all renamings of this one.  Returns the permutation that leads there. */
 int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out);
+
+/* Writes to `out` what a state becomes when the nodes are renamed by a permutation. */
 void model_symmetry_apply(struct explorer *self, int permutation, const uint16_t *state,
                           uint16_t *out);

@@ -1,4 +1,21 @@
-/* `check -- PROGRAM`: runs the search, looks for stuck states, and replays a counterexample. */
+/* `check -- PROGRAM`: runs the search over the states of the user's programs, looks for stuck
+ * states, and replays a counterexample.
+ *
+ * A state is an array of 16-bit numbers: the local state of each node, what the judges remember,
+ * and from offset `links` on the messages in flight (model.c).  Local states and "steps" (a
+ * node's answer to one input) are numbers in the cache (cache.c).  A node's `memory` is the JSON
+ * value in which its program hands over all that it knows.  A "wake" is the end of a node's
+ * timer.  self->path is the start state and the check->steps moves of the counterexample;
+ * `broken` is the property that it violates, or PROPERTY_COUNT.
+ *
+ * Two reductions make the search smaller.  With "symmetry", one state stands for all renamings
+ * of the nodes.  With "message sets", a link is the set of all that was ever sent on it.  That
+ * allows more than real links do: what holds with sets holds, but a violation is only a
+ * suspicion.
+ *
+ * The properties are S1 (at most one leader in a term), S2 (no two leases at once), S3 (a node's
+ * term never falls), S6 (a node that is followed has led in that term), N1 (programs keep to the
+ * node protocol) and L1 (a leader can come once the faults are over). */
 #include "check/program_check.h"
 
 #include <pthread.h>
@@ -33,7 +50,7 @@
 
 #define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */
 enum {
-    CANDIDACIES = 2,          /* of each node: the default bound on terms allows so many */
+    ELECTION_TRIES = 2,       /* of each node: the default bound on terms allows so many */
     ARRIVALS_MAX = 1000,      /* nodes that still send after so many will go on for ever */
     SUSPECTS_MAX = 20,        /* states from which every continuation is tried, */
     SUSPECT_STATES = 1 << 20, /* with at most so many states each, */
@@ -47,7 +64,7 @@ enum {
 
 /* ---- the path to a violation ---- */
 
-/* Makes room for one more step.  NULL: out of memory. */
+/* Appends a copy of the last move to the path, and returns it; or NULL if there is no memory. */
 static struct transition *extend_path(struct explorer *self) {
     struct transition *path =
         cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
@@ -60,8 +77,9 @@ static struct transition *extend_path(struct explorer *self) {
     return path;
 }
 
-/* Finds the moves to a state of the search, and the one from it that violates `broken`, unless that
- * is PROPERTY_COUNT. */
+/* Fills self->path with the moves to state number `state` of the search, which has kept only the
+ * fingerprints on the way.  Unless `broken` is PROPERTY_COUNT, the move from there that violates
+ * it comes last. */
 static void find_path(struct scope scope, const struct search *search, uint32_t state,
                       uint8_t broken) {
     struct explorer *self = scope.explorer;
@@ -109,18 +127,23 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
  * A cycle that can be left does not count: timers that always run out at the wrong moment can keep
  * any election from ending (Fischer, Lynch and Paterson, 1985). */
 
+/* A state without a leader or a message in flight.  `number` and `depth` are those in the
+ * search. */
 struct quiet_state {
     uint64_t fingerprint;
     uint32_t depth, number;
     uint16_t state[];
 };
 
+/* Returns the size of a quiet_state with its state, rounded up to a multiple of eight bytes. */
 static size_t quiet_bytes(const struct explorer *self) {
     return sizeof(struct quiet_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
 }
 
-/* Keeps the states without a leader or a message.  The messages of a set may all be gone. */
-static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+/* Is called by the search, from any thread, for each state.  It keeps those without a leader or
+ * a message in self->quiet.  With message sets only the leader counts, since their messages may
+ * all be lost.  Returns false if there is no memory. */
+static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     struct explorer *self = ((const struct scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->length * sizeof *state;
@@ -149,6 +172,8 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
     return reserved;
 }
 
+/* Orders quiet states by depth, and then by fingerprint, so that threads do not change the
+ * order. */
 static int compare_quiet(const void *a, const void *b) {
     const struct quiet_state *one = a, *other = b;
     if (one->depth != other->depth)
@@ -161,13 +186,16 @@ struct walk {
     struct explorer *explorer;
     struct transition at;
     bool records;   /* its steps are appended to the path */
-    bool led, lost; /* a node has led; a message has found no room */
+    bool led, lost; /* a node has led; a message has found its link full */
 };
 
+/* Delivers the first message from `from` to `node`, or wakes or revives `node` if `from` is
+ * NODE_NONE.  Returns false if there is no such move, or if a node has led already. */
 static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
     if (self->led || !model_advance(self->explorer, &self->at, from, node, &self->lost))
         return false;
 
+    /* In a search without faults, the model reports a leader as a "violation" of L1. */
     self->led = self->at.action.broken == PROPERTY_L1;
     struct transition *last = self->records ? extend_path(self->explorer) : NULL;
     if (last != NULL)
@@ -196,8 +224,9 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
     }
 }
 
-/* Does a leader come when one node alone is woken, or all in turn?  A message that found no room
- * might have made one. */
+/* A quick test of a quiet state: does a leader come when one node alone is woken again and
+ * again, or all in turn, beginning with any?  The result is true also if a message found its
+ * link full, since that one might have made a leader. */
 static bool leads_soon(struct explorer *self, const uint16_t *state) {
     struct walk walk = { .explorer = self };
     for (int attempt = 0; attempt < 2 * self->nodes && !walk.led; attempt++) {
@@ -209,7 +238,9 @@ static bool leads_soon(struct explorer *self, const uint16_t *state) {
     return walk.led || walk.lost;
 }
 
-/* Tries every continuation.  If there are too many, L1 is marked as not judged. */
+/* Searches every continuation of a state without faults, up to SUSPECT_TERMS more terms.
+ * Returns true if no node leads in any of them.  If there are too many to tell, it returns false
+ * and marks L1 as not judged. */
 static bool never_leads(struct explorer *self, const uint16_t *state, struct search_limits limits) {
     struct scope calm = { .explorer = self, .start = state, .calm = true, .terms = SUSPECT_TERMS };
     for (int node = 0; node < self->nodes; node++) {
@@ -223,6 +254,8 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
     const struct model model = model_for_search(&calm);
     struct search_stats stats = { .limit = LIMIT_MEMORY };
     search_close(search_run(&model, &limits, &stats));
+    /* The model reports a leader as a "violation" of L1; the property + 1 is above the lowest 8
+     * bits. */
     if (stats.violation >> 8 == PROPERTY_L1 + 1)
         return false;
     if (stats.limit != LIMIT_NONE)
@@ -231,7 +264,9 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
     return stats.limit == LIMIT_NONE;
 }
 
-/* Returns the number of the stuck state that is nearest to the start, or STATE_NONE. */
+/* Looks among the quiet states for one from which no node can ever lead.  Returns the number of
+ * the one nearest to the start, or STATE_NONE.  States after a full link are left out, since our
+ * bound may be to blame there. */
 static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
     const size_t stride = quiet_bytes(self), count = self->quiet.end / stride;
@@ -275,7 +310,9 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
     return cache->err == ERR_NONE ? stuck : STATE_NONE;
 }
 
-/* Extends the path to a stuck state: each timer runs out in turn, until a state repeats. */
+/* Extends the path beyond a stuck state, to show what goes on there: each timer runs out in
+ * turn, until a state repeats (self->loop) or nothing can happen.  If neither comes about, terms
+ * rise for ever (self->race), and only the first round is kept. */
 static void show_stuck(struct explorer *self) {
     uint32_t *steps = &self->check->steps, first_round = 0;
     struct walk walk = { .explorer = self, .records = true };
@@ -307,10 +344,13 @@ static void show_stuck(struct explorer *self) {
 
 /* ---- the whole check ---- */
 
+/* A GUIDED search passes only through the local states that mark_path() has marked. */
 enum search_mode { PLAIN, SYMMETRIC, GUIDED };
 
-/* One search.  If it stops at `states`, before the limit that was asked for, it does not judge L1.
- * False: it relied on symmetry, and the nodes turned out not to be interchangeable. */
+/* Runs one search of at most `states` states, then looks for a stuck state, and leaves the
+ * result in self->check and self->path.  If it stops at `states`, before the user's limit, it
+ * does not judge L1.  Returns false after an error, or if it relied on symmetry and the nodes
+ * turned out not to be interchangeable. */
 static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
                           enum search_mode mode) {
     struct program_check *check = self->check;
@@ -321,8 +361,11 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     scope.guided = mode == GUIDED;
 
     struct model model = model_for_search(&scope);
-    model.visit = visit;
-    self->quiet.end = self->stuck = self->loop = check->steps = 0;
+    model.visit = keep_if_quiet;
+    self->quiet.end = 0;
+    self->stuck = 0;
+    self->loop = 0;
+    check->steps = 0;
     self->race = false;
     check->broken = PROPERTY_COUNT;
     check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
@@ -345,6 +388,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     } else if (valid && judges_l1 && check->led) {
         const uint32_t stuck = find_stuck(self, &limits);
 
+        /* Time stands still here, so programs that look at the clock may only seem to be stuck. */
         if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
             check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
         } else if (stuck != STATE_NONE) {
@@ -359,12 +403,15 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     return valid;
 }
 
-static void search_ring(struct explorer *self, struct search_limits limits, uint64_t states) {
+/* Searches at most `states` states: with symmetry if that is allowed and holds, or else without. */
+static void search_reduced(struct explorer *self, struct search_limits limits, uint64_t states) {
     const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
     if (!done && self->cache.err == ERR_NONE)
         (void)search_states(self, limits, states, PLAIN);
 }
 
+/* Marks the local states that occur on a path of so many steps, and no others, for a GUIDED
+ * search. */
 static void mark_path(struct explorer *self, const struct transition *path, uint32_t steps) {
     for (uint32_t i = 1; i <= self->cache.locals; i++)
         self->cache.local[i].on_path = false;
@@ -374,9 +421,11 @@ static void mark_path(struct explorer *self, const struct transition *path, uint
     }
 }
 
-/* Random walks on real links, of so many steps in all, first in low terms.  Each has its own rate
- * of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more of them and
- * then a search look for a shorter way through its local states.  seen: by the last pass. */
+/* Takes random walks on real links, of so many steps in all, first in low terms.  Each has its
+ * own rate of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more
+ * walks and then a search look for a shorter path through its local states.  Returns whether a
+ * violation was found; `seen`, the statistics of the last exhaustive pass, are then the ones
+ * reported. */
 static bool search_at_random(struct explorer *self, struct search_limits limits, uint64_t steps,
                              struct search_stats seen) {
     struct program_check *check = self->check;
@@ -390,6 +439,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
         if (limits.interrupted != NULL && limits.interrupted())
             break;
 
+        /* One move in `pace` is meant to be a fault, and one a wake. */
         const uint32_t pace = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
         if (!scope.guided)
             scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
@@ -402,7 +452,8 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
                 continue;
 
             memcpy(best, path, sizeof best);
-            mark_path(self, best, length = i);
+            length = i;
+            mark_path(self, best, length);
             steps = done + SHRINK;
             scope.guided = true;
         }
@@ -424,17 +475,19 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     return true;
 }
 
-/* Searches with message sets.  If that ends with a suspicion, it looks for a counterexample on real
- * links, through only those local states that led to it; there may be a shorter one elsewhere.
- * False: neither has decided; then *more says whether a larger scale might. */
+/* Searches with message sets, for at most scale * SET_STATES states.  If that ends with a
+ * suspicion, it looks for a counterexample on real links, through only those local states that
+ * led to it; there may be a shorter one elsewhere.  Returns true if the check is over.  If it is
+ * not, *more says whether a larger scale might decide it. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
     const struct transition start = *self->path;
     model_start_sets(self);
-    search_ring(self, *limits, scale * SET_STATES);
+    search_reduced(self, *limits, scale * SET_STATES);
     *self->path = start;
     const struct program_check found = *check;
+    /* L1 is judged last, so if that is the suspicion after a whole search, safety holds. */
     const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
     if (self->cache.err != ERR_NONE)
@@ -449,7 +502,7 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
     if (safe)
-        search_ring(self, near, UINT64_MAX);
+        search_reduced(self, near, UINT64_MAX);
     if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
     if (check->stats.limit == LIMIT_STATES)
@@ -458,9 +511,10 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }
 
-/* Most programs are decided long before all their states are seen: by a first pass, which finds the
- * violations near the start, by random walks, or with message sets.  Each may need far more states
- * than the others, so they take turns. */
+/* Runs the whole search.  Most programs are decided long before all their states are seen: by a
+ * first pass, which finds the violations near the start, by random walks, or with message sets.
+ * Each may need far more states than the others, so they take turns, with growing limits.  If
+ * none decides, the exhaustive search follows. */
 static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct search_limits alone = *limits; /* so that a pass always ends at the same state */
@@ -469,7 +523,7 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     bool more = first > 0;
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
-        search_ring(self, alone, scale * first);
+        search_reduced(self, alone, scale * first);
         if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
         if (check->broken != PROPERTY_COUNT)
@@ -489,14 +543,15 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
             return;
     }
 
-    search_ring(self, *limits, UINT64_MAX);
+    search_reduced(self, *limits, UINT64_MAX);
 }
 
-/* Starts the nodes, and returns the bound on terms unless one is given.  Terms need not be 1, 2, 3:
- * it is the highest that a node takes when each is woken twice. */
+/* Starts the nodes, and returns the highest term to be explored: `given`, unless that is 0.
+ * Terms need not be 1, 2, 3, so the default is the highest that a node takes when each is woken
+ * twice.  It fails if that is more than a state can hold. */
 static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
     uint16_t local[EXPLORE_NODES_MAX];
-    uint32_t highest = given > 0 ? given : CANDIDACIES;
+    uint32_t highest = given > 0 ? given : ELECTION_TRIES;
     for (uint8_t node = 0; node < nodes; node++) {
         const uint32_t first = cache_first_step(cache, node);
         if (first == 0 || cache->step[first].wrong)
@@ -506,7 +561,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
             return (uint8_t)highest;
     }
 
-    for (int i = 0; i < CANDIDACIES * nodes && given == 0; i++) {
+    for (int i = 0; i < ELECTION_TRIES * nodes && given == 0; i++) {
         uint16_t *at = &local[i % nodes];
         if (!cache->local[*at].waits)
             continue;
@@ -530,9 +585,11 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
                                          highest, EXPLORE_TERMS_MAX));
 }
 
+/* Makes the start state, makes sure that every node hands over its `memory`, and searches. */
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
+    /* An earlier try may have set these. */
     check->sets = check->walked = false;
     if (!model_start(self, self->path)) {
         check->broken = (enum property)self->path->action.broken;
@@ -558,7 +615,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     self->symmetry = NULL;
 }
 
-/* A violation counts only if `memory` is complete, so then no limit cuts this short. */
+/* Checks that the nodes' `memory` has all that decides their answers, and sets check->forgets if
+ * not.  A violation counts only if it has, so then no limit cuts this short. */
 static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
@@ -577,7 +635,9 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     free(steps);
 }
 
-/* Fills in what follows from the cache, and the header for the counterexample. */
+/* Fills in the rest of the result from the cache: which properties could not be judged and why,
+ * the counts, and the header of the counterexample's trace.  It fails if there is a finding
+ * although the nodes keep files, which the search cannot roll back. */
 static void summarize(struct explorer *self) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
@@ -623,6 +683,8 @@ static void summarize(struct explorer *self) {
     check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US;
 }
 
+/* Makes the explorer and runs the check once: derives the bound on terms, searches, and verifies
+ * the nodes' `memory`.  The explorer stays in *check, also after an error. */
 static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
                     const struct search_limits *limits, struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
@@ -651,12 +713,12 @@ static enum err run(struct program_check *check, const char *command, struct lau
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
 
-        /* A message that found no room may be to blame.  A slower search can tell. */
+        /* A message that found its link full may be to blame.  A slower search can tell. */
         again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
                 (check->stats.overflows > 0 || check->walked) && !self->tracks_full;
         self->tracks_full |= again;
 
-        /* it may turn out on the way that terms have names: then states need room for them */
+        /* Terms may turn out to have names, and then states need entries for those. */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
 
@@ -668,6 +730,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     return cache->err;
 }
 
+/* Runs the check.  If it ends with an error after message sets were tried, it is run again
+ * without them. */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
@@ -698,7 +762,9 @@ void program_check_close(struct program_check *self) {
 
 /* ---- replaying the path in a host, which makes the events of any other run ---- */
 
-/* before: the state before the action; NULL at the start. */
+/* Lets the host carry out the cached answer of an action, so that it emits the events.  Messages
+ * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a
+ * run.  `before` is the state before the action, or NULL at the start. */
 static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
                           struct action action) {
     const struct step *step = &self->cache.step[action.step];
@@ -736,7 +802,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
                            node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
 }
 
-/* Everything but the node's answer. */
+/* Does in the host what an action does, except for the node's answer: a crash, a wake, a
+ * restart, a request to resign, or the delivery or loss of the oldest message on a link. */
 static void replay_action(struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
@@ -771,6 +838,8 @@ static void replay_action(struct host *host, struct action action) {
         ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
 }
 
+/* Replays the counterexample in a host that starts no programs, and gives its events to `sink`.
+ * Returns false if there is no memory. */
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->broken == PROPERTY_L1;

@@ -1,3 +1,6 @@
+/* The line on stderr that says how far a check has come, and how long it may still take.  The
+ * search is breadth first: its queue has the states that were found but not yet expanded, and a
+ * "level" is all states at one depth. */
 #include "check/progress.h"
 
 #include <inttypes.h>
@@ -27,15 +30,18 @@ static struct progress {
     } older, newer; /* two moments of this search, for its recent pace */
 } progress;
 
+/* Formats a duration in whole seconds or minutes, and as at least one second. */
 static struct short_text roughly(double seconds) {
     if (seconds < 100)
         return short_format("%.0f s", seconds < 1 ? 1 : seconds);
     return short_format("%.0f min", seconds / 60);
 }
 
-/* While the queue grows, nothing tells when the search will end.  Once it shrinks, it is taken to
- * go on shrinking as it has of late, but to last no more levels than there have been.  On twelve
- * searches, nine in ten of these estimates were within a factor of four. */
+/* Adds to the line what is still to come; `wide` says that there is space for more words.  While
+ * the queue grows, nothing tells when the search will end, only how long memory lasts.  Once it
+ * shrinks, it is taken to go on shrinking as it has of late, but to last no more levels than
+ * there have been.  On twelve searches, nine in ten of these estimates were within a factor of
+ * four. */
 static void add_outlook(const struct search_stats *now, int64_t now_us, bool wide,
                         struct text *out) {
     const struct search_stats *then = &progress.older.stats;
@@ -62,6 +68,8 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     }
 }
 
+/* Is called by the search now and then.  It samples the pace, and prints a line that fits the
+ * terminal if the last one is old enough. */
 void progress_show(const struct search_stats *stats) {
     const struct explore_result *result = &progress.check->election;
     const int64_t now_us = clock_now_us();
@@ -72,13 +80,17 @@ void progress_show(const struct search_stats *stats) {
               property_info[broken].title);
         progress.told = true;
     }
+
     const struct progress_sample now = { *stats, now_us };
+    /* A lower count means that a new search has begun.  Samples are an eighth of the count
+     * apart. */
     if (stats->expanded < progress.newer.stats.expanded)
         progress.newer = progress.older = now;
     if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {
         progress.older = progress.newer;
         progress.newer = now;
     }
+
     if (now_us - progress.shown_us < (progress.terminal ? US_PER_S / 5 : LOG_EVERY_S * US_PER_S))
         return;
     progress.shown_us = now_us;
@@ -89,6 +101,7 @@ void progress_show(const struct search_stats *stats) {
     if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
         columns = size.ws_col;
 #endif
+
     struct text line = text_local(200);
     text_addf(&line, "%" PRIu64 " states", stats->states);
     if (columns >= 100)
@@ -98,6 +111,7 @@ void progress_show(const struct search_stats *stats) {
     else if (columns >= 50)
         text_addf(&line, ", depth %" PRIu32, stats->depth);
     add_outlook(stats, now_us, columns >= 80, &line);
+
     if (progress.terminal)
         print(stderr, "\r%.*s\033[K", columns - 1, line.data);
     else
@@ -105,6 +119,7 @@ void progress_show(const struct search_stats *stats) {
     fflush(stderr);
 }
 
+/* Starts the clock.  Returns whether progress is to be shown: on a terminal, or if into_log. */
 bool progress_begin(const struct check *check, bool into_log) {
     const int64_t now_us = clock_now_us();
     progress = (struct progress){

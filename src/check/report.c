@@ -1,3 +1,10 @@
+/* The result of a check, as text or as JSON: the bounds, the size of the search, what holds, and
+ * the caveats.  A check is of the built-in election or of the user's programs.
+ *
+ * S1, S3 and S6 are properties of safety: one leader in a term, terms never fall, and only
+ * leaders are followed.  L1 says that a leader emerges once the faults are over, and N1 that
+ * programs keep to the node protocol.  A "gap" is something that changes a program's answers but
+ * is missing in the `memory` that it hands over. */
 #include "check/report.h"
 
 #include <inttypes.h>
@@ -21,12 +28,14 @@
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 
+/* Names the limit that has stopped the search.  An interrupt without a signal is the time limit. */
 static const char *limit_name(const struct check *self) {
     static const char *const names[] = { "none", "states", "memory", "interrupted" };
     const bool timed = self->stats.limit == LIMIT_INTERRUPT && signals_pending() == 0;
     return timed ? "time" : names[self->stats.limit];
 }
 
+/* Does this bound on faults apply to programs?  The others are only for the built-in election. */
 static bool is_program_bound(int bound) {
     return bound == BOUND_KILLS || bound == BOUND_LOSSES || bound == BOUND_DUPLICATES ||
            bound == BOUND_RESIGNS;
@@ -37,6 +46,8 @@ static const char *timer_key(const char *option) {
     return text_equal(option, "stand") ? "pre-vote-interval" : option;
 }
 
+/* Writes the members of the JSON result that only the built-in election has: its timers in the
+ * model's units, the rules broken on purpose, and what shrinking made of the counterexample. */
 static void json_of_election(const struct check *self, struct writer *out) {
     const struct explore_config *config = &self->config;
     const struct explore_path *path = &self->election.path;
@@ -49,13 +60,16 @@ static void json_of_election(const struct check *self, struct writer *out) {
     TIMERS(X)
 #undef X
     writer_end(out);
+
     writer_rules(out, "broken", config->elect.broken);
     writer_unjudged(out, "not_judged", &self->unjudged);
     if (self->fails)
         writer_put(out, "steps", path->length);
+
     if (path->length == self->steps_found)
         return;
     writer_begin(out, "shrunk", '{');
+
     writer_put(out, "from_steps", self->steps_found);
     writer_put(out, "nodes", path->config.elect.nodes);
     for (int i = 0; i < BOUND_COUNT; i++)
@@ -63,6 +77,8 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_end(out);
 }
 
+/* Writes the members of the JSON result that only programs have: the counts of their search, and
+ * the gap in their `memory` or the violation. */
 static void json_of_programs(const struct check *self, struct writer *out) {
     const struct program_check *check = &self->program;
     const struct memory_gap *gap = &check->gap;
@@ -92,6 +108,7 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     writer_unjudged(out, "not_judged", &self->unjudged);
 }
 
+/* Writes the whole result as one JSON object. */
 static void report_json(const struct check *self, struct writer *out) {
     const struct explore_config *config = &self->config;
     const struct explore_liveness *liveness = &self->election.liveness;
@@ -162,59 +179,64 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_end(out);
 }
 
+/* Prints what was checked: the nodes, the bounds on faults, and for the built-in election its
+ * timers in ticks.  Those are the hop delay d, the hop timeout TH, the heartbeat interval H, the
+ * lease L, the promise P, the pre-vote interval E and the time R for a round of the ring. */
 static void print_setup(const struct check *self, FILE *out) {
-    const struct explore_config *c = &self->config;
-    print(out, "%d nodes, ", c->elect.nodes);
+    const struct explore_config *config = &self->config;
+    print(out, "%d nodes, ", config->elect.nodes);
     if (self->request.programs) {
         print(out, "each `%s`", self->program.header.programs.command);
     } else {
-        print(out, "quorum %s, from %s, clocks %s", quorum_table[c->elect.policy].name,
-              c->any ? "arbitrary local states" : "the start",
-              c->drift ? "a fifth fast or slow" : "exact");
+        print(out, "quorum %s, from %s, clocks %s", quorum_table[config->elect.policy].name,
+              config->any ? "arbitrary local states" : "the start",
+              config->drift ? "a fifth fast or slow" : "exact");
     }
 
     for (int i = 0; i < BOUND_COUNT; i++) {
         const bool always = self->request.programs && is_program_bound(i) && i != BOUND_RESIGNS;
-        if (c->bound[i] > 0 || always)
-            print(out, ", %s %d", bound_names[i], c->bound[i]);
+        if (config->bound[i] > 0 || always)
+            print(out, ", %s %d", bound_names[i], config->bound[i]);
     }
 
     if (self->request.programs) {
         print(out,
               ", terms to %d\na link holds %d message%s, and none twice in a row; more are lost\n",
-              c->highest_term, c->channel, plural(c->channel));
+              config->highest_term, config->channel, plural(config->channel));
         return;
     }
 
     if (self->request.bounds_terms)
-        print(out, ", terms at most %d apart", c->term_spread);
-    if (c->bound[BOUND_STALLS] > 0)
-        print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
-    const struct timers *t = &c->elect.timers;
-    const double tick = (double)c->tick_us;
-    print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", t->hop_us / tick,
-          t->hop_timeout_us / tick, t->heartbeat_us / tick, t->lease_us / tick,
-          t->promise_us / tick, t->pre_vote_interval_us / tick, t->ring_us / tick);
-    print_broken_rules(out, c->elect.broken);
+        print(out, ", terms at most %d apart", config->term_spread);
+    if (config->bound[BOUND_STALLS] > 0)
+        print(out, ", of a stalled node's messages %d are kept, more are lost", config->channel);
+    const struct timers *timers = &config->elect.timers;
+    const double tick = (double)config->tick_us;
+    print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", timers->hop_us / tick,
+          timers->hop_timeout_us / tick, timers->heartbeat_us / tick, timers->lease_us / tick,
+          timers->promise_us / tick, timers->pre_vote_interval_us / tick, timers->ring_us / tick);
+    print_broken_rules(out, config->elect.broken);
 }
 
+/* Prints the properties that were judged and hold, and for liveness the states that are exempt. */
 static void print_what_holds(const struct check *self, struct writer *writer) {
     FILE *out = writer->out;
     const struct explore_liveness *liveness = &self->election.liveness;
     fputs("safety: ", out);
 
-    for (enum property p = 0; p < PROPERTY_COUNT; p++) {
+    for (enum property property = 0; property < PROPERTY_COUNT; property++) {
         const bool judged =
             self->request.programs
-                ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
-                : (property_info[p].runs & FOR_CHECK) != 0 &&
-                      property_applies(p, SUBJECT_BUILTIN, self->config.elect.policy);
-        if (!judged || property_is_liveness(p) || !check_is_asked(self, p))
+                ? property == PROPERTY_S1 || property == PROPERTY_S3 || property == PROPERTY_S6
+                : (property_info[property].runs & FOR_CHECK) != 0 &&
+                      property_applies(property, SUBJECT_BUILTIN, self->config.elect.policy);
+        if (!judged || property_is_liveness(property) || !check_is_asked(self, property))
             continue;
-        if (self->unjudged.why[p] == UNJUDGED_NOT)
-            print(out, "%s ", property_name(p));
+        if (self->unjudged.why[property] == UNJUDGED_NOT)
+            print(out, "%s ", property_name(property));
     }
 
+    /* N1 includes that `memory` is complete, and an interrupt cuts the test of that short. */
     const bool verified = self->request.programs && self->stats.limit != LIMIT_INTERRUPT;
     print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
 
@@ -244,15 +266,16 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
                     "          not judged: %s states from which a path leads beyond the bounds\n");
 }
 
-/* What the bounds do not say. */
+/* Prints what the bounds do not say: the risk that two fingerprints collide, the reductions that
+ * were used, and the behaviour that the model leaves out. */
 static void print_caveats(const struct check *self, FILE *out) {
-    const struct explore_config *c = &self->config;
+    const struct explore_config *config = &self->config;
     const double states = (double)self->stats.states + 1; /* the birthday bound: n^2 / 2 / 2^64 */
     print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
           states * states / 0x1p65);
     if (self->request.programs) {
         const bool symmetric = self->program.symmetric, sets = self->program.sets;
-        const char *twice = c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
+        const char *twice = config->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
         if (symmetric)
             fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
         if (sets)
@@ -263,9 +286,9 @@ static void print_caveats(const struct check *self, FILE *out) {
 
         print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
         print(out, "chance (`seed` is always 0)%s",
-              c->whole_answers ? ", a crash in the middle of an answer" : "");
+              config->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
-            print(out, ", terms above %d (%" PRIu64 " moves led there)", c->highest_term,
+            print(out, ", terms above %d (%" PRIu64 " moves led there)", config->highest_term,
                   self->stats.beyond_terms);
 
         fputs("\n", out);
@@ -274,26 +297,27 @@ static void print_caveats(const struct check *self, FILE *out) {
 
     fputs("reductions: ", out);
     for (int i = 0, listed = 0; i < REDUCTION_COUNT; i++) {
-        if ((c->reductions >> i & 1) == 0)
+        if ((config->reductions >> i & 1) == 0)
             continue;
         print(out, "%s%s", listed++ > 0 ? ", " : "", reduction_names[i]);
     }
 
     fputs("\n", out);
-    if (c->between_ticks)
+    if (config->between_ticks)
         fputs("not explored: nodes and links that fail or recover in the middle of a tick\n", out);
 
-    /* A step stores its vote before its token leaves.  A kill in between is like a whole step whose
-     * tokens are lost, which --losses explores.  But the acknowledgement leaves before the vote is
-     * stored: killed there, a node has answered for a token that it never took. */
-    if (c->bound[BOUND_KILLS] == 0)
+    /* A step stores its vote before its message leaves.  A kill in between is like a whole step
+     * whose messages are lost, which --losses explores.  But the acknowledgement leaves before
+     * the vote is stored: killed there, a node has answered for a message that it never took. */
+    if (config->bound[BOUND_KILLS] == 0)
         return;
 
     print(out, "not explored: a kill inside a step, after its acknowledgement%s\n",
-          c->bound[BOUND_LOSSES] == 0 ? " or between storing a vote and passing it on" : "");
+          config->bound[BOUND_LOSSES] == 0 ? " or between storing a vote and passing it on" : "");
 }
 
-/* Requires that no property is violated. */
+/* Prints the last line of a check that found no violation: whether the search was complete, and
+ * what to try if it was not, or if no program ever leads. */
 static void print_verdict(const struct check *self, struct writer *writer) {
     const struct search_stats *stats = &self->stats;
     FILE *out = writer->out;
@@ -347,6 +371,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     fputs("\n", out);
 }
 
+/* Prints the result as text.  A counterexample has been printed before, by check_run(). */
 static void report_text(const struct check *self, struct writer *writer) {
     const struct search_stats *stats = &self->stats;
     const struct memory_gap *gap = &self->program.gap;

@@ -1,4 +1,6 @@
-/* Waiting for a program's answer in virtual time. */
+/* Waiting for a program's answer in virtual time.  A program that plays a node answers each line
+ * with any number of JSON lines, of which the last is a `state`.  Its first line is `init`, for
+ * which it gets longer, since it has to start up.  Timeouts are in real time. */
 #include "program/answer.h"
 
 #include <poll.h>
@@ -19,6 +21,7 @@
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
+/* Appends a line to an answer.  Returns ANSWER_WHOLE if that went well. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
     if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
         return ANSWER_TOO_LONG;
@@ -28,6 +31,8 @@ enum answer_end answer_add(struct answer *self, const char *line, size_t length)
     return ANSWER_WHOLE;
 }
 
+/* Gives the line at offset *at, without its newline, and moves *at on.  Returns false at the
+ * end. */
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
     if (*at >= self->lines.end)
         return false;
@@ -37,6 +42,8 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
     return true;
 }
 
+/* Returns the offset of the first line in which two answers differ, or their end if they are
+ * equal. */
 size_t answer_difference(const struct answer *self, const struct answer *other) {
     const struct buffer *a = &self->lines, *b = &other->lines;
     size_t line_at = 0;
@@ -53,8 +60,10 @@ void answer_free(struct answer *self) {
     *self = (struct answer){ .count = 0 };
 }
 
-/* A program that uses no CPU for timeout_ns is stuck.  One that runs gets up to BUSY_FACTOR times
- * as long, for the machine may be busy, unless it has used half of timeout_ns in CPU time. */
+/* Returns whether a program has been silent for too long.  One that uses no CPU for timeout_ns
+ * is stuck.  One that runs gets up to BUSY_FACTOR times as long, for the machine may be busy,
+ * unless it has used half of timeout_ns in CPU time.  first_ns and last_ns are its CPU time at
+ * the first and at the latest call. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
     const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
     const bool runs = process_is_busy(process, &self->last_ns);
@@ -66,18 +75,22 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
     return waited_ns >= timeout_ns && !(works && has_time);
 }
 
+/* Calls the launcher's slow_init, at most once for all programs and threads. */
 void answer_note_slow_init(struct launcher *launcher) {
     void (*const slow_init)(void) = atomic_exchange(&launcher->slow_init, NULL);
     if (slow_init != NULL)
         slow_init();
 }
 
+/* Does the launcher's owner want us to stop waiting, as after Ctrl-C? */
 static bool gives_up(const struct process *process) {
     const struct launcher *launcher = process->launcher;
     return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
 }
 
-/* Reads on for at most wait_ns.  skipped: counts the pieces of lines that were too long. */
+/* Adds lines to the answer until its `state` comes, for at most wait_ns.  Returns how the answer
+ * ended, or ANSWER_SILENT if it has not yet.  *skipped counts the chunks of lines that were too
+ * long. */
 static enum answer_end read_lines(struct answer *self, struct process *process, int64_t wait_ns,
                                   int *skipped) {
     static const struct trace_header no_nodes = { .elect.nodes = 0 };
@@ -121,6 +134,8 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
     }
 }
 
+/* Reads a whole answer in place of the last one.  It waits in slices of a second, and asks
+ * between them whether the program is stuck or only slow. */
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
     struct silence silence = { .from_ns = sys_real_ns() };
     int skipped = 0;

@@ -1,4 +1,11 @@
-/* The lines to and from a node's program: assets/manual/nodes.md. */
+/* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).  Each is a
+ * JSON object with `src`, `dest` and `body`, as in Maelstrom.  Besides messages to other nodes,
+ * a program sends ringleader `init_ok`, `store` (a value for its disk) and `state` (its role,
+ * term, leader, next wake and so on).
+ *
+ * A JSON value is passed as a pointer to its first character, within a line that has been
+ * checked.  A parameter `wrong` collects the words that tell the user what is wrong with a line.
+ * Programs "for Maelstrom" (--leader-sends) know nothing of our additions. */
 #include "program/node_protocol.h"
 
 #include <ctype.h>
@@ -19,6 +26,8 @@ enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 
 /* ---- lines to a program ------------------------------------------------------------- */
 
+/* Returns what programs call ringleader.  Those for Maelstrom know it as the client c0, unless
+ * the nodes have such names themselves. */
 static const char *our_name(const struct trace_header *header) {
     const bool as_client =
         program_is_for_maelstrom(header) && !text_equal(header->programs.names, "c0");
@@ -29,6 +38,8 @@ struct short_text program_peer_name(const struct trace_header *header, uint8_t n
     return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
 }
 
+/* Writes a line to a program up to its body.  Programs for Maelstrom get an id, all others the
+ * time and a seed. */
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out) {
     const bool maelstrom = program_is_for_maelstrom(header);
@@ -48,6 +59,8 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
     text_add(out, ",\"body\":");
 }
 
+/* Writes the body of `init`.  `stored` is what the node has on its disk, or NULL, and `life`
+ * counts its starts from 1; programs for Maelstrom get neither. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
@@ -67,7 +80,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
 
 /* ---- values ------------------------------------------------------------------------- */
 
-/* NODE_NONE: the value is not the name of a node. */
+/* Returns the node that a JSON value names, or NODE_NONE. */
 static uint8_t read_node(const struct trace_header *header, const char *value) {
     if (json_type_of(value) != JSON_STRING)
         return NODE_NONE;
@@ -80,7 +93,8 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
     return NODE_NONE;
 }
 
-/* A long word is cut.  False: the value is not a string, or is empty. */
+/* Copies a JSON string to `out`, and cuts it if it is long.  Returns false if the value is not a
+ * string, or is empty. */
 static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     if (json_type_of(value) != JSON_STRING)
         return false;
@@ -89,7 +103,8 @@ static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     return text.length > 0;
 }
 
-/* 3 or [3, "B"]; [0, null] and [0, ""] before there is a name. */
+/* Reads a term: a number such as 3, or a number with a node's name such as [3, "B"].  [0, null]
+ * and [0, ""] stand for one that has no name yet.  Returns false if the value is neither. */
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
     struct json_member first, name, more;
     int64_t number;
@@ -118,6 +133,8 @@ struct excerpt {
     char at[SHOWN_BYTES + VISIBLE_BYTES + sizeof "..."];
 };
 
+/* Returns the first SHOWN_BYTES or so of a text, with control characters made visible, and "..."
+ * if there is more. */
 static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
     struct text raw = text_local(SHOWN_BYTES + 8); /* one character more than is shown */
@@ -146,7 +163,9 @@ static const char *const state_fields[] = {
 };
 enum { OWN_FIELDS = 7 };
 
-/* Returns NULL, or what was expected in place of the value. */
+/* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
+ * Returns NULL if it is valid, or else what was expected.  If that ends with "one of ", the
+ * caller adds the nodes' names. */
 static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
                               struct parsed_line *out) {
     const enum json_type type = json_type_of(value);
@@ -178,6 +197,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     }
 }
 
+/* Says that a `state` has no field of this name, and suggests the nearest one, or lists all. */
 static void refuse_field(const char *name, struct text *wrong) {
     struct text word = text_local(SHOWN_BYTES);
     json_string(name, &word);
@@ -192,7 +212,8 @@ static void refuse_field(const char *name, struct text *wrong) {
         text_addf(wrong, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
 }
 
-/* Only the first mistake is reported. */
+/* Reads the fields of a `state` from out->body, and notes the valid ones in out->fields.  Only
+ * the first mistake is described in `wrong`. */
 static void parse_state(const struct trace_header *header, struct parsed_line *out,
                         struct text *wrong) {
     struct json_member member;
@@ -228,6 +249,8 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     }
 }
 
+/* Parses a message to ringleader itself, whose type and body are in *out already, and sets
+ * out->kind.  An unknown type is described in `wrong`. */
 static void parse_own(const struct trace_header *header, struct parsed_line *out,
                       struct text *wrong) {
     static const char *const types[] = { "init_ok", "state", "store" };
@@ -262,6 +285,8 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
 
 /* ---- any line from a program -------------------------------------------------------- */
 
+/* Says why a line is not JSON, with advice for the usual causes.  at_byte is where parsing
+ * failed. */
 static void refuse_json(const char *line, size_t length, size_t at_byte, struct text *wrong) {
     const struct excerpt all = excerpt(line, length);
     const struct excerpt rest = excerpt(line + at_byte, length - at_byte);
@@ -284,6 +309,8 @@ static void refuse_json(const char *line, size_t length, size_t at_byte, struct 
     }
 }
 
+/* Says that `dest` is not a node, and suggests what may be meant.  It says nothing if a program
+ * for Maelstrom asks one of Maelstrom's services. */
 static void refuse_receiver(const struct trace_header *header, const char *dest,
                             struct text *wrong) {
     static const char *const services[] = { "lin-kv", "seq-kv", "lww-kv", "lin-tso" };
@@ -309,7 +336,8 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
     text_add(wrong, " and ringleader");
 }
 
-/* False: it has no type. */
+/* Reads the members that any body may have, such as type, term and msg_id, from out->body into
+ * *out.  Returns false if it has no type. */
 static bool parse_body(const struct trace_header *header, struct parsed_line *out) {
     static const char *const origins[] = { "from", "src", "source", "sender", "origin" };
     struct json_member member;
@@ -343,6 +371,9 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
     return out->type[0] != '\0';
 }
 
+/* Parses a line that a program wrote into *out.  Returns false if it is malformed, and says why
+ * in `wrong` unless that is NULL.  A blank line is ignored.  A message to an unknown receiver is
+ * well formed, but is described in `wrong`, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *wrong) {
     struct text ignored = text_local(2);
@@ -409,6 +440,8 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
 
 /* ---- what a `state` means ----------------------------------------------------------- */
 
+/* Returns the reports of a node that has never started.  The padding is zero, since `check`
+ * compares bytes. */
 struct reported reported_none(void) {
     struct reported self;
     memset(&self, 0, sizeof self);
@@ -417,6 +450,7 @@ struct reported reported_none(void) {
     return self;
 }
 
+/* Returns what is left of a node's reports after a crash. */
 struct reported reported_dead(const struct reported *self) {
     struct reported dead = reported_none();
     dead.says_role = self->says_role;
@@ -429,6 +463,10 @@ void reported_restart(struct reported *self) {
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
 }
 
+/* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits
+ * for what is new.  A field that is left out keeps its value, but is not claimed again.  A
+ * program that never names its role leads when it names itself as the leader, or has a lease and
+ * names none. */
 unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state) {
     const bool has_leader = (state->fields & STATE_HAS_LEADER) != 0;
     const bool has_lease = (state->fields & STATE_HAS_LEASE) != 0;

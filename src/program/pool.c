@@ -4,7 +4,9 @@
  * everything at `init`, but we check that it does.  Before each reuse it gets a few lines recorded
  * in the first run, and must answer them as a new process does.  If it does not, or has written a
  * file, no process of that command is reused any more.
- */
+ *
+ * Those lines are the "probe".  A "life" of a node lasts from an `init` to a crash, and `memory`
+ * is the JSON value in which a program hands over all that it knows. */
 #include "program/pool.h"
 
 #include <pthread.h>
@@ -39,6 +41,8 @@ struct process_pool {
     size_t idle_count;
 };
 
+/* Returns the pool for the host's command, and makes it if there is none; NULL if there is no
+ * memory.  *records tells the caller that it is the first, and so has to record the probes. */
 struct process_pool *pool_open(const struct host *host, bool *records) {
     struct launcher *launcher = host->launcher;
     pthread_mutex_lock(&launcher->lock);
@@ -46,7 +50,12 @@ struct process_pool *pool_open(const struct host *host, bool *records) {
     while (self != NULL && !text_equal(self->command, host->command))
         self = self->next;
 
-    *records = self == NULL && (self = calloc(1, sizeof *self)) != NULL;
+    *records = false;
+    if (self == NULL) {
+        self = calloc(1, sizeof *self);
+        *records = self != NULL;
+    }
+
     if (*records) {
         text_copy(self->command, sizeof self->command, host->command);
         self->next = launcher->pools;
@@ -57,6 +66,8 @@ struct process_pool *pool_open(const struct host *host, bool *records) {
     return self;
 }
 
+/* Adds the line that a node has just got to its probe, if it is the first of its type and the
+ * probe is not full.  The first line is `init`; it is recorded as that of a second life. */
 void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
     struct probe *probe = &self->probe[node];
     const char *type = host->node[node].asked, *line = host->line;
@@ -83,7 +94,8 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
     host->no_memory |= answer_add(&probe->lines, line, length) != ANSWER_WHOLE;
 }
 
-/* Collects all its answers in *out.  False: one was not whole. */
+/* Writes all lines of a probe to a process, and collects its answers in *out.  Returns false if
+ * one was not whole, or if the process wrote more. */
 static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
     struct answer one = { .is_probe = true };
     bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
@@ -96,6 +108,9 @@ static bool run_probe(const struct probe *probe, struct process *process, struct
     return whole && buffer_bytes(&process->output) == 0;
 }
 
+/* Returns whether a used process answers the node's probe as a new one does, and has no files.
+ * The expected answers are taken from a new process when they are first needed.  One failure
+ * ends all reuse in this pool. */
 static bool is_like_new(struct process_pool *self, struct process *process, uint8_t node) {
     struct launcher *launcher = process->launcher;
     struct probe *probe = NULL;
@@ -129,6 +144,8 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
     return same;
 }
 
+/* Before a life begins, leaves the node with a process that is as good as new: its own, or an
+ * idle one.  If there is none, the node is left without, and the caller starts one. */
 void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
     struct process *process = &host->node[node].process, idle = { .pid = 0 };
     if (process->pid != 0) { /* from its last life */
@@ -153,13 +170,15 @@ void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
         process_close(process);
 }
 
+/* At the end of a run, moves the processes that gave their `memory` and made no mistake into the
+ * pool.  `records` says that this run has recorded the probes, which others may now use. */
 void pool_return(struct process_pool *self, struct host *host, bool records) {
     pthread_mutex_lock(&host->launcher->lock);
     self->recorded |= records;
     for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
-        struct host_node *n = &host->node[node];
-        if (host->sim.ring.err != ERR_NONE || !n->has_memory || n->mistakes != 0 ||
-            n->process.pid == 0 || buffer_bytes(&n->process.output) > 0)
+        struct host_node *program = &host->node[node];
+        if (host->sim.ring.err != ERR_NONE || !program->has_memory || program->mistakes != 0 ||
+            program->process.pid == 0 || buffer_bytes(&program->process.output) > 0)
             continue;
 
         struct process *idle = realloc(self->idle, (self->idle_count + 1) * sizeof *idle);
@@ -167,13 +186,14 @@ void pool_return(struct process_pool *self, struct host *host, bool records) {
             break;
 
         self->idle = idle;
-        idle[self->idle_count++] = n->process;
-        n->process = (struct process){ .in = -1, .out = -1 };
+        idle[self->idle_count++] = program->process;
+        program->process = (struct process){ .in = -1, .out = -1 };
     }
 
     pthread_mutex_unlock(&host->launcher->lock);
 }
 
+/* Ends the idle processes of all the launcher's pools, and frees the pools. */
 void pool_free_all(struct launcher *launcher) {
     while (launcher->pools != NULL) {
         struct process_pool *self = launcher->pools;

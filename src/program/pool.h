@@ -7,12 +7,19 @@
 #include "program/host.h"
 #include "program/launcher.h"
 
-/* Processes of one command that wait for their next life (pool.c).  NULL: no memory.
- *   records  the caller is the first, and is to call pool_record() for each line of a first life */
+/* Returns the pool of processes with the host's command, which the launcher owns; or NULL if
+ * there is no memory.  *records says that the caller is the first, and is to call pool_record()
+ * for each line of a first life. */
 struct process_pool *pool_open(const struct host *host, bool *records);
+
+/* Records the line that a node has just got, for testing used processes with it later. */
 void pool_record(struct process_pool *self, struct host *host, uint8_t node);
+
 /* Before a life begins: leaves the node with a process that is as good as new, or with none. */
 void pool_take(struct process_pool *self, struct host *host, uint8_t node);
+
 /* At the end of a run: keeps those of its processes that may be reused. */
 void pool_return(struct process_pool *self, struct host *host, bool records);
+
+/* Ends all idle processes, and frees the launcher's pools. */
 void pool_free_all(struct launcher *launcher);

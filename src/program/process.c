@@ -1,10 +1,16 @@
+/* A running program and its lines.  Each runs in a shell, in a process group of its own, with
+ * pipes for stdin and stdout that never block us.  In the launcher's folder it has a folder of
+ * its own ($NODE_DIR), and a "log", the file that takes its stderr.  The launcher's "guard" is a
+ * shell that kills all programs if ringleader dies (launcher.c).
+ *
+ * A process whose `launcher` is NULL has never been started, and one whose `pid` is 0 does not
+ * run. */
 #include "program/process.h"
 
 #include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -20,17 +26,12 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "program/launcher.h"
-#include "program/pool.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
 
-#ifdef __linux__
-#include <sys/prctl.h>
-#else
+#ifndef __linux__
 extern char **environ;
 #endif
-
-#include "program/host.h"
 
 enum {
     READ_BYTES = 16 * 1024,
@@ -39,10 +40,11 @@ enum {
     SHELL_SIGNAL = 128, /* a shell exits with this plus the signal that killed its program */
 };
 
-/* Runs /bin/sh in a new process group or session.  out < 0: stdout goes to the log, too.  Returns 0
- * or an errno. */
-static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
-                       const char *log, short group) {
+/* Runs /bin/sh with `in` and `out` as its stdin and stdout, and appends its stderr to the file
+ * `log`.  If `out` is negative, stdout goes there, too.  `group` is the flag for a new process
+ * group or a new session.  Returns 0 or an errno. */
+int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
+                        const char *log, short group) {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t how;
     sigset_t blocked, restored;
@@ -83,7 +85,8 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
 
 /* ---- /proc -------------------------------------------------------------------------- */
 
-static bool read_process(long pid, struct process_seen *out) {
+/* Reads what /proc/PID/stat says about a process.  Returns false if there is no such process. */
+bool process_inspect(long pid, struct process_seen *out) {
     /* fields of /proc/PID/stat, counted after the name */
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
     char path[64], line[400];
@@ -118,14 +121,17 @@ static bool read_process(long pid, struct process_seen *out) {
     return true;
 }
 
+/* Reads the next process from the open folder /proc.  Returns false if there are no more. */
 bool process_next(DIR *proc, struct process_seen *out) {
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-        if (read_process(strtol(entry->d_name, NULL, 10), out))
+        if (process_inspect(strtol(entry->d_name, NULL, 10), out))
             return true;
     }
     return false;
 }
 
+/* Returns whether any process of the program's group runs or waits for a CPU or a disk, and sets
+ * *used_ns to the CPU time of them all. */
 bool process_is_busy(const struct process *self, int64_t *used_ns) {
     struct process_seen seen;
     bool runs = false;
@@ -145,119 +151,13 @@ bool process_is_busy(const struct process *self, int64_t *used_ns) {
     return runs;
 }
 
-/* ---- the launcher ------------------------------------------------------------------- */
-
-/* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
- * its group still has our folder in its environment; "." says that there is no such process.  The
- * user's PATH may lack our tools. */
-static char guard[] =
-    "trap '' HUP INT QUIT TERM TSTP\n"
-    "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
-    "all=' ' found=\n"
-    "while read -r sign pid && [ \"$sign\" != . ]; do\n"
-    "    if [ \"$sign\" = + ]; then all=\"$all$pid \"\n"
-    "    else all=\"${all%% $pid *} ${all#* $pid }\"; fi\n"
-    "done\n"
-    "for pid in $all; do kill -KILL \"-$pid\"; done\n"
-    "while [ \"$sign\" != . ] && found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ)\n"
-    "    [ -n \"$found\" ]; do\n"
-    "    for file in $found; do file=${file%/environ}; kill -KILL \"${file#/proc/}\"; done\n"
-    "done\n"
-    "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
-
-enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
-    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
-    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
-    if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
-        self->folder[0] = '\0';
-        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
-                            strerror(errno));
-    }
-
-    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
-                                (char[]){ "ringleader" }, self->folder,     NULL };
-    int fds[2];
-    const bool piped = sys_pipe(fds);
-    const int error = !piped ? errno
-                             : spawn_shell(&self->guard, arguments, environ, fds[0], -1,
-                                           "/dev/null", POSIX_SPAWN_SETPGROUP);
-    sys_close(&fds[0]);
-    self->guard_in = fds[1];
-    if (error != 0) {
-        sys_close(&self->guard_in);
-        (void)rmdir(self->folder);
-        self->folder[0] = '\0';
-        const char *what =
-            piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
-        return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what,
-                            strerror(error));
-    }
-
-#ifdef __linux__ /* orphans become our children: see launcher_close() */
-    struct process_seen seen;
-    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 && read_process(self->guard, &seen))
-        self->begun_ticks = seen.begun_ticks;
-#endif
-    return ERR_NONE;
-}
-
-void launcher_close(struct launcher *self) {
-    if (self->folder[0] == '\0')
-        return;
-
-    pool_free_all(self);
-
-    /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
-    char children[32] = "";
-    const int fd = open(text_temp("/proc/self/task/%d/children", getpid()), O_RDONLY | O_CLOEXEC);
-    if (fd >= 0 && self->begun_ticks > 0)
-        (void)!read(fd, children, sizeof children - 1);
-    if (fd >= 0)
-        close(fd);
-    if (text_equal(children, text_temp("%d ", self->guard)))
-        (void)!write(self->guard_in, ".\n", 2);
-
-    close(self->guard_in);
-    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR)
-        continue;
-    self->folder[0] = '\0';
-
-    /* The guard misses a process that has left its group and cleared its environment.  That is our
-     * child by now; we did not start children that are older than the guard. */
-    DIR *proc;
-    siginfo_t child;
-    bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
-
-    while (any && (proc = opendir("/proc")) != NULL) {
-        struct process_seen seen;
-        any = false;
-
-        while (process_next(proc, &seen)) {
-            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
-                continue;
-            (void)kill(seen.pid, SIGKILL);
-            (void)waitpid(seen.pid, NULL, WNOHANG); /* a sandbox's init ends after all others */
-            any = true;
-        }
-
-        closedir(proc);
-        if (any)
-            (void)sys_poll(NULL, 0, NS_PER_MS);
-    }
-}
-
-static void notify_guard(const struct process *self, char change) {
-    const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
-    (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
-}
-
 /* ---- its files ---------------------------------------------------------------------- */
 
 struct path {
     char at[300];
 };
 
-/* suffix: "" for its folder, ".log" for its stderr. */
+/* Returns the path of the process's folder (with the suffix "") or of its log (with ".log"). */
 static struct path path_of(const struct process *self, const char *suffix) {
     struct path path;
     snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->folder, self->folder, suffix);
@@ -268,11 +168,14 @@ void process_log(const struct process *self, struct text *path) {
     text_addf(path, "%s", path_of(self, ".log").at);
 }
 
+/* Returns the size of the log in bytes, or 0 if there is none. */
 static int64_t log_size(const struct process *self) {
     struct stat log;
     return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
 }
 
+/* Before the first start, makes the log a link to `path`, so that it outlasts the launcher's
+ * folder.  Returns false, with errno, if that fails. */
 bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
     REQUIRE(self->launcher == NULL);
     *self = (struct process){
@@ -281,6 +184,7 @@ bool process_keep_log(struct process *self, struct launcher *launcher, const cha
     return symlink(path, path_of(self, ".log").at) == 0;
 }
 
+/* Empties the log if it has grown beyond LOG_BYTES_MAX, unless it is one to be kept. */
 void process_trim_log(struct process *self) {
     if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX)
         return;
@@ -288,6 +192,7 @@ void process_trim_log(struct process *self) {
         self->log_begin = 0; /* it appends */
 }
 
+/* Has the program left any file in its $NODE_DIR? */
 bool process_has_files(const struct process *self) {
     DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
     int entries = 0;
@@ -302,7 +207,14 @@ bool process_has_files(const struct process *self) {
 
 /* ---- start and end ------------------------------------------------------------------ */
 
-/* Returns 0 or an errno. */
+/* Tells the guard that the process's group now exists ('+'), or no longer does ('-'). */
+static void notify_guard(const struct process *self, char change) {
+    const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
+    (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
+}
+
+/* Makes the process's folder, and runs the command in a shell with `in` and `out` as its stdin
+ * and stdout.  Sets self->pid.  Returns 0 or an errno. */
 static int spawn_program(struct process *self, const char *command, int in, int out) {
     const struct path folder = path_of(self, "");
     char line[4096], node_dir[sizeof folder + sizeof "NODE_DIR="];
@@ -329,12 +241,14 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     environment[count] = node_dir;
 
     const int error =
-        spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
-                    self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
+        process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
+                            self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
     free(environment);
     return error;
 }
 
+/* Starts the command with new pipes, and tells the guard.  A process that is started again keeps
+ * its folder and its log. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
     int in[2], out[2] = { -1, -1 };
@@ -343,9 +257,11 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     self->launcher = launcher;
     if (self->folder == 0)
         self->folder = ++launcher->started;
-    self->input.begin = self->input.end = self->output.begin = self->output.end = 0;
+    self->input.begin = self->input.end = 0;
+    self->output.begin = self->output.end = 0;
     self->searched = 0;
-    self->skips = self->frozen = false;
+    self->skips = false;
+    self->frozen = false;
     self->log_begin = log_size(self);
 
     const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
@@ -367,6 +283,7 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
                         strerror(error));
 }
 
+/* Stops the whole group with SIGSTOP, or lets it go on. */
 void process_freeze(struct process *self, bool frozen) {
     if (self->pid == 0 || self->frozen == frozen)
         return;
@@ -374,6 +291,7 @@ void process_freeze(struct process *self, bool frozen) {
     (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
 }
 
+/* Closes our ends of the program's stdin and stdout. */
 void process_hang_up(struct process *self) {
     if (self->launcher == NULL)
         return; /* zeroed: 0 is not our pipe */
@@ -381,6 +299,7 @@ void process_hang_up(struct process *self) {
     sys_close(&self->out);
 }
 
+/* Kills the whole group, waits for its first process, and keeps that one's exit status. */
 static void kill_group(struct process *self) {
     (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
     while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR)
@@ -389,6 +308,8 @@ static void kill_group(struct process *self) {
     self->pid = 0;
 }
 
+/* If the program has ended, takes its exit status and kills the rest of its group.  It does not
+ * wait for one that still runs. */
 void process_reap(struct process *self) {
     siginfo_t ended = { .si_pid = 0 };
     if (self->pid == 0)
@@ -404,6 +325,8 @@ void process_kill(struct process *self) {
     process_hang_up(self);
 }
 
+/* Asks the program to end by closing its stdin, and kills it if it is still there after
+ * timeout_ns. */
 void process_end(struct process *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
     if (self->pid == 0)
@@ -416,6 +339,7 @@ void process_end(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 
+/* Kills the program and frees its buffers; *self is then as if it had never been started. */
 void process_close(struct process *self) {
     if (self->launcher == NULL)
         return;
@@ -427,6 +351,8 @@ void process_close(struct process *self) {
 
 /* ---- lines -------------------------------------------------------------------------- */
 
+/* Queues a line and a newline for the program, and writes as much as its pipe takes now.
+ * Returns false if too much is unread already, or if there is no memory. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
     if (self->in < 0)
@@ -443,6 +369,8 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     return true;
 }
 
+/* Writes queued input until the pipe is full.  Returns true if nothing is left to wait for: all
+ * is written, or the program has closed its stdin. */
 bool process_flush(struct process *self) {
     struct buffer *input = &self->input;
     while (self->in >= 0 && input->begin < input->end) {
@@ -460,7 +388,9 @@ bool process_flush(struct process *self) {
     return true;
 }
 
-/* The buffered output begins with a line of so many bytes, and a newline. */
+/* Takes the line of so many bytes, and its newline, from the front of the buffered output.
+ * Returns PROCESS_LONG if it is too long or is the end of a line that was, and else
+ * PROCESS_LINE. */
 static enum process_read take_line(struct process *self, size_t bytes, const char **line,
                                    size_t *length) {
     const char *from = self->output.data + self->output.begin;
@@ -484,6 +414,8 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
     return PROCESS_LINE;
 }
 
+/* Returns the program's next line if a whole one is there, without waiting.  A line that is too
+ * long is thrown away chunk by chunk, with PROCESS_LONG for each. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
     for (;;) {
@@ -527,8 +459,8 @@ enum process_read process_read_line(struct process *self, const char **line, siz
 
 /* ---- its last words ----------------------------------------------------------------- */
 
-/* Iterates backwards over the lines of log[0, *length) that are not blank, and copies them without
- * blanks at their ends. */
+/* Copies the last line of log[0, *length) that is not blank to `out`, without blanks at its end,
+ * and shortens *length to where it begins.  Returns false if there is none. */
 static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
     size_t end = *length;
     while (end > 0 && isspace((unsigned char)log[end - 1]))
@@ -546,10 +478,11 @@ void process_log_last_line(const char *log, size_t length, struct text *out) {
         text_add(out, line);
 }
 
-/* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note, Go all its
- * goroutines. */
+/* Adds the line of a program's stderr that says why it ended, and for Python the file and line.
+ * Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note after it, and
+ * Go all its goroutines; those are skipped. */
 void process_log_exit_reason(const char *log, size_t length, struct text *out) {
-    enum { REASON_BYTES = 120 }; /* leaves room for the place */
+    enum { REASON_BYTES = 120 }; /* leaves space for the file and line */
     char line[TAIL_BYTES];
     size_t end = 0; /* of the line with the reason */
     for (size_t at = length, after = length; previous_line(log, &at, line); after = at) {
@@ -587,7 +520,8 @@ void process_log_exit_reason(const char *log, size_t length, struct text *out) {
     }
 }
 
-/* The end of its stderr, but nothing before from_byte. */
+/* Reads the last TAIL_BYTES of the log, but nothing before from_byte.  Returns how many bytes it
+ * got. */
 static size_t read_tail(const struct process *self, int64_t from_byte, char tail[TAIL_BYTES]) {
     const int fd =
         self->launcher != NULL ? open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC) : -1;
@@ -605,6 +539,7 @@ void process_last_stderr(const struct process *self, struct text *out) {
     process_log_last_line(tail, read_tail(self, 0, tail), out);
 }
 
+/* Describes how the program has ended: its status or signal, and the reason that its log gives. */
 void process_describe_exit(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
     struct text reason = text_local(TAIL_BYTES);

@@ -1,4 +1,12 @@
-/* The numbers that clients write, and which of them get lost. */
+/* Finds writes that a real system has acknowledged and then lost.  Each node has a client that
+ * writes the numbers 1, 2, 3 ... one at a time, from a common counter.  After a fault, all
+ * clients read the numbers back; such a round is a "reading".
+ *
+ * A read is "whole" if it has ended without an error, and "fresh" if it also has a number that
+ * was asked for after reading.until_us, so that its replica does not merely lag.  A number that
+ * was acknowledged by then is lost if a read that counts lacks it.  Writes are reported in
+ * batches, by node and by whether that node is the leader that took them (by_leader) or only the
+ * client's own. */
 #include "systems/clients.h"
 
 #include <stdlib.h>
@@ -15,7 +23,8 @@ _Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem 
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* False: the batch was empty. */
+/* Emits a batch as one ACKNOWLEDGED or LOST event, and empties it.  Returns false if it was
+ * empty. */
 static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool by_leader) {
     struct batch *batch = &self->batch[kind == EVENT_LOST][node][by_leader];
     struct event event;
@@ -32,12 +41,14 @@ static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool 
     return true;
 }
 
+/* Emits all batches of one kind: two for each node. */
 static void emit_all(struct clients *self, enum event_kind kind) {
     for (uint8_t i = 0; i < 2 * NODES_MAX; i++)
         (void)emit(self, kind, i / 2, i % 2 != 0);
 }
 
-/* True: the write follows a gap and starts a new batch. */
+/* Adds a write to its batch of this kind.  If it follows a gap in time, the old batch is emitted
+ * first, and the result is true. */
 static bool add(struct clients *self, enum event_kind kind, const struct written *write) {
     struct batch *batch = &self->batch[kind == EVENT_LOST][write->node][write->by_leader];
     const int64_t t_us = write->acknowledged_us;
@@ -55,9 +66,11 @@ static bool add(struct clients *self, enum event_kind kind, const struct written
 
 /* ---- writing ---------------------------------------------------------------------------- */
 
+/* Returns the number that a client is to write now, and notes it.  Returns 0 if the client still
+ * waits for an answer, if its turn has not come, or if there is no memory. */
 size_t clients_next_write(struct clients *self, uint8_t client) {
-    struct client *it = &self->client[client];
-    if (it->number != 0 || self->now_us < it->write_us)
+    struct client *writer = &self->client[client];
+    if (writer->number != 0 || self->now_us < writer->write_us)
         return 0;
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
@@ -72,10 +85,13 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
 
     self->written[self->count] =
         (struct written){ self->now_us, TIME_NEVER, SET_EMPTY, client, false };
-    it->write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
-    return it->number = ++self->count;
+    writer->write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+    writer->number = ++self->count;
+    return writer->number;
 }
 
+/* Takes a client's answer to its write.  `leader` is the node that it says took the write, or
+ * NODE_NONE. */
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {
     const size_t number = self->client[client].number;
     self->client[client].number = 0;
@@ -100,16 +116,23 @@ void clients_forget(struct clients *self, uint8_t client) {
 
 /* ---- reading ---------------------------------------------------------------------------- */
 
+/* Asks for a new reading, and discards the one under way unless its losses are being reported
+ * already. */
 void clients_want_read(struct clients *self) {
     self->wanted_us = self->now_us;
     if (self->reading.judged == 0)
         self->reading = (struct reading){ .judged = 0 };
 }
 
+/* Has the reading lasted longer than READ_TIMEOUT_US? */
 static bool is_late(const struct clients *self) {
     return self->now_us > self->reading.begun_us + READ_TIMEOUT_US;
 }
 
+/* Returns the clients that are to start a read now: those of the reading that have no fresh read
+ * yet and none under way.  A wanted reading begins, with the clients in `able`, once a write has
+ * been acknowledged that was asked for READ_AFTER_US after the fault.  `leader` is the set with
+ * the leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader) {
     struct reading *reading = &self->reading;
@@ -138,12 +161,16 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
     return next;
 }
 
+/* Notes that a client's read has found a number.  It is ignored while an older read of that
+ * client is still under way, since it may stem from that one. */
 void clients_found(struct clients *self, uint8_t client, uint64_t number) {
     if (self->client[client].reads != 1 || number == 0 || number > self->count)
         return;
     self->written[number - 1].found_by = set_with(self->written[number - 1].found_by, client);
 }
 
+/* Notes that a client's read has ended, and whether it is whole and fresh.  Only its last read
+ * counts, and the next may begin a second later. */
 void clients_read(struct clients *self, uint8_t client, bool whole) {
     struct reading *reading = &self->reading;
     if (--self->client[client].reads > 0 || !set_has(reading->asked, client))
@@ -161,7 +188,9 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
     }
 }
 
-/* The clients whose reads count; empty while more reads are expected. */
+/* Returns the clients whose reads count, or none while more reads are expected.  Until the
+ * timeout, all must be fresh.  After it, the fresh ones count, and the leader's if it is whole;
+ * if none is fresh, all whole ones do. */
 static struct node_set valid_readers(const struct clients *self) {
     const struct reading *reading = &self->reading;
     if (!is_late(self))
@@ -174,7 +203,9 @@ static struct node_set valid_readers(const struct clients *self) {
     return set_or(reading->fresh, set_and(reading->whole, trusted));
 }
 
-/* False: there is more to report than fits into one step. */
+/* Goes on through the acknowledged writes, and reports those that any of `readers` has not found
+ * as lost.  Returns false if there is more to report than fits into one step; the next call goes
+ * on. */
 static bool report_lost(struct clients *self, struct node_set readers) {
     for (int events = 0; self->reading.judged < self->count;) {
         if (events == 2 * NODES_MAX)
@@ -195,6 +226,8 @@ static bool report_lost(struct clients *self, struct node_set readers) {
     return true;
 }
 
+/* Emits what is due: the acknowledged writes about once a second, and the result of a reading
+ * that is over.  Returns the clients whose reads it has just given up on. */
 struct node_set clients_report(struct clients *self) {
     const struct node_set readers = valid_readers(self);
     struct reading *reading = &self->reading;
@@ -213,6 +246,7 @@ struct node_set clients_report(struct clients *self) {
     }
 
     if (set_is_empty(reading->fresh)) {
+        /* Reads that stay stale also lack what was acknowledged while they were being repeated. */
         /* Reads that stay stale also lack what was confirmed while they were being repeated. */
         int64_t first_us = TIME_NEVER;
         for (uint8_t i = 0; i < NODES_MAX; i++)

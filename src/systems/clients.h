@@ -1,10 +1,10 @@
 /* The numbers that clients write, and which of them get lost (clients.c).
  *
  * Each client writes one number at a time.  After every fault, once a single leader is left, all of
- * them read back while writing goes on.  A confirmed number is lost if a read lacks it but has a
+ * them read back while writing goes on.  A acknowledged number is lost if a read lacks it but has a
  * later one (a "fresh" read), so a replica that merely lags proves nothing.  If no read is fresh
  * within READ_TIMEOUT_US, stale reads count; the leader's then counts in any case.  A write that
- * was not confirmed is never lost.  Times are cluster time.
+ * was not acknowledged is never lost.  Times are cluster time.
  */
 #pragma once
 
@@ -21,7 +21,7 @@
 #define READ_TIMEOUT_US (15 * US_PER_S)
 
 struct written {
-    int64_t asked_us, acknowledged_us; /* TIME_NEVER: not confirmed, or known to be gone */
+    int64_t asked_us, acknowledged_us; /* TIME_NEVER: not acknowledged, or known to be lost */
     struct node_set found_by;          /* in their last read */
     uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
@@ -42,37 +42,44 @@ struct client {
 
 /* Zero it and set `sink` to begin; free `written` at the end. */
 struct clients {
-    struct event_sink *sink; /* borrowed; gets CONFIRM, LOST and READ */
+    struct event_sink *sink; /* borrowed; gets ACKNOWLEDGED, LOST and READ */
     int64_t now_us;          /* set by the owner */
     struct written *written; /* owned; number n is [n - 1] */
     size_t count, capacity;
     bool no_memory;
-    int64_t newest_us; /* when the newest confirmed write was asked for; 0: none was */
+    int64_t newest_us; /* when the newest acknowledged write was asked for; 0: none was */
     struct client client[NODES_MAX];
-    struct batch batch[2][NODES_MAX][2]; /* [lost or confirmed][node][by_leader] */
-    int64_t reported_us;                 /* when confirmations were last emitted */
+    struct batch batch[2][NODES_MAX][2]; /* [is lost][node][by_leader] */
+    int64_t reported_us;                 /* when acknowledgements were last emitted */
     int64_t wanted_us;                   /* a read back of all up to then is due; 0: none is */
     struct reading {
         struct node_set readers; /* empty: none is under way */
         struct node_set leader, asked, whole, fresh;
-        int64_t begun_us, until_us; /* it judges what was confirmed until then */
+        int64_t begun_us, until_us; /* it judges what was acknowledged until then */
         size_t judged;              /* numbers, once all have read */
     } reading;
 };
 
 /* The number that this client is to write now; 0: none. */
 size_t clients_next_write(struct clients *self, uint8_t client);
+
 /* The client's answer.  leader: the node that it says took the write, or NODE_NONE. */
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader);
+
 /* Its node has died: pending answers will not come. */
 void clients_forget(struct clients *self, uint8_t client);
 
 /* Discards the read under way and asks for a new one. */
 void clients_want_read(struct clients *self);
+
 /* The clients that are to start reading now.  able: those that can; empty: not now. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader);
+
+/* Notes a number that the client's read has found. */
 void clients_found(struct clients *self, uint8_t client, uint64_t number);
+
+/* Notes that the client's read has ended; `whole` says that it did so without an error. */
 void clients_read(struct clients *self, uint8_t client, bool whole);
 
 enum { CLIENTS_EVENTS_MAX = 6 * NODES_MAX + 1 };

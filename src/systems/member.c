@@ -1,4 +1,11 @@
-/* The first process in a member's sandbox, and `ringleader exec`. */
+/* The first process in a member's sandbox, and `ringleader exec`.  A "member" is one node of a
+ * real system, such as etcd, in Linux namespaces of its own.
+ *
+ * This process is PID 1 there, so kill(-1) reaches just the sandbox.  It runs four "jobs", which
+ * are shell commands: the service itself (JOB_START), one that prints the member's state, a
+ * client that writes the numbers it is given, and one that reads them back.  It takes requests
+ * from ringleader on stdin (freeze, thaw, shutdown, disk, write, read), and reports on stdout
+ * (state, wrote, found, read, note, warning, error).  Times are real time. */
 #include "systems/member.h"
 
 #include <dirent.h>
@@ -75,10 +82,12 @@ struct member_process {
     bool noted_wait;               /* since the last `disk` */
 };
 
+/* Converts a status of waitpid() to the number that a shell would report. */
 static int shell_status(int status) {
     return WIFSIGNALED(status) ? EXIT_SIGNAL_BASE + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
+/* Waits for a child to end, and returns its status as a shell reports it. */
 static int wait_for(pid_t pid) {
     int status = 0;
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
@@ -86,11 +95,13 @@ static int wait_for(pid_t pid) {
     return shell_status(status);
 }
 
+/* Writes `word` and at most 500 bytes of `rest` as one line, with a single write(). */
 static void put_line(int fd, const char *word, const char *rest) {
     char line[600];
     (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
 }
 
+/* Sends ringleader a line. */
 static void report(const char *word, const char *rest) {
     put_line(STDOUT_FILENO, word, rest);
 }
@@ -100,7 +111,7 @@ static _Noreturn void fail(const char *what, const char *why) {
     _exit(EXIT_ENVIRONMENT);
 }
 
-/* False: there is no whole line now. */
+/* Replaces *out by the next line from a pipe.  Returns false if there is no whole line now. */
 static bool next_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
@@ -135,7 +146,9 @@ static const int calls[] = {
 };
 enum { CALLS = COUNT_OF(calls) };
 
-/* For this process and all its children.  Returns the listener, for another process, or -1. */
+/* Installs a seccomp filter that holds up the system calls in `calls`, for this process and all
+ * its children.  Returns the descriptor on which another process hears of them and replies, or
+ * -1. */
 static int disk_intercept(void) {
     struct sock_filter code[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
@@ -160,7 +173,8 @@ static int disk_intercept(void) {
     return (int)fd;
 }
 
-/* Fails without harm where the caller has died. */
+/* Lets the waiting system call `id` go on, or makes it fail with EIO.  If its caller has died,
+ * this does no harm. */
 static void disk_reply(const struct disk *self, uint64_t id, bool fails) {
     struct seccomp_notif_resp response = { .id = id,
                                            .error = fails ? -EIO : 0,
@@ -168,6 +182,8 @@ static void disk_reply(const struct disk *self, uint64_t id, bool fails) {
     (void)ioctl(self->listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
 }
 
+/* Does the disk's fault apply to this system call?  Any fault applies to fsync() and its like.
+ * A write is affected only while the disk hangs, and only if its file is in the node's folder. */
 static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
     const size_t length = strlen(self->folder);
     char link[64], path[PATH_MAX];
@@ -184,7 +200,8 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
            memcmp(path, self->folder, length) == 0 && path[length] == '/';
 }
 
-/* Returns when the next waiting call is due, or TIME_NEVER. */
+/* Replies to the waiting system calls whose delay is over.  Returns when the next one is due, or
+ * TIME_NEVER. */
 static int64_t serve_disk(struct member_process *self) {
     struct disk *disk = &self->disk;
     int waiting = 0;
@@ -207,6 +224,8 @@ static int64_t serve_disk(struct member_process *self) {
 
 /* ---- jobs ------------------------------------------------------------------------------- */
 
+/* Starts a job in a shell, in a session of its own, with pipes for its stdin and stdout.  Only
+ * the writing client's stdin stays open.  If that fails, the member exits. */
 static void start_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     int in[2], out[2];
@@ -218,8 +237,8 @@ static void start_job(struct member_process *self, enum member_job which) {
 
     if (pid == 0) {
         (void)setsid();
-        if (which ==
-            JOB_START) { /* it sends us its disk's listener, and all its output is its log */
+        /* The service sends us its disk's listener, and all its output is its log. */
+        if (which == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());
             in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
             out[1] = STDERR_FILENO;
@@ -246,18 +265,23 @@ static void start_job(struct member_process *self, enum member_job which) {
     job->io.in = -1;
 }
 
+/* Passes the answer to a write on to ringleader, if one is owed. */
 static void answer_write(struct member_process *self, const char *answer) {
     if (self->writes)
         report("wrote ", answer);
     self->writes = false;
 }
 
+/* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
+ * An empty line does only the latter. */
 static void set_state(struct member_process *self, const char *state) {
     if (state[0] != '\0')
         text_copy(self->state, sizeof self->state, state);
     self->unknown_us = self->now_us + UNKNOWN_US;
 }
 
+/* Kills what is left of a job, and tells ringleader what its end means: an unknown state, a
+ * write whose fate is unknown, or the end of a read. */
 static void end_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     if (job->pid == 0)
@@ -277,6 +301,8 @@ static void end_job(struct member_process *self, enum member_job which) {
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
+/* Handles a line that a job has printed: a state, the answer to a write, or a number that was
+ * read. */
 static void on_output(struct member_process *self, enum member_job which, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
@@ -297,7 +323,8 @@ static void on_output(struct member_process *self, enum member_job which, const 
         report("found ", line);
 }
 
-/* True: it has more output. */
+/* Looks after a job other than the service: starts it again if it should run, handles its lines,
+ * and ends it if it has exited or is stuck.  Returns true if it may have more output now. */
 static bool serve_job(struct member_process *self, enum member_job which) {
     enum { LINES_AT_ONCE = 256 };
     struct job *job = &self->job[which];
@@ -328,7 +355,8 @@ static bool serve_job(struct member_process *self, enum member_job which) {
     return false;
 }
 
-/* The kernel would close our pipes first, and the log would end with complaints about that. */
+/* Kills everything in the sandbox, and exits.  If we only exited, the kernel would close our
+ * pipes first, and the log would end with errors about that. */
 static _Noreturn void power_off(int status) {
     (void)kill(-1, SIGKILL);
     _exit(status);
@@ -336,10 +364,14 @@ static _Noreturn void power_off(int status) {
 
 /* ---- requests from ringleader------------------------------------------------------------ */
 
+/* Sets the disk's delay from the text of a request: microseconds, TIME_NEVER (it hangs) or
+ * DISK_FAILS.  Tells ringleader if this machine cannot do that. */
 static void set_disk(struct member_process *self, const char *delay_us) {
     self->disk.delay_us = strtoll(delay_us, NULL, 10);
     self->noted_wait = false;
     char pid[2];
+    /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
+     * that /proc. */
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         report("warning ", "has no /proc of its own: only fsync hangs, writes go on");
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)
@@ -349,6 +381,7 @@ static void set_disk(struct member_process *self, const char *delay_us) {
            "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
 
+/* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
 static void on_request(struct member_process *self, const char *line) {
     struct job *client = &self->job[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");
@@ -375,7 +408,10 @@ static void on_request(struct member_process *self, const char *line) {
     }
 }
 
-/* Every write of the service passes through here, so this loop does nothing else until it must. */
+/* Waits until until_us, or until there is a line from a job or from ringleader, or a system call
+ * to hold up.  Every write of the service passes through here, so this loop lets the unaffected
+ * calls go on and does nothing else.  `fds` has an entry for each job, where that of the service
+ * is the disk's listener, and then our stdin. */
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
@@ -400,6 +436,8 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
     } while (!news && disk->count == waiting && self->now_us < until_us);
 }
 
+/* Starts the service and runs the member's main loop.  It exits when the service has ended, or
+ * when ringleader closes our stdin. */
 static _Noreturn void serve(struct member_process *self) {
     struct pollfd fds[JOB_COUNT + 1] = { [JOB_COUNT] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
@@ -450,6 +488,9 @@ static _Noreturn void serve(struct member_process *self) {
     }
 }
 
+/* Makes the sandbox, as the environment describes it, and forks its first process.  That one
+ * sends ringleader the socket for the member's packets and runs serve(); the parent only waits
+ * for it. */
 void member_main(void) {
     static struct member_process self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
     const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
@@ -466,6 +507,7 @@ void member_main(void) {
         self.job[JOB_START].command == NULL)
         fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
+    /* Nodes are named A, B, C ..., and $NODES has their letters with a separator between them. */
     const uint8_t node = (uint8_t)(name[0] - 'A'), nodes = (uint8_t)(strlen(names) / 2 + 1);
     const int packets = sandbox_open(node, nodes, &info);
     if (packets < 0)
@@ -490,7 +532,8 @@ void member_main(void) {
 
 /* ---- exec ------------------------------------------------------------------------------- */
 
-/* A variable of the initial environment; empty if it lacks the variable, or is another user's. */
+/* Adds the value that a variable had when process `pid` started.  Adds nothing if it had no such
+ * variable, or is another user's. */
 static void read_variable(pid_t pid, const char *name, struct text *out) {
     char path[64], *entry = NULL;
     size_t capacity = 0;
@@ -507,7 +550,10 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
         fclose(file);
 }
 
-/* Of a member's two processes the one that has opened the sandbox leads their group. */
+/* Finds the process that has opened a node's sandbox, and puts it into *out, which must be 0.
+ * Of a member's two processes, that is the one that leads their group.  `run` is the process of
+ * the ringleader to look in, or 0 if only one runs a system; if several do, the error lists
+ * them. */
 static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info *info) {
     enum { RUNS_MAX = 20 };
     struct text list = text_local(200);
@@ -552,6 +598,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
                         node_name(node));
 }
 
+/* Runs a command in a member's sandbox, with that member's variables, and waits for its *status. */
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
     static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",
@@ -581,6 +628,8 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         const int error = errno;
         err_info_describe(info, "%s: %s", command[0], strerror(error));
         put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
+        /* These are a shell's statuses for a command that is not found, and one that cannot be
+         * run. */
         _exit(error == ENOENT ? 127 : 126);
     }
 
@@ -596,7 +645,10 @@ void member_main(void) {
 
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
-    (void)run, (void)node, (void)command, (void)status;
+    (void)run;
+    (void)node;
+    (void)command;
+    (void)status;
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 }
 #endif

@@ -1,4 +1,9 @@
-/* A member's own machine, made of Linux namespaces. */
+/* A member's own machine, made of Linux namespaces.  A "member" is one node of a real system.
+ * It has its own processes, mounts, host name and network.  Its only interface, eth0, is one end
+ * of a veth pair; on the other end is a packet socket, through which ringleader carries all its
+ * Ethernet frames.  Node n, counted from 0, has the address SANDBOX_NETWORK n + 1.
+ *
+ * Unless they say otherwise, functions that return bool return false on failure, with errno set. */
 #include "systems/sandbox.h"
 
 #include <fcntl.h>
@@ -34,6 +39,7 @@
 
 static const char interface[] = "eth0", veth_peer[] = "cable"; /* the two ends of a veth pair */
 
+/* Writes a text to a file, which is created if need be. */
 static bool write_file(const char *path, const char *text) {
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
     const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;
@@ -44,6 +50,7 @@ static bool write_file(const char *path, const char *text) {
 
 /* ---- namespaces ------------------------------------------------------------------------- */
 
+/* Does the file of a kernel setting begin with this digit? */
 static bool is_set_to(const char *path, char digit) {
     char value = '\0';
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -53,7 +60,8 @@ static bool is_set_to(const char *path, char digit) {
     return is;
 }
 
-/* Advice for when the kernel refuses.  Call it first: a new namespace shows other values. */
+/* Returns advice for when the kernel refuses a sandbox.  Call it before making one: a new
+ * namespace shows other values. */
 static const char *advice(void) {
     if (is_set_to("/proc/sys/user/max_user_namespaces", '0'))
         return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
@@ -74,13 +82,15 @@ struct capabilities {
     struct __user_cap_data_struct data[2];
 };
 
+/* Returns the capabilities of this process. */
 static struct capabilities capabilities(void) {
     struct capabilities ours = { .header.version = _LINUX_CAPABILITY_VERSION_3 };
     (void)syscall(SYS_capget, &ours.header, ours.data);
     return ours;
 }
 
-/* Programs in the sandbox inherit our capabilities there: keepalived adds an address. */
+/* Lets the programs that we start inherit our capabilities in the sandbox.  keepalived, for
+ * example, needs them to add an address. */
 static void pass_on_capabilities(void) {
     struct capabilities ours = capabilities();
     for (int i = 0; i < 2; i++)
@@ -90,7 +100,9 @@ static void pass_on_capabilities(void) {
         (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
 }
 
-/* Root needs no user namespace, and would lose other users' files in one. */
+/* Moves this process into new namespaces.  An ordinary user needs a user namespace for that, in
+ * which it keeps its own ids.  Root needs none, and would lose access to other users' files in
+ * one. */
 static bool make_namespaces(void) {
     const int spaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
     const unsigned needed = 1u << CAP_SYS_ADMIN | 1u << CAP_NET_ADMIN | 1u << CAP_NET_RAW;
@@ -108,6 +120,8 @@ static bool make_namespaces(void) {
            write_file("/proc/self/gid_map", group);
 }
 
+/* Joins the namespaces of the process that has opened a sandbox, and keeps the working folder if
+ * it exists there. */
 bool sandbox_enter(pid_t opener) {
     static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
     char path[64], folder[PATH_MAX];
@@ -119,7 +133,8 @@ bool sandbox_enter(pid_t opener) {
         if (fd < 0)
             return false;
 
-        const bool entered = setns(fd, 0) == 0 || (i == 0 && errno == EINVAL); /* root's own */
+        /* A sandbox of root has no user namespace, and joining the one we are in gives EINVAL. */
+        const bool entered = setns(fd, 0) == 0 || (i == 0 && errno == EINVAL);
         close(fd);
         if (!entered)
             return false;
@@ -138,6 +153,8 @@ struct link_request {
     char attributes[200];
 };
 
+/* Appends an attribute to a netlink request.  Returns it, so that the caller can extend its
+ * length over nested ones. */
 static struct rtattr *add_attribute(struct link_request *self, uint16_t type, const void *value,
                                     size_t bytes) {
     struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
@@ -147,10 +164,12 @@ static struct rtattr *add_attribute(struct link_request *self, uint16_t type, co
     return out;
 }
 
+/* Returns a node's Ethernet address: 02:00:00:00:00:01 for the first. */
 static struct sockaddr hardware_address(uint8_t node) {
     return (struct sockaddr){ ARPHRD_ETHER, { 2, 0, 0, 0, 0, (char)(node + 1) } };
 }
 
+/* Returns the IPv4 address that is `plus` above the dotted one in `numbers`. */
 static struct sockaddr address(const char *numbers, int plus) {
     const struct sockaddr_in in = { .sin_family = AF_INET,
                                     .sin_addr = { htonl(ntohl(inet_addr(numbers)) + plus) } };
@@ -159,6 +178,7 @@ static struct sockaddr address(const char *numbers, int plus) {
     return out;
 }
 
+/* Asks the kernel for the veth pair: eth0, with the node's Ethernet address, and its peer. */
 static bool make_interfaces(uint8_t node) {
     struct link_request request = {
         .head = { .nlmsg_len = NLMSG_LENGTH(sizeof request.link),
@@ -182,6 +202,7 @@ static bool make_interfaces(uint8_t node) {
         add_attribute(&request, VETH_INFO_PEER, &(struct ifinfomsg){ 0 }, sizeof request.link);
     add_attribute(&request, IFLA_IFNAME, veth_peer, sizeof veth_peer);
     add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
+    /* Each of the nested attributes reaches to the end of the request. */
     for (int i = 0; i < 3; i++)
         nested[i]->rta_len =
             (uint16_t)((char *)&request + request.head.nlmsg_len - (char *)nested[i]);
@@ -199,13 +220,16 @@ static bool make_interfaces(uint8_t node) {
     return answered && errno == 0;
 }
 
+/* Applies the ioctl `what` to the interface with this name.  `fd` is any socket. */
 static bool configure(int fd, const char *name, unsigned what, struct ifreq value) {
     text_copy(value.ifr_name, sizeof value.ifr_name, name);
     return ioctl(fd, what, &value) == 0;
 }
 
+/* Brings the interfaces up, gives eth0 the node's address, and enters the Ethernet addresses of
+ * all other nodes for good.  `fd` is any socket. */
 static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
-    /* The kernel would leave checksums and segmentation to the card. */
+    /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     const struct ifreq own = { .ifr_addr = address(SANDBOX_NETWORK "1", node) },
                        mask = { .ifr_addr = address("255.255.255.0", 0) },
@@ -234,6 +258,7 @@ static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     return good;
 }
 
+/* Sets up the sandbox's network, without IPv6.  Returns the packet socket on eth0's peer, or -1. */
 static int open_network(uint8_t node, uint8_t nodes) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
     const int fd = make_interfaces(node) ? socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0) : -1;
@@ -252,6 +277,8 @@ static int open_network(uint8_t node, uint8_t nodes) {
     return packets;
 }
 
+/* Moves this process into a new sandbox.  Returns its packet socket, or -1 with the reason and
+ * advice in *info. */
 int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const char *help = advice();
     const bool made = make_namespaces() && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
@@ -268,7 +295,8 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
 
 /* ---- files ------------------------------------------------------------------------------ */
 
-/* Makes a folder visible again; `fd` was opened before a mount covered it. */
+/* Makes a folder visible again at its path if a mount has covered it.  `fd` was opened on it
+ * before. */
 static bool remount_folder(const char *folder, int fd) {
     char path[PATH_MAX];
     if (access(folder, F_OK) == 0)
@@ -284,6 +312,8 @@ static bool remount_folder(const char *folder, int fd) {
     return mount(path, folder, NULL, MS_BIND, NULL) == 0;
 }
 
+/* Gives the sandbox its own /proc, /sys, /dev/shm, /run, /etc/hosts and host name.  The run's
+ * `folder` and `logs` (or NULL) stay visible.  On failure *info says why. */
 bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
                    struct err_info *info) {
     const unsigned long flags = MS_NOSUID | MS_NODEV;
@@ -318,7 +348,7 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
 }
 #endif
 
-/* One byte, and room for a descriptor. */
+/* A message of one byte over a local socket, with space for a descriptor. */
 struct fd_message {
     struct msghdr head;
     struct iovec data;
@@ -326,6 +356,7 @@ struct fd_message {
     _Alignas(struct cmsghdr) char control[64];
 };
 
+/* Prepares a message for sending or receiving.  Returns the place for the descriptor. */
 static struct cmsghdr *fd_message_init(struct fd_message *self) {
     *self = (struct fd_message){ .head = { .msg_iov = &self->data,
                                            .msg_iovlen = 1,
@@ -335,6 +366,8 @@ static struct cmsghdr *fd_message_init(struct fd_message *self) {
     return self->head.msg_control;
 }
 
+/* Passes the descriptor `fd` over a local socket.  If it is negative, the message says that
+ * there is none. */
 bool sandbox_send_fd(int socket, int fd) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);
@@ -348,6 +381,7 @@ bool sandbox_send_fd(int socket, int fd) {
     return sendmsg(socket, &message.head, 0) == 1;
 }
 
+/* Waits for what sandbox_send_fd() sends.  Returns the descriptor, or -1 if there is none. */
 int sandbox_receive_fd(int socket) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);

@@ -1,4 +1,12 @@
-/* A real system as a kind of node: starts members, carries their frames, drives their clients. */
+/* A real system, such as etcd, as a kind of node.  Each node is a "member": a sandbox whose
+ * first process (member.c) runs the service, takes our requests as lines, and reports in lines.
+ * One thread carries the members' Ethernet frames over the simulated links, collects their
+ * states, and drives the clients that write numbers and read them back (clients.c).
+ *
+ * The "ring" is the cluster: its nodes, links and time.  Other threads take its lock with
+ * cluster_begin_step(); a "step" is one hold of that lock, and may emit only so many events.  P
+ * (promise_us) is how long the system is expected to take for a failover.  `id` is the number of
+ * a node. */
 #include "systems/system.h"
 
 #include <errno.h>
@@ -68,7 +76,7 @@ struct system {
     uint8_t nodes;
     struct system_config config;
     char shared[300]; /* $SHARED_DIR */
-    struct traffic traffic;
+    struct traffic_namer traffic;
     struct clients clients;
     bool ready;         /* EVENT_READY was emitted */
     bool names_leaders; /* the state command has named a leader at least once */
@@ -80,19 +88,22 @@ struct system {
     struct system_node node[NODES_MAX];
 };
 
+/* Returns the system that contains this ring. */
 static struct system *system_of(struct ring *ring) {
     return (struct system *)((char *)ring - offsetof(struct system, host.sim.ring));
 }
 
-/* Is there room in this step for the events of one more frame, line or tick? */
+/* Is there space in this step for the events of one more frame, line or tick? */
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
+/* Sends a request to a member's first process. */
 static void send_line(struct system *self, uint8_t id, const char *line) {
     (void)process_write_line(&self->host.node[id].process, line, strlen(line));
 }
 
+/* Adds a note for the user to the trace. */
 __attribute__((format(printf, 2, 3))) static void note(struct system *self, const char *format,
                                                        ...) {
     struct command command = { .kind = COMMAND_NOTE };
@@ -105,6 +116,7 @@ __attribute__((format(printf, 2, 3))) static void note(struct system *self, cons
     ring_command(&self->host.sim.ring, &command);
 }
 
+/* Returns the clients, with their clock set to the present. */
 static struct clients *clients_of(struct system *self) {
     self->clients.now_us = self->host.sim.ring.now_us;
     return &self->clients;
@@ -112,7 +124,8 @@ static struct clients *clients_of(struct system *self) {
 
 /* ---- packets ---------------------------------------------------------------------------- */
 
-/* True: there may be more. */
+/* Takes the Ethernet frames that a member has sent, and puts each on the link to its receiver,
+ * or on all links if it is not for one node.  Returns true if there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
     uint8_t frame[ETHERNET_BYTES + SANDBOX_MTU_BYTES];
     for (int i = 0; i < FRAMES_AT_ONCE && has_event_space(self); i++) {
@@ -120,6 +133,8 @@ static bool send_frames(struct system *self, uint8_t from) {
         if (length < ETHERNET_BYTES)
             return false;
 
+        /* A node's Ethernet address is 02:00:00:00:00 and its number + 1.  A switch floods all
+         * others. */
         const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0; /* a switch floods the rest */
         for (uint8_t to = 0; to < self->nodes; to++) {
             if (to != from && (!for_one || frame[5] == to + 1)) {
@@ -146,7 +161,8 @@ static bool send_frames(struct system *self, uint8_t from) {
     return true;
 }
 
-/* If the buffer is full the frame is dropped, as on real hardware. */
+/* Hands a frame that has arrived to a member.  If its buffer is full the frame is dropped, as on
+ * real hardware. */
 static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
     (void)!write(system_of(ring)->node[id].packets, frame->body->ethernet_frame,
                  frame->body->length);
@@ -154,7 +170,8 @@ static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
 
 /* ---- lines from members---------------------------------------------------------------- */
 
-/* By name or address, with or without a port; NODE_NONE. */
+/* Returns the node that a word names, by name or address, or NODE_NONE.  A port is cut off the
+ * word. */
 static uint8_t find_node(const struct system *self, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < self->nodes; id++) {
@@ -166,7 +183,7 @@ static uint8_t find_node(const struct system *self, char *word) {
     return NODE_NONE;
 }
 
-/* Those that run, and have this role; NULL: any. */
+/* Returns the nodes that run and have this role, or any role if it is NULL. */
 static struct node_set with_role(const struct system *self, const char *role) {
     struct node_set set = SET_EMPTY;
     for (uint8_t id = 0; id < self->nodes; id++) {
@@ -178,6 +195,9 @@ static struct node_set with_role(const struct system *self, const char *role) {
     return set;
 }
 
+/* Takes in a line of a member's state command: "ROLE [TERM [LEADER]]".  A member that is
+ * starting stays so while its state is unknown.  When one begins or ceases to lead or to start,
+ * the clients are to read their numbers back. */
 static void on_state(struct system *self, uint8_t id, const char *line) {
     struct host_node *node = &self->host.node[id];
     const bool led = reported_leads(&node->reported),
@@ -210,6 +230,8 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
         clients_want_read(clients_of(self));
 }
 
+/* Handles a line from a member: its state, the answer to a write, a number that a read has
+ * found, the end of a read, or a note, warning or error for the user. */
 static void on_line(struct system *self, uint8_t id, const char *line) {
     const char *rest = line + strcspn(line, " ");
     struct text text = text_local(EVENT_TEXT_BYTES);
@@ -240,7 +262,8 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     }
 }
 
-/* Takes a member's frames and lines.  True: there may be more. */
+/* Takes a member's frames and lines, and ends its life if it has exited.  Returns true if there
+ * may be more. */
 static bool receive(struct system *self, uint8_t id) {
     struct host *host = &self->host;
 
@@ -282,6 +305,7 @@ static bool receive(struct system *self, uint8_t id) {
 
 /* ---- ten times a second ----------------------------------------------------------------- */
 
+/* Adds the last line of a member's log to a message, if there is one. */
 static void add_log(const struct system *self, uint8_t id, struct text *out) {
     struct text words = text_local(EVENT_TEXT_BYTES);
     process_last_stderr(&self->host.node[id].process, &words);
@@ -289,6 +313,9 @@ static void add_log(const struct system *self, uint8_t id, struct text *out) {
         text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
 }
 
+/* Emits READY once the cluster has started: it has one leader, every running member has a known
+ * role, and writes, if there are clients, succeed.  If that has not come by self->start_us, it
+ * reports an error, once. */
 static void check_ready(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
@@ -312,8 +339,9 @@ static void check_ready(struct system *self) {
     self->start_us = TIME_NEVER;
 }
 
-/* Reading needs a single leader that most running nodes reach.  A member that is starting
- * may yet turn out to be a second one. */
+/* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
+ * that most running nodes reach, and no cut links unless the user has asked for it.  It waits a
+ * while for a member that is starting, which may yet turn out to be a second leader. */
 static struct node_set readers(const struct system *self) {
     const struct ring *ring = &self->host.sim.ring;
     const struct node_set leaders = with_role(self, "leader"), running = with_role(self, NULL);
@@ -346,6 +374,8 @@ static void note_time_of_day(struct system *self) {
     note(self, "the time is %sT%sZ", date.data, time.data);
 }
 
+/* Does what is due ten times a second: reports on the clients, checks whether the cluster has
+ * started, and asks the members for their next writes and reads. */
 static void tick(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct clients *clients = clients_of(self);
@@ -388,6 +418,7 @@ static void tick(struct system *self) {
 
 /* ---- the thread ------------------------------------------------------------------------- */
 
+/* Freezes the members that are stalled, or all during a pause, and thaws the others. */
 static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
     const bool paused = self->base.begun && self->base.pacer.paused;
@@ -403,7 +434,8 @@ static void freeze(struct ring *ring) {
     }
 }
 
-/* Returns how long to wait. */
+/* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
+ * how long to wait for the next round, in nanoseconds. */
 static int64_t work(struct system *self) {
     struct cluster *cluster = &self->base;
     struct sim *sim = &self->host.sim;
@@ -423,7 +455,8 @@ static int64_t work(struct system *self) {
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (!ring_runs(&sim->ring, id) || !self->node[id].more)
             continue;
-        more |= self->node[id].more = receive(self, id);
+        self->node[id].more = receive(self, id);
+        more |= self->node[id].more;
         cluster->broken |= self->host.node[id].process.no_memory;
     }
 
@@ -433,6 +466,9 @@ static int64_t work(struct system *self) {
     return more || next_us < sim->ring.now_us ? 0 : 1000 * (next_us - sim->ring.now_us);
 }
 
+/* Does one round of the cluster's thread, and watches two descriptors for each member: its
+ * packets and its lines.  They follow the task's own in task->fds.  Returns how long to wait, in
+ * nanoseconds. */
 static int64_t run(struct task *task) {
     struct system *self = (struct system *)task->cluster;
     for (int i = 0; i < 2 * self->nodes; i++)
@@ -450,6 +486,7 @@ static int64_t run(struct task *task) {
 
 /* ---- lives ------------------------------------------------------------------------------ */
 
+/* Appends "NAME=value" and a NUL to a list of environment variables, unless the value is empty. */
 static void add_variable(struct text *out, const char *name, const char *value) {
     if (value[0] == '\0')
         return;
@@ -458,7 +495,9 @@ static void add_variable(struct text *out, const char *name, const char *value) 
     text_add_char(out, '\0');
 }
 
-/* Without the lock: the thread touches nothing of a node that is dead. */
+/* Starts a member's first process with the variables that describe it, and waits for the socket
+ * of its packets.  If none comes, the sandbox has failed, and its log says why.  This needs no
+ * lock: the thread touches nothing of a node that is dead. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     struct process *process = &self->host.node[id].process;
     struct text variables = text_local(sizeof self->config + 2048);
@@ -501,6 +540,8 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     return ERR_NO_SANDBOX;
 }
 
+/* Begins the life of a member whose process runs: emits its START `event`, restores the fault of
+ * its disk, and gives it the role "starting". */
 static bool start(struct ring *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
     self->host.node[id].begun = true; /* it gets no `init` */
@@ -510,6 +551,7 @@ static bool start(struct ring *ring, uint8_t id, struct event *event) {
     return true;
 }
 
+/* Ends a member's life, and forgets all about it but the fault of its disk. */
 static void stop(struct ring *ring, uint8_t id) {
     struct system *self = system_of(ring);
     close(self->node[id].packets);
@@ -517,7 +559,8 @@ static void stop(struct ring *ring, uint8_t id) {
     clients_forget(clients_of(self), id);
 }
 
-/* Of nodes that are dead.  When this returns, nothing runs in their sandboxes. */
+/* Ends the processes of these nodes, whose lives have ended, side by side.  When this returns,
+ * nothing runs in their sandboxes. */
 static void end_members(struct system *self, struct node_set who) {
     const int64_t until_ns = sys_real_ns() + END_NS;
     for (uint8_t id = 0; id < self->nodes; id++) {
@@ -531,8 +574,9 @@ static void end_members(struct system *self, struct node_set who) {
     }
 }
 
-/* A power cut: the others get no packet about it.  Returns those of `who` that are dead now.
- *   all  false: only kill those that are shutting down */
+/* Kills the nodes in `who` as a power cut would: the others get no packet about it.  Unless
+ * `all` is set, it kills only those that are shutting down.  Returns those of `who` that are
+ * dead now. */
 static struct node_set power_off(struct system *self, struct node_set who, bool all) {
     struct node_set dead = SET_EMPTY;
     if (!cluster_begin_step(&self->base))
@@ -552,6 +596,8 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
     return dead;
 }
 
+/* Is called for each command, without the lock.  It kills or revives members.  Any command but a
+ * note counts as a fault, after which the clients read their numbers back. */
 static void change_lives(struct ring *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
@@ -581,6 +627,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
     cluster_end_step(&self->base);
 }
 
+/* Passes a command on to one member, if it is about its disk or a clean shutdown. */
 static void command_node(struct ring *ring, uint8_t id, const struct command *command) {
     struct system *self = system_of(ring);
     struct system_node *node = &self->node[id];
@@ -596,6 +643,8 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
     }
 }
 
+/* Begins the lives of all members at time 0.  It always returns true: there is nothing to wait
+ * for. */
 static bool begin(struct ring *ring) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base))
@@ -607,6 +656,7 @@ static bool begin(struct ring *ring) {
     return true;
 }
 
+/* Returns those of `among` that keep their own time, which all members of a real system do. */
 static struct node_set own_clocks(struct ring *ring, struct node_set among) {
     (void)ring;
     return among;
@@ -614,13 +664,17 @@ static struct node_set own_clocks(struct ring *ring, struct node_set among) {
 
 /* ---- opening and closing ---------------------------------------------------------------- */
 
+/* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
 static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
-    (void)status, (void)type, (void)walk;
+    (void)status;
+    (void)type;
+    (void)walk;
     (void)remove(path);
     return 0;
 }
 
-/* Databases are large, and the launcher's folder may see many runs. */
+/* Ends all members, and removes their folders at once: databases are large, and the launcher's
+ * folder may see many runs. */
 static void close_system(struct ring *ring) {
     struct system *self = system_of(ring);
     end_members(self, set_all(self->nodes));
@@ -637,6 +691,8 @@ static void close_system(struct ring *ring) {
     free(self->clients.written);
 }
 
+/* Makes the shared folder and the logs, and starts all members and the thread.  After an error
+ * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
@@ -670,6 +726,8 @@ static enum err open_all(struct system *self, struct err_info *info) {
     return task_start(&self->base.housekeeper, run, "the system", info);
 }
 
+/* Makes the cluster for a real system, and starts it.  Each member is this very program, run
+ * again with MEMBER_ARGUMENT. */
 enum err system_open(const struct trace_header *header, const struct system_config *config,
                      struct launcher *launcher, struct cluster **out, struct err_info *info) {
     const int64_t start_us = START_FAILOVERS * header->elect.timers.promise_us;

@@ -1,7 +1,11 @@
 /* Names the packets of real systems, and chooses the few that become events.
  *
  * Each packet is read on its own, so a message that is split in two may stay unnamed.  Names are
- * for people: no verdict depends on them.  They are our constants, never text from a packet. */
+ * for people: no verdict depends on them.  They are our constants, never text from a packet.
+ *
+ * A payload is a range of a packet's bytes; reading beyond its end gives 0 or nothing, so no
+ * reader checks lengths.  The read_PROTOCOL functions take the data of one TCP or UDP packet,
+ * and return the name of the most interesting message in it. */
 #include "systems/traffic.h"
 
 #include <string.h>
@@ -42,6 +46,7 @@ struct packet_name {
 
 static const struct packet_name unnamed = { PACKET_UNNAMED, NULL, TERM_NONE, 0 };
 
+/* Returns the big-endian number of so many bytes at `offset`, or 0 if it is not all there. */
 uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     uint64_t number = 0;
     if (offset + bytes > self.length)
@@ -51,6 +56,7 @@ uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     return number;
 }
 
+/* Returns the rest of a payload from `offset` on, which may be empty. */
 struct payload payload_from(struct payload self, size_t offset) {
     if (offset > self.length)
         offset = self.length;
@@ -59,50 +65,57 @@ struct payload payload_from(struct payload self, size_t offset) {
     return self;
 }
 
-static uint64_t little_endian(struct payload p, size_t offset, size_t bytes) {
+/* Returns the little-endian number of so many bytes at `offset`. */
+static uint64_t little_endian(struct payload payload, size_t offset, size_t bytes) {
     uint64_t number = 0;
     while (bytes-- > 0)
-        number = number << 8 | payload_number(p, offset + bytes, 1);
+        number = number << 8 | payload_number(payload, offset + bytes, 1);
     return number;
 }
 
-static uint64_t decimal(struct payload p) {
+/* Returns the number that the decimal digits at the beginning spell, or 0. */
+static uint64_t decimal(struct payload payload) {
     uint64_t number = 0;
-    for (size_t i = 0; i < p.length && p.data[i] >= '0' && p.data[i] <= '9'; i++) {
-        number = number * 10 + (uint64_t)(p.data[i] - '0');
+    for (size_t i = 0; i < payload.length && payload.data[i] >= '0' && payload.data[i] <= '9';
+         i++) {
+        number = number * 10 + (uint64_t)(payload.data[i] - '0');
     }
     return number;
 }
 
-static bool starts(struct payload p, const char *text, size_t length) {
-    return p.length >= length && memcmp(p.data, text, length) == 0;
+static bool starts(struct payload payload, const char *text, size_t length) {
+    return payload.length >= length && memcmp(payload.data, text, length) == 0;
 }
 
-/* Moves past the first occurrence of the text, if there is one. */
-static bool skip_past(struct payload *p, const char *text, size_t length) {
-    const uint8_t *found = memmem(p->data, p->length, text, length);
+/* Moves past the first occurrence of a text.  Returns false, and stays, if there is none. */
+static bool skip_past(struct payload *payload, const char *text, size_t length) {
+    const uint8_t *found = memmem(payload->data, payload->length, text, length);
     if (found != NULL)
-        *p = payload_from(*p, (size_t)(found - p->data) + length);
+        *payload = payload_from(*payload, (size_t)(found - payload->data) + length);
     return found != NULL;
 }
 
-static struct payload skip_lines(struct payload p, int lines) {
+/* Returns what follows after so many newlines, or nothing if there are fewer. */
+static struct payload skip_lines(struct payload payload, int lines) {
     while (lines-- > 0) {
-        if (!skip_past(&p, BYTES("\n")))
-            p.length = 0;
+        if (!skip_past(&payload, BYTES("\n")))
+            payload.length = 0;
     }
-    return p;
+    return payload;
 }
 
+/* Returns the name with this term, or with none if the term is 0 or implausibly large. */
 static struct packet_name in_term(struct packet_name name, uint64_t term) {
     name.term = term > 0 && term <= TERM_NUMBER_MAX ? (uint32_t)term : TERM_NONE;
     return name;
 }
 
+/* Returns the more interesting of two names, or the first if they are of one kind. */
 static struct packet_name better(struct packet_name a, struct packet_name b) {
     return b.kind > a.kind ? b : a;
 }
 
+/* Returns the name of the answer to a request for a vote or a pre-vote. */
 static struct packet_name vote_answer(bool pre_vote, bool granted) {
     if (pre_vote)
         return NAME(ELECTION(granted ? "pre-vote granted" : "pre-vote refused"));
@@ -110,14 +123,16 @@ static struct packet_name vote_answer(bool pre_vote, bool granted) {
 }
 
 /* A text that identifies a message.  Lists have the most interesting first, and end with "". */
-struct pattern {
+struct name_pattern {
     const char *text;
     size_t length;
     struct packet_name name;
 };
 
-static struct packet_name by_patterns(struct payload p, const struct pattern *pattern) {
-    while (pattern->length > 0 && !skip_past(&p, pattern->text, pattern->length))
+/* Returns the name of the first pattern in the list that occurs in the payload, or else that of
+ * the empty one at its end. */
+static struct packet_name by_patterns(struct payload payload, const struct name_pattern *pattern) {
+    while (pattern->length > 0 && !skip_past(&payload, pattern->text, pattern->length))
         pattern++;
     return pattern->name;
 }
@@ -126,8 +141,9 @@ static struct packet_name by_patterns(struct payload p, const struct pattern *pa
 
 /* ---- the protocols ---- */
 
-static struct packet_name read_http(struct payload p) {
-    static const struct pattern patterns[] = {
+/* Names a packet of HTTP, including the requests by which Patroni and etcd ask their peers. */
+static struct packet_name read_http(struct payload payload) {
+    static const struct name_pattern patterns[] = {
         { BYTES("HTTP/1.1 "), BACKGROUND("HTTP response") },
         { BYTES("HTTP/1.0 "), BACKGROUND("HTTP response") },
         { BYTES("GET /patroni "), ELECTION("GET /patroni") }, /* who is best placed to lead? */
@@ -135,16 +151,19 @@ static struct packet_name read_http(struct payload p) {
         { BYTES(" HTTP/1."), DATA("HTTP request") },
         { BYTES(""), BACKGROUND("data") },
     };
-    return by_patterns(p, patterns);
+    return by_patterns(payload, patterns);
 }
 
-static struct packet_name read_tls(struct payload p) {
-    return starts(p, BYTES("\x16\x03")) ? NAME(DATA("TLS handshake")) : unnamed;
+/* Names a packet of TLS.  Only the handshake (record type 0x16, version 3) can be recognised. */
+static struct packet_name read_tls(struct payload payload) {
+    return starts(payload, BYTES("\x16\x03")) ? NAME(DATA("TLS handshake")) : unnamed;
 }
 
-/* Sentinel has one command for a question and a vote request: `*` stands for no candidate. */
-static struct packet_name read_redis(struct payload p) {
-    static const struct pattern patterns[] = {
+/* Names a packet of Redis or its Sentinel.  In their protocol each argument takes two lines: its
+ * length and its text.  Sentinel has one command, with the arguments address, port, epoch and
+ * candidate, for a question and a vote request: `*` stands for no candidate. */
+static struct packet_name read_redis(struct payload payload) {
+    static const struct name_pattern patterns[] = {
         { BYTES("OF\r\n$2\r\nNO\r\n"), ELECTION("REPLICAOF NO ONE") },
         { BYTES("\nSLAVEOF\r"), ELECTION("REPLICAOF") },
         { BYTES("\nREPLICAOF\r"), ELECTION("REPLICAOF") },
@@ -163,14 +182,16 @@ static struct packet_name read_redis(struct payload p) {
         { BYTES(""), BACKGROUND("data") },
     };
 
-    if (skip_past(&p, BYTES("\nis-master-down-by-addr\r\n"))) {
-        if (starts(skip_lines(p, 7), BYTES("*")))
+    if (skip_past(&payload, BYTES("\nis-master-down-by-addr\r\n"))) {
+        if (starts(skip_lines(payload, 7), BYTES("*")))
             return NAME(ELECTION("is master down?"));
-        return in_term(NAME(ELECTION("vote request")), decimal(skip_lines(p, 5)));
+        return in_term(NAME(ELECTION("vote request")), decimal(skip_lines(payload, 5)));
     }
 
-    struct payload answer = p;
-    if (!p.to_server && skip_past(&answer, BYTES("*3\r\n:"))) {
+    /* Its answer is a list of three: whether the master is down, the id voted for (40
+     * characters) or `*`, and the epoch. */
+    struct payload answer = payload;
+    if (!payload.to_server && skip_past(&answer, BYTES("*3\r\n:"))) {
         if (starts(skip_lines(answer, 1), BYTES("$40\r"))) {
             return in_term(NAME(ELECTION("vote")), decimal(payload_from(skip_lines(answer, 3), 1)));
         }
@@ -179,10 +200,12 @@ static struct packet_name read_redis(struct payload p) {
         }
     }
 
-    return by_patterns(p, patterns);
+    return by_patterns(payload, patterns);
 }
 
-static struct packet_name read_redis_bus(struct payload p) {
+/* Names a packet of Redis Cluster's bus.  Each message begins with "RCmb"; 8 bytes after that
+ * comes its type, which indexes `names`, and 12 bytes after it the current epoch. */
+static struct packet_name read_redis_bus(struct payload payload) {
     static const struct packet_name names[] = {
         HEARTBEAT,
         HEARTBEAT_ACK,
@@ -196,27 +219,31 @@ static struct packet_name read_redis_bus(struct payload p) {
     };
     struct packet_name best = BACKGROUND("data");
 
-    while (skip_past(&p, BYTES("RCmb"))) {
-        const uint64_t type = payload_number(p, 8, 2), epoch = payload_number(p, 12, 8);
+    while (skip_past(&payload, BYTES("RCmb"))) {
+        const uint64_t type = payload_number(payload, 8, 2), epoch = payload_number(payload, 12, 8);
         best = better(best, in_term(BY_TYPE(names, type), epoch));
     }
 
     return best;
 }
 
-static uint64_t take_varint(struct payload *p) {
+/* Takes a varint of Protocol Buffers: seven bits a byte, lowest first, while the top bit is set. */
+static uint64_t take_varint(struct payload *payload) {
     uint64_t number = 0, byte = 0x80;
     for (unsigned shift = 0; shift < 64 && byte >= 0x80; shift += 7) {
-        byte = payload_number(*p, 0, 1);
+        byte = payload_number(*payload, 0, 1);
         number |= (byte & 0x7f) << shift;
-        *p = payload_from(*p, 1);
+        *payload = payload_from(*payload, 1);
     }
 
     return number;
 }
 
-/* Protocol Buffers within HTTP.  A message of Raft always has its first six fields, in order. */
-static struct packet_name read_etcd(struct payload p) {
+/* Names a packet between members of etcd: Protocol Buffers within HTTP.  A message of Raft
+ * always has its first six fields, in order, so it is found by trying each byte 0x08, the key of
+ * field 1 (its type).  A key is the field's number << 3 | its wire type; type 2 has a length and
+ * so many bytes. */
+static struct packet_name read_etcd(struct payload payload) {
     enum { TO = 2, TERM = 4, INDEX = 6, REJECT = 10, VOTE_ANSWER = 6, PRE_VOTE_ANSWER = 18 };
     static const struct packet_name names[] = {
         [2] = DATA("proposal"),
@@ -234,7 +261,7 @@ static struct packet_name read_etcd(struct payload p) {
     };
     struct packet_name best = unnamed;
 
-    for (struct payload rest = p; skip_past(&rest, BYTES("\x08"));) {
+    for (struct payload rest = payload; skip_past(&rest, BYTES("\x08"));) {
         struct payload message = rest;
         const uint64_t type = take_varint(&message);
         uint64_t fields[REJECT + 1] = { 0 }, last = 1;
@@ -263,30 +290,36 @@ static struct packet_name read_etcd(struct payload p) {
     if (best.kind != PACKET_UNNAMED)
         return best;
 
-    const bool only_entries = starts(skip_lines(p, 1), BYTES("\1\0\0\0"));
-    return only_entries ? NAME(DATA("append")) : read_http(p);
+    /* etcd has a stream of its own for appends, in which a message of bare entries begins with
+     * the byte 1. */
+    const bool only_entries = starts(skip_lines(payload, 1), BYTES("\1\0\0\0"));
+    return only_entries ? NAME(DATA("append")) : read_http(payload);
 }
 
-static struct packet_name read_postgres(struct payload p) {
-    static const struct pattern patterns[] = {
+/* Names a packet of PostgreSQL.  Replication travels in CopyData messages: `d`, four bytes of
+ * length, and a letter for the kind.  25006 is the error code for a write to a read-only server. */
+static struct packet_name read_postgres(struct payload payload) {
+    static const struct name_pattern patterns[] = {
         { BYTES("START_REPLICATION "), ELECTION("START_REPLICATION") },
         { BYTES("TIMELINE_HISTORY "), ELECTION("TIMELINE_HISTORY") },
         { BYTES("BASE_BACKUP "), DATA("BASE_BACKUP") },
         { BYTES("C25006\0"), DATA("write refused") },
         { BYTES(""), BACKGROUND("data") },
     };
-    const uint64_t copied = starts(p, BYTES("d\0")) ? payload_number(p, 5, 1) : 0;
+    const uint64_t copied = starts(payload, BYTES("d\0")) ? payload_number(payload, 5, 1) : 0;
     if (copied == 'w')
         return NAME(DATA("WAL"));
     if (copied == 'r')
         return NAME(DATA("WAL ack"));
 
-    return copied == 'k' ? NAME(BACKGROUND("keepalive")) : by_patterns(p, patterns);
+    return copied == 'k' ? NAME(BACKGROUND("keepalive")) : by_patterns(payload, patterns);
 }
 
-/* BSON: a type, a name, a NUL, the value. */
-static struct packet_name read_mongodb(struct payload p) {
-    static const struct pattern patterns[] = {
+/* Names a packet of MongoDB by the fields in it; in BSON a field is a type (0x12: int64), a
+ * name, a NUL and the value.  The answer to a vote request does not say whether that was a
+ * pre-vote (a "dry run"), so the link of the request remembers it. */
+static struct packet_name read_mongodb(struct payload payload) {
+    static const struct name_pattern patterns[] = {
         { BYTES("replSetStepUp"), ELECTION("replSetStepUp") },
         { BYTES("replSetHeartbeat"), HEARTBEAT },
         { BYTES("replSetUpdatePosition"), DATA("oplog ack") },
@@ -294,35 +327,40 @@ static struct packet_name read_mongodb(struct payload p) {
         { BYTES("NotWritablePrimary"), DATA("write refused") },
         { BYTES(""), BACKGROUND("data") },
     };
-    struct packet_name name = by_patterns(p, patterns);
-    struct payload rest = p;
+    struct packet_name name = by_patterns(payload, patterns);
+    struct payload rest = payload;
 
     if (skip_past(&rest, BYTES("replSetRequestVotes"))) {
-        p.memory->dry_run = skip_past(&rest, BYTES("dryRun\0\1"));
-        name = NAME(ELECTION(p.memory->dry_run ? "pre-vote request" : "vote request"));
+        payload.memory->dry_run = skip_past(&rest, BYTES("dryRun\0\1"));
+        name = NAME(ELECTION(payload.memory->dry_run ? "pre-vote request" : "vote request"));
     } else if (skip_past(&rest, BYTES("voteGranted\0"))) {
-        name = vote_answer(p.back->dry_run, starts(rest, BYTES("\1")));
+        name = vote_answer(payload.back->dry_run, starts(rest, BYTES("\1")));
     }
 
-    return in_term(name, skip_past(&p, BYTES("\x12term\0")) ? little_endian(p, 0, 8) : 0);
+    return in_term(name,
+                   skip_past(&payload, BYTES("\x12term\0")) ? little_endian(payload, 0, 8) : 0);
 }
 
-/* State, proposed leader, its zxid, round, epoch, version.  The length before may come alone. */
-static struct packet_name read_zookeeper_vote(struct payload p) {
+/* Names a notification of ZooKeeper's election.  It has the sender's state (4 bytes), the
+ * proposed leader, its zxid, the round, the epoch (8 each) and a version (4).  The length before
+ * it may have come in a packet of its own. */
+static struct packet_name read_zookeeper_vote(struct payload payload) {
     enum { LOOKING = 0, LEADING = 2, VOTE_FORMAT = 2 };
-    if (payload_number(p, 0, 4) > LEADING)
-        p = payload_from(p, 4);
-    if (payload_number(p, 36, 4) != VOTE_FORMAT)
+    if (payload_number(payload, 0, 4) > LEADING)
+        payload = payload_from(payload, 4);
+    if (payload_number(payload, 36, 4) != VOTE_FORMAT)
         return NAME(BACKGROUND("data"));
 
-    const bool looking = payload_number(p, 0, 4) == LOOKING;
+    const bool looking = payload_number(payload, 0, 4) == LOOKING;
     struct packet_name name = ELECTION(looking ? "vote for server" : "leader is server");
-    name.number = (uint8_t)payload_number(p, 4, 8);
+    name.number = (uint8_t)payload_number(payload, 4, 8);
     return name;
 }
 
-/* Type, zxid (its upper half is the epoch), data, credentials; a length of -1 is none. */
-static struct packet_name read_zookeeper_quorum(struct payload p) {
+/* Names a packet between ZooKeeper's leader and a follower.  A message has a type (4 bytes), a
+ * zxid (8; its upper half is the epoch), and data and credentials, each after a length of 4
+ * bytes that is -1 for none. */
+static struct packet_name read_zookeeper_quorum(struct payload payload) {
     static const struct packet_name names[] = {
         [1] = DATA("request"),
         [2] = DATA("proposal"),
@@ -340,30 +378,34 @@ static struct packet_name read_zookeeper_quorum(struct payload p) {
     };
     struct packet_name best = BACKGROUND("data");
 
-    while (p.length >= 20) {
-        const uint64_t type = payload_number(p, 0, 4), bytes = payload_number(p, 12, 4);
+    while (payload.length >= 20) {
+        const uint64_t type = payload_number(payload, 0, 4), bytes = payload_number(payload, 12, 4);
         struct packet_name name = BY_TYPE(names, type);
-        if (name.kind == PACKET_HEARTBEAT && p.to_server)
+        if (name.kind == PACKET_HEARTBEAT && payload.to_server)
             name = NAME(HEARTBEAT_ACK);
 
-        name = in_term(name, payload_number(p, 4, 4));
-        p = payload_from(payload_from(p, 16), bytes == UINT32_MAX ? 0 : bytes);
-        if (payload_number(p, 0, 4) != UINT32_MAX && type != 1)
+        name = in_term(name, payload_number(payload, 4, 4));
+        payload = payload_from(payload_from(payload, 16), bytes == UINT32_MAX ? 0 : bytes);
+        /* Only a request (type 1) has credentials, so anything else is not the start of a
+         * message. */
+        if (payload_number(payload, 0, 4) != UINT32_MAX && type != 1)
             break;
 
         best = better(best, name);
-        p = payload_from(p, 4);
+        payload = payload_from(payload, 4);
     }
 
     return best;
 }
 
-/* A line that ends with the length of the body.  Answers differ only in that length. */
-static struct packet_name read_nats(struct payload p) {
+/* Names a packet of the Raft in NATS, whose subjects begin with $NRG.: V for a vote request, AE
+ * for an append, and R for a reply.  A message is a line that ends with the length of the body,
+ * and then that body.  The two kinds of reply differ only in this length. */
+static struct packet_name read_nats(struct payload payload) {
     struct packet_name best = BACKGROUND("data");
-    while (skip_past(&p, BYTES(" $NRG."))) {
-        const struct payload body = skip_lines(p, 1);
-        struct payload line = p;
+    while (skip_past(&payload, BYTES(" $NRG."))) {
+        const struct payload body = skip_lines(payload, 1);
+        struct payload line = payload;
         struct packet_name name = unnamed;
         uint64_t term = little_endian(body, 0, 8);
         line.length -= body.length;
@@ -381,7 +423,7 @@ static struct packet_name read_nats(struct payload p) {
         }
 
         best = better(best, in_term(name, term));
-        p = body;
+        payload = body;
     }
 
     return best;
@@ -389,7 +431,7 @@ static struct packet_name read_nats(struct payload p) {
 
 /* RabbitMQ's Raft (ra) and its failure detector (aten). */
 enum { ATOM_TRUE, ATOM_PRE_VOTE_RESULT, ATOM_VOTE_RESULT, ATOM_PRE_VOTE };
-static const struct pattern atoms[] = {
+static const struct name_pattern atoms[] = {
     [ATOM_TRUE] = { BYTES("true"), BACKGROUND("data") },
     [ATOM_PRE_VOTE_RESULT] = { BYTES("pre_vote_result"), ELECTION("pre-vote refused") },
     [ATOM_VOTE_RESULT] = { BYTES("request_vote_result"), ELECTION("vote refused") },
@@ -404,25 +446,26 @@ static const struct pattern atoms[] = {
 _Static_assert(COUNT_OF(atoms) <= COUNT_OF((struct link_memory){ 0 }.atoms),
                "a place for each atom");
 
-/* A header lists the atoms of its message, with four bits of flags for each.  An atom is spelled
- * once; later only its place in a cache is sent. */
+/* Names one message between Erlang nodes by the most interesting of `atoms` in it.  Its header
+ * has the count of its atoms, four bits of flags for each, and the atoms.  An atom is spelled
+ * once; later only its place in a cache is sent, so the link remembers the places. */
 static struct packet_name read_erlang_message(struct payload header) {
     const size_t count = payload_number(header, 0, 1);
-    struct payload p = payload_from(header, 2 + count / 2);
+    struct payload payload = payload_from(header, 2 + count / 2);
     char record[] = { 'R', 0 }; /* how the message refers to the best atom */
     size_t best = ATOM_TRUE;
     bool granted = false;
 
-    for (size_t i = 0; i < count && p.length > 0; i++) {
+    for (size_t i = 0; i < count && payload.length > 0; i++) {
         const uint64_t flags = payload_number(header, 1 + i / 2, 1) >> (i % 2 * 4);
-        const uint16_t place = (uint16_t)(((flags & 7) << 8 | p.data[0]) + 1);
+        const uint16_t place = (uint16_t)(((flags & 7) << 8 | payload.data[0]) + 1);
         const bool spelled = (flags & 8) != 0;
-        const size_t length = spelled ? payload_number(p, 1, 1) : 0;
-        p = payload_from(p, spelled ? 2 : 1);
+        const size_t length = spelled ? payload_number(payload, 1, 1) : 0;
+        payload = payload_from(payload, spelled ? 2 : 1);
 
         for (size_t a = 0; a < COUNT_OF(atoms); a++) {
-            uint16_t *known = &p.memory->atoms[a];
-            if (length == atoms[a].length && starts(p, atoms[a].text, length))
+            uint16_t *known = &payload.memory->atoms[a];
+            if (length == atoms[a].length && starts(payload, atoms[a].text, length))
                 *known = place;
             else if (spelled && *known == place)
                 *known = 0;
@@ -437,7 +480,7 @@ static struct packet_name read_erlang_message(struct payload header) {
             record[1] = (char)i;
         }
 
-        p = payload_from(p, length);
+        payload = payload_from(payload, length);
     }
 
     struct packet_name name = atoms[best].name;
@@ -445,21 +488,24 @@ static struct packet_name read_erlang_message(struct payload header) {
         name = vote_answer(best == ATOM_PRE_VOTE_RESULT, granted);
     }
 
-    if (best == ATOM_TRUE || !skip_past(&p, record, sizeof record))
+    /* The term follows the record's name, as an integer of one byte (tag `a`) or of four (tag
+     * `b`). */
+    if (best == ATOM_TRUE || !skip_past(&payload, record, sizeof record))
         return name;
     if (best == ATOM_PRE_VOTE)
-        p = payload_from(p, 4); /* two versions come before its term */
-    if (starts(p, BYTES("a")))
-        return in_term(name, payload_number(p, 1, 1));
+        payload = payload_from(payload, 4); /* two versions come before its term */
+    if (starts(payload, BYTES("a")))
+        return in_term(name, payload_number(payload, 1, 1));
 
-    return starts(p, BYTES("b")) ? in_term(name, payload_number(p, 1, 4)) : name;
+    return starts(payload, BYTES("b")) ? in_term(name, payload_number(payload, 1, 4)) : name;
 }
 
-/* Four bytes of length, 131, and D; or E and 16 bytes for the first of several fragments. */
-static struct packet_name read_erlang(struct payload p) {
+/* Names a packet between Erlang nodes.  A message begins with four bytes of length, the byte
+ * 131, and D; or E and 16 more bytes if it is the first of several fragments. */
+static struct packet_name read_erlang(struct payload payload) {
     struct packet_name best = BACKGROUND("data");
-    for (struct payload rest = payload_from(p, 4); skip_past(&rest, BYTES("\x83"));) {
-        const uint64_t length = payload_number(p, p.length - rest.length - 5, 4);
+    for (struct payload rest = payload_from(payload, 4); skip_past(&rest, BYTES("\x83"));) {
+        const uint64_t length = payload_number(payload, payload.length - rest.length - 5, 4);
         const bool whole = starts(rest, BYTES("D"));
         if (length == 0 || length >= 1 << 17 || !(whole || starts(rest, BYTES("E"))))
             continue;
@@ -472,7 +518,7 @@ static struct packet_name read_erlang(struct payload p) {
 
 static const struct {
     const char *word;
-    struct packet_name (*read)(struct payload p);
+    struct packet_name (*read)(struct payload payload);
 } protocols[] = {
     { "", NULL },
     { "http", read_http },
@@ -505,7 +551,10 @@ struct packet {
     size_t bytes;  /* without the headers */
 };
 
-bool traffic_init(struct traffic *self, const char *ports) {
+/* Clears *self and reads a list of ports such as "6379=redis 7000=gossip".  A word that is in
+ * `protocols` selects that reader; any other is only a label.  Returns false if the list is
+ * malformed. */
+bool traffic_init(struct traffic_namer *self, const char *ports) {
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     memset(self, 0, sizeof *self);
@@ -536,7 +585,9 @@ bool traffic_init(struct traffic *self, const char *ports) {
     return true;
 }
 
-/* The entry of `key`, seen now.  *ago_us: since it was seen before, or TIME_NEVER. */
+/* Returns the entry of `key` in a small cache, and marks it as seen now.  A new key replaces the
+ * one seen least recently, with the value 0.  *ago_us is the time since it was last seen, or
+ * TIME_NEVER. */
 static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t key,
                                           int64_t now_us, int64_t *ago_us) {
     struct traffic_recent *entry = table;
@@ -555,9 +606,11 @@ static void set_name(struct packet *packet, enum packet_kind kind, const char *w
     packet->name = (struct packet_name){ kind, word, TERM_NONE, 0 };
 }
 
-/* TCP and UDP.  The server has the port that is listed, else the lower one. */
-static void read_ports(const struct traffic *self, struct payload segment, struct payload data,
-                       struct packet *out) {
+/* Fills in the port, size and name of a TCP or UDP packet.  `segment` begins with its two ports,
+ * and `data` is what is to be named.  The server has the port that is listed, or else the lower
+ * one. */
+static void read_ports(const struct traffic_namer *self, struct payload segment,
+                       struct payload data, struct packet *out) {
     const uint64_t from = payload_number(segment, 0, 2), to = payload_number(segment, 2, 2);
     out->port = (uint16_t)(from < to ? from : to);
     out->bytes = data.length;
@@ -579,8 +632,10 @@ static void read_ports(const struct traffic *self, struct payload segment, struc
     }
 }
 
-/* False: a bare acknowledgement. */
-static bool read_tcp(const struct traffic *self, struct traffic_link *link, int64_t now_us,
+/* Describes a TCP segment in *out.  The link remembers the next sequence number of each
+ * connection, so that bytes which are sent again are not named again.  Returns false for a bare
+ * acknowledgement. */
+static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                      struct payload segment, struct packet *out) {
     enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
     const uint64_t flags = payload_number(segment, 13, 1);
@@ -618,13 +673,15 @@ static bool read_tcp(const struct traffic *self, struct traffic_link *link, int6
     return true;
 }
 
-/* False: it is only counted. */
-static bool read_frame(const struct traffic *self, struct traffic_link *link, int64_t now_us,
+/* Describes an Ethernet frame in *out; the offsets are those of the Ethernet, ARP and IPv4
+ * headers.  Returns false if the frame is only to be counted. */
+static bool read_frame(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                        struct payload frame, struct packet *out) {
     enum { IPV4 = 0x800, ARP = 0x806, ICMP = 1, TCP = 6, UDP = 17, VRRP = 112 };
     struct payload ip = payload_from(frame, 14);
     *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
     if (payload_number(frame, 12, 2) == ARP) {
+        /* A node that takes over an address announces that by asking for the address itself. */
         const bool for_itself = payload_number(ip, 14, 4) == payload_number(ip, 24, 4);
         if (for_itself)
             set_name(out, PACKET_ELECTION, "gratuitous ARP");
@@ -652,6 +709,7 @@ static bool read_frame(const struct traffic *self, struct traffic_link *link, in
         break;
     case VRRP:
         out->transport = "vrrp";
+        /* With priority 0, the master of VRRP says that it steps down. */
         if (inner.data[2] == 0)
             set_name(out, PACKET_ELECTION, "advert, priority 0");
         else
@@ -669,6 +727,8 @@ static bool read_frame(const struct traffic *self, struct traffic_link *link, in
 
 /* ---- choosing ---- */
 
+/* Returns whether a rate limit allows one more event now, and counts it if so.  The limit is a
+ * token bucket, kept as the time *full_us at which it will be full again. */
 static bool rate_allows(int64_t *full_us, int64_t now_us, struct rate rate) {
     if (*full_us - now_us > (rate.burst - 1) * rate.every_ms * US_PER_MS)
         return false;
@@ -676,7 +736,8 @@ static bool rate_allows(int64_t *full_us, int64_t now_us, struct rate rate) {
     return true;
 }
 
-/* Did this size come twice at about the same interval? */
+/* Guesses whether an unnamed packet is a heartbeat: it is if its port and size have come twice
+ * in a row at about the same interval, within a ratio of 3 to 4. */
 static bool is_regular(struct traffic_link *link, int64_t now_us, const struct packet *packet) {
     const uint32_t key = (uint32_t)packet->port << 16 | (uint32_t)packet->bytes;
     int64_t ago_us;
@@ -689,7 +750,10 @@ static bool is_regular(struct traffic_link *link, int64_t now_us, const struct p
     return 4 * ms > 3 * before_ms && 3 * ms < 4 * before_ms;
 }
 
-static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t now_us,
+/* Returns whether a packet becomes an event.  Election messages do, and names that the link has
+ * not carried lately; heartbeats and other data do now and then, and are marked as *routine.
+ * Each of the four has its own rate limit. */
+static bool is_chosen(struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                       const struct packet *packet, bool *routine) {
     enum packet_kind kind = packet->name.kind;
     uint32_t key = packet->port;
@@ -727,11 +791,14 @@ static bool is_chosen(struct traffic *self, struct traffic_link *link, int64_t n
     if (kind == PACKET_HEARTBEAT)
         return rate_allows(&link->heartbeat_us, now_us, heartbeat_rate);
 
+    /* Background and unnamed packets leave the turn to named data for a second. */
     const bool waits_for_better = kind != PACKET_DATA && now_us < link->data_us + US_PER_S;
     return !waits_for_better && rate_allows(&link->data_us, now_us, data_rate);
 }
 
-bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t to,
+/* Counts an Ethernet frame on its link.  Returns true if it is to become an event; *out then
+ * describes it, with the counts since the link's last event. */
+bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out) {
     REQUIRE(from < NODES_MAX && to < NODES_MAX);
 

@@ -26,8 +26,10 @@ struct payload {
     const struct link_memory *back; /* of the opposite link */
 };
 
-/* A big-endian number, and the bytes from `offset` on.  Beyond the end: 0, and none. */
+/* Returns the big-endian number of so many bytes at `offset`, or 0 if it reaches beyond the end. */
 uint64_t payload_number(struct payload self, size_t offset, size_t bytes);
+
+/* Returns the bytes from `offset` on; beyond the end there are none. */
 struct payload payload_from(struct payload self, size_t offset);
 
 enum { TRAFFIC_PORTS_MAX = 16, TRAFFIC_RECENT_MAX = 24 };
@@ -55,7 +57,7 @@ struct traffic_port {
     char word[EVENT_WORD_BYTES];
 };
 
-struct traffic {
+struct traffic_namer {
     struct traffic_port ports[TRAFFIC_PORTS_MAX];
     size_t port_count;
     bool knows_heartbeats; /* one was recognised, so there is no need to guess */
@@ -68,12 +70,13 @@ struct packet_summary {
     uint32_t term;    /* or TERM_NONE */
     bool routine;     /* a heartbeat or steady data */
     uint32_t packets; /* on this link since the last reported one, this one included */
-    uint64_t bytes;   /* the same */
+    uint64_t bytes;   /* of those packets */
 };
 
 /* `ports` is like "6379=redis 7000=gossip", or empty.  False: it is malformed. */
-bool traffic_init(struct traffic *self, const char *ports);
+bool traffic_init(struct traffic_namer *self, const char *ports);
+
 /* For every Ethernet frame, a broadcast once for each receiver; now_us >= 0 never falls.  True: it
  * is to be reported, as *out says. */
-bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t to,
+bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out);

@@ -21,7 +21,7 @@ static bool is_plain(const char *text) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    static struct traffic traffic;
+    static struct traffic_namer traffic;
     const bool ready = traffic_init(
         &traffic, "6379=redis 26379=redis 16379=redis-bus 2380=etcd "
                   "5432=postgres 8008=http 27017=mongodb 3888=zookeeper-vote 2888=zookeeper-quorum "

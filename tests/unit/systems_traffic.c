@@ -15,7 +15,7 @@
 
 enum { TO_SERVER, TO_CLIENT, HEADERS_BYTES = 54 };
 
-static struct traffic traffic;
+static struct traffic_namer traffic;
 static struct packet_summary packet;
 static int64_t now_us;
 static uint32_t sequence[2];
