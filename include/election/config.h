@@ -8,7 +8,7 @@
 #include "election/rules.h"
 #include "election/timers.h"
 
-/* The same for every node of a run, constant while it runs. */
+/* All nodes of a run share one configuration, which does not change while it runs. */
 struct elect_config {
     uint8_t nodes;           /* NODES_MIN..NODES_MAX */
     uint8_t next[NODES_MAX]; /* the ring: next[i] comes after i; one cycle over all nodes */

@@ -1,4 +1,4 @@
-/* When is a set of signatures enough?
+/* When is a set of votes enough?
  *
  * Vocabulary: corosync votequorum(5).  What each policy promises: README.
  */
@@ -23,13 +23,13 @@ enum quorum_policy {
 
 extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
-/* Is `votes` a quorum?  `members` is the active list, read only with
- * QUORUM_ACTIVE; an empty list has no quorum. */
+/* Is `votes` a quorum?  `members` is the membership, read only with
+ * QUORUM_ACTIVE; an empty one has no quorum. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes);
 /* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom
  * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set awake, const struct node_set blocked[]);
-/* How many signatures a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
+/* How many votes a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members);

@@ -7,8 +7,9 @@
 
 #include <stdbool.h>
 
-/* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the rule, its
- * name in traces (part of their format: scripts rely on it), words for people. */
+/* The reasons for a pre-vote, a change of role, a vote, a lease, following, and sending a
+ * message.  Columns: symbol, number of the rule, name in traces (scripts rely on it), words for
+ * people. */
 #define REASONS(X)                                                                                 \
     X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
     X(PRE_VOTE_WON, 2, "its pre-vote returned with a quorum while it was free",                    \
@@ -73,7 +74,7 @@ extern const struct reason_row {
 static inline bool reason_gives_up(enum reason why) {
     return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
 }
-/* Rule 3: the node does not vote for a LEADER token. */
+/* Rule 3: the node does not vote for a heartbeat. */
 static inline bool reason_refuses(enum reason why) {
     return why == WHY_PROMISED || why == WHY_LOW_TERM;
 }

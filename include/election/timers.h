@@ -1,7 +1,7 @@
 /* Every timer of the protocol, derived, and its inequalities.
  *
  * All values are microseconds unless the name says otherwise.  d = hop,
- * TH = hop_timeout, H = heartbeat, L = lease, P = promise, E = stand,
+ * TH = hop_timeout, H = heartbeat, L = lease, P = promise, E = pre_vote_interval,
  * R = ring = N*d + f*TH with f the number of unreachable nodes to survive.
  *
  * Source of the safety inequality: Gray & Cheriton, SOSP 1989, section 5 (clock
@@ -31,9 +31,9 @@ struct timers {
 #define X(symbol, field, word, help) int64_t field;
     TIMERS(X)
 #undef X
-    int64_t stagger_us;      /* D: node i waits i*D longer before it stands */
+    int64_t stagger_us;      /* D: node i waits i*D longer before a pre-vote */
     int64_t ring_us;         /* R, always derived */
-    int64_t leader_write_us; /* interval of the leader's duty, always derived */
+    int64_t leader_write_us; /* interval of the leader's writes, always derived */
     int64_t drift_ppm;       /* rho: how wrong a node's clock rate may be */
 };
 
@@ -62,12 +62,13 @@ enum timer_inequality {
  * means 1 ms; wanted->drift_ppm is taken as it is. */
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted);
 
+/* Do these timers satisfy the inequality? */
 bool timers_hold(const struct timers *self, enum timer_inequality inequality);
-/* The first that does not; INEQUALITY_COUNT: all hold. */
+/* The first inequality that does not hold; INEQUALITY_COUNT if all do. */
 enum timer_inequality timers_broken(const struct timers *self);
 /* Does a lease outlast the loss of one heartbeat: L >= 2H + R?  The derived one does. */
 bool timers_outlast_a_loss(const struct timers *self);
-/* Its length with these timers.  Requires: at most a thousand times a timer. */
+/* The length of a duration with these timers.  Requires: at most a thousand times a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
 /* "P*(1-rho) >= L*(1+rho) does not hold: P = 265 ms, L = 265 ms, rho = 10000 ppm (safety: …)".
  * tick_us: 0, or how long a tick is where times are counted in ticks: "P = 3 ticks, …". */
@@ -76,7 +77,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 
 /* L1: the longest time without an agreed leader once faults have stopped.
  *
- * After any history: L + P + max(E+4R, 2H+2R).  An ELECTED node may send heartbeats for another L,
+ * After any history: L + P + max(E+4R, 2H+2R).  A candidate may send heartbeats for another L,
  * and be bound for P after that.  Then either there is no leader and an election takes E+4R; or
  * another node leads in the term in which this one voted for itself.  In that case one heartbeat
  * reports that a higher term is needed and the next one has it (rules 3 and 4), each within H.
@@ -84,12 +85,16 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
  * Where links are cut one way, two candidates that do not hear each other may split the votes
  * once: L + P more.  That is measured, not derived. */
 int64_t timers_recovery_us(const struct timers *self);
+
+/* The bound of timers_recovery_us() where links are cut one way: L + P more. */
 int64_t timers_half_connected_recovery_us(const struct timers *self);
-int64_t timers_crash_recovery_us(const struct timers *self); /* leader crashed: P+E+3R */
-/* An acknowledged leader resigned in a whole ring: 3R.  A RELEASE, an ELECTION and a LEADER token
- * go round, and no node waits for a promise to end. */
+
+/* The longest time without a leader after the leader has crashed: P+E+3R. */
+int64_t timers_crash_recovery_us(const struct timers *self);
+/* The longest time without a leader after an acknowledged one has resigned in a whole ring: 3R.
+ * A release, a pre-vote and a heartbeat go round, and no node waits for a promise to end. */
 int64_t timers_hand_over_us(const struct timers *self);
-/* A revived node joins the active list this much later: P+H+R. */
+/* A revived node joins the membership this much later: P+H+R. */
 int64_t timers_join_us(const struct timers *self);
-/* Two changes of the active list lie at least this far apart: L/(1-rho). */
+/* Two changes of the membership lie at least this far apart: L/(1-rho). */
 int64_t timers_hold_off_us(const struct timers *self);

@@ -14,29 +14,44 @@
 #include "trace/command.h"
 #include "trace/event.h"
 
+/* The id of a message in the trace, and its receiver. */
 struct envelope {
     uint64_t id;
     uint8_t to;
 };
 
+/* An event with only its kind, its node (or NODE_NONE) and its cluster time. */
 void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node);
+
+/* START, with the state that elect_start() has left; `revived` if it is not the node's first
+ * life. */
 void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
                       const struct node_clock *clock, bool revived);
+
+/* COMMAND, with a copy of the command. */
 void make_event_command(struct event *out, int64_t t_us, const struct command *command);
+
+/* MEMBERSHIP: the members, and who waits to join or to leave. */
 void make_event_membership(struct event *out, int64_t t_us, const struct active *active);
 /* origin: the clock of the message's origin.  The caller adds `reordered` and `copy_of`. */
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin);
+
+/* DELIVER, an event of the receiver. */
 void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
                         struct envelope envelope);
+
+/* DROP, an event of `node`, which may be the sender or the receiver. */
 void make_event_drop(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, uint8_t node, enum drop_reason reason);
+
+/* LEADER_WRITE: a leader has tested its lease and begins a write. */
 void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write);
 /* highest: the greatest fencing token accepted so far. */
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
                       bool accepted, uint32_t highest);
 /* False, and *out untouched, for PERSIST and SEND.
- *   version   of the active list; 0 unless the policy is `active`
+ *   version   of the membership; 0 unless the policy is `active`
  *   envelope  of the message that an EFFECT_DROP is about */
 bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                        const struct node_clock *clock, uint32_t version, struct envelope envelope);

@@ -11,8 +11,11 @@ struct node_clock {
     uint32_t fraction;  /* … and so many millionths of a microsecond */
 };
 
+/* From cluster_now_us on the clock runs faster by `ppm`; its reading does not jump. */
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm);
-/* The reading at a cluster time, rounded down; the earliest cluster time at which it reads at least
- * local_us.  TIME_PAST and TIME_NEVER map to themselves. */
+/* The reading at a cluster time, rounded down.  TIME_PAST and TIME_NEVER map to themselves. */
 int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us);
+
+/* The earliest cluster time at which it reads at least local_us.  TIME_PAST and TIME_NEVER map
+ * to themselves. */
 int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us);

@@ -15,8 +15,10 @@ struct buffer {
 static inline size_t buffer_bytes(const struct buffer *self) {
     return self->end - self->begin;
 }
-/* Room for so many more bytes at its end, and the same with their content.  False: no memory. */
+/* Makes space for so many more bytes at its end.  Returns false without memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes);
+
+/* Appends a copy of the bytes.  Returns false without memory. */
 bool buffer_add(struct buffer *self, const void *data, size_t bytes);
 /* Of a queue of events: takes the first, if that is not after until_us. */
 bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out);

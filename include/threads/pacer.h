@@ -28,9 +28,14 @@ struct pacer {
 };
 
 void pacer_init(struct pacer *self, int64_t real_ns); /* paused at 0 */
+
+/* The cluster time at real_ns, which must not be before that of the last call. */
 int64_t pacer_read(struct pacer *self, int64_t real_ns);
+
+/* Stops cluster time or lets it go on; a limit of pacer_run_for() is forgotten. */
 void pacer_pause(struct pacer *self, bool paused, int64_t real_ns);
-/* Speeds are clamped. */
+/* Runs at `permille` until change_us (or TIME_NEVER), and at `then` afterwards.  Both are
+ * clamped. */
 void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
                  int64_t real_ns);
 /* Runs for `us` more, then pauses.  No-op if the clock is running without a limit. */

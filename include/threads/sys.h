@@ -19,9 +19,13 @@
 #define NS_PER_MS INT64_C(1000000)
 #define NS_PER_S INT64_C(1000000000)
 
-/* The monotonic clock; the same, but subject to clock_still() and clock_pass(); UTC since 1970. */
+/* The monotonic clock of the machine. */
 int64_t sys_real_ns(void);
+
+/* The monotonic clock, subject to clock_still() and clock_pass(). */
 int64_t sys_now_ns(void);
+
+/* The time of day, in microseconds since 1970 (UTC). */
 int64_t sys_day_us(void);
 static inline int64_t clock_now_us(void) {
     return sys_now_ns() / 1000;
@@ -30,12 +34,18 @@ static inline int64_t clock_now_us(void) {
  * shows the same screens on every machine.  Call it before the clock is first read, and not with
  * threads, which wait in real time. */
 void clock_still(void);
+
+/* Has clock_still() been called? */
 bool clock_is_still(void);
+
+/* Moves sys_now_ns() forward at once. */
 void clock_pass(int64_t us);
 
 /* Both ends are non-blocking and closed on exec; main() sees to it that they are not 0..2.  False:
  * errno; both are -1. */
 bool sys_pipe(int fds[2]);
+
+/* Like sys_pipe(), but both ends can read and write. */
 bool sys_socket_pair(int fds[2]);
 void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */
 

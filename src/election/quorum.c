@@ -1,4 +1,7 @@
-/* Who counts, and when votes are enough: quorum policies and the active list. */
+/* When votes are a quorum.
+ *
+ * The policy `majority` needs more than half of all configured nodes, `active` more than half of
+ * the current members (killed nodes leave the membership), and `none` needs no votes at all. */
 #include "election/quorum.h"
 
 #include "base/node.h"
@@ -7,22 +10,27 @@
 const struct quorum_row quorum_table[QUORUM_COUNT] = { QUORUM_POLICIES(X) };
 #undef X
 
+/* Returns the nodes whose votes count under this policy. */
 static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
     return policy == QUORUM_ACTIVE ? members : set_all(nodes);
 }
 
+/* Are `votes` more than half of the nodes that count?  `nodes` is how many are configured. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes) {
     if (policy == QUORUM_NONE)
         return true;
+
     const struct node_set entitled = voters(policy, nodes, members);
     return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
 }
 
-/* All `chosen` nodes reach each other, and each of `others` reaches all of them.  Do some of these
- * complete a quorum of `entitled`?  Tries with and without the first one. */
+/* Searches for a majority of `entitled` in which all nodes reach each other.  The `chosen` nodes
+ * do so already, and each of `others` is connected with all of them; blocked[i] is whom node i
+ * does not reach.  It tries with and without the first of `others`. */
 static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
+    /* Not even all of them would be enough.  QUORUM_ACTIVE counts within `entitled`. */
     if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others)))
         return false;
     if (set_is_empty(others))
@@ -41,6 +49,8 @@ static bool can_become_quorum(struct node_set entitled, const struct node_set bl
            can_become_quorum(entitled, blocked, chosen, rest);
 }
 
+/* Do some of the `awake` nodes make a quorum and all reach each other?  blocked[i] is whom node
+ * i does not reach. */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set awake, const struct node_set blocked[]) {
     if (policy == QUORUM_NONE)
@@ -48,6 +58,7 @@ bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_s
     return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, awake);
 }
 
+/* Returns how many votes a quorum takes; without quorums the node's own is enough. */
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
     if (policy == QUORUM_NONE)
         return 1;

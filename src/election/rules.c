@@ -7,6 +7,7 @@
 const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 
+/* Returns the rule of this name, or RULE_COUNT if there is none. */
 enum rule rule_by_name(const char *name) {
     unsigned rule = 0;
     while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name))

@@ -1,3 +1,5 @@
+/* A queue of bytes that grows.  data[begin, end) is in use: bytes are added at the end, and
+ * taken from the beginning. */
 #include "threads/buffer.h"
 
 #include <stdlib.h>
@@ -5,7 +7,9 @@
 
 #include "trace/event.h"
 
-/* Half is free after each move, so a byte is seldom moved. */
+/* Makes space for `bytes` more at the end, by moving the content to the front or by growing.
+ * Half of the buffer is free after that, so a byte is seldom moved.  Returns false without
+ * memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0)
@@ -29,6 +33,7 @@ bool buffer_reserve(struct buffer *self, size_t bytes) {
     return true;
 }
 
+/* Appends a copy of the bytes.  Returns false without memory. */
 bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
     if (!buffer_reserve(self, bytes))
         return false;
@@ -37,6 +42,8 @@ bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
     return true;
 }
 
+/* Takes the first of a queue of events into *out.  Returns false if there is none up to
+ * until_us. */
 bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out) {
     if (buffer_bytes(self) == 0)
         return false;

@@ -1,7 +1,16 @@
 /* The built-in election in real time: a thread for each node, and a pipe for each receiver.
  *
- * A node's thread waits for its pipe and its next deadline, and hands the ring what is due.  A kill
- * really ends the thread; a revival starts a new one.  The pipe stays open meanwhile. */
+ * A node sends by writing a frame, a message with the time at which it is due, into the
+ * receiver's pipe.  The receiver's thread sorts the frames into its inbox, sleeps until a frame
+ * or one of its timers is due, and hands that to the ring, which runs the election and the
+ * faults of the links.  A kill really ends the thread, and a revival starts a new one; the pipe
+ * stays open meanwhile.  One more thread, the housekeeper, does what belongs to no live node.
+ *
+ * All threads work in steps under the one lock of the cluster (threads/cluster.h), and sleep
+ * without it.  A task is such a thread: it calls its work function in a step, and then sleeps
+ * for as many nanoseconds as that returns (-1: no limit), or until it is woken or a descriptor
+ * that it watches is readable.  Times in microseconds are cluster time; the pacer converts them
+ * to real time. */
 #include "threads/node_threads.h"
 
 #include <poll.h>
@@ -27,15 +36,20 @@
 #include "trace/header.h"
 
 #define TICK_NS (100 * NS_PER_MS) /* well below PACER_GAP_NS */
-enum { INBOX_MAX = 1024, READ_FRAMES = 56 };
+enum {
+    INBOX_MAX = 1024, /* frames that can wait for one node */
+    READ_FRAMES = 56, /* frames in one read() */
+};
 _Static_assert(sizeof(struct frame) <= 512, "POSIX promises whole writes only up to 512 bytes");
 
+/* The way to one node. */
 struct channel {
     int pipe[2];                   /* of struct frame; any thread writes, and none ever blocks */
-    int first, end;                /* of the inbox */
+    int first, end;                /* inbox[first, end) is in use */
     struct frame inbox[INBOX_MAX]; /* read from the pipe; sorted by due time, then by id */
 };
 
+/* The whole cluster.  `base` comes first, so that a pointer to it is a pointer to this, too. */
 struct threads {
     struct cluster base;
     struct node_kind kind;
@@ -44,21 +58,27 @@ struct threads {
     struct channel channel[NODES_MAX];
 };
 
+/* Returns the cluster of which this ring is a member. */
 static struct threads *threads_of(struct ring *ring) {
     return (struct threads *)((char *)ring - offsetof(struct threads, ring));
 }
 
 /* ---- channels ----------------------------------------------------------------------- */
 
+/* The ring's transport: writes a frame into its receiver's pipe.  Returns false if that is full. */
 static bool send_frame(struct ring *ring, const struct frame *frame) {
     const int fd = threads_of(ring)->channel[frame->to].pipe[1];
     return write(fd, frame, sizeof *frame) == sizeof *frame;
 }
 
+/* Puts a frame into the inbox, in the order of due time and then of id.  Returns false if the
+ * inbox is full. */
 static bool inbox_insert(struct channel *self, const struct frame *frame) {
     if (self->end == INBOX_MAX) {
         if (self->first == 0)
             return false;
+
+        /* Move the frames to the front, into the space of those that were taken. */
         self->end -= self->first;
         memmove(self->inbox, self->inbox + self->first, (size_t)self->end * sizeof *frame);
         self->first = 0;
@@ -94,50 +114,59 @@ static void read_pipe(struct threads *self, uint8_t node) {
     } while (bytes == sizeof frames);
 }
 
+/* Returns when the first frame of the inbox is due, or TIME_NEVER if it is empty. */
 static int64_t next_frame_us(const struct channel *self) {
     return self->first == self->end ? TIME_NEVER : self->inbox[self->first].due_us;
 }
 
 /* ---- threads ------------------------------------------------------------------------ */
 
-/* A node handles one input per step, the one that was due first. */
+/* One step of a node's thread: handles the one input that was due first, a frame or a timer.
+ * Returns how long to sleep in nanoseconds: 0 after an input, for more may be due, and -1 to
+ * sleep until it is woken. */
 static int64_t node_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     struct ring *ring = &self->ring;
     const uint8_t node = (uint8_t)(task - self->base.node);
     struct channel *channel = &self->channel[node];
+
+    /* Before time begins, or while the node is stalled, its frames stay in the pipe. */
     if (!self->base.begun || !ring_runs(ring, node))
         return -1;
 
     read_pipe(self, node);
     const int64_t frame_us = next_frame_us(channel);
-    const int64_t time_us =
+    const int64_t timer_us =
         time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
-    const int64_t next_us = time_min(frame_us, time_us);
+    const int64_t next_us = time_min(frame_us, timer_us);
 
     if (next_us > ring->now_us) {
         task_watch(task, channel->pipe[0], POLLIN);
         return pacer_wait_ns(&self->base.pacer, next_us, self->base.pacer.read_ns);
     }
 
-    const int writes = ring->write_count;
-    if (frame_us <= time_us)
+    const int writes_before = ring->write_count;
+    if (frame_us <= timer_us)
         ring_receive(ring, &channel->inbox[channel->first++]);
     else
         ring_time(ring, node);
 
+    /* A leader's write is due now and then; the housekeeper delivers it to the shared resource. */
     ring_leader_write(ring, node);
-    if (ring->write_count != writes)
+    if (ring->write_count != writes_before)
         task_wake(&self->base.housekeeper);
     return 0;
 }
 
-/* Changes the active list, lets writes reach the shared resource and drops frames for dead nodes.
- * It also reads the clock every TICK_NS, so that only a suspended process leaves a gap. */
+/* One step of the housekeeper: changes the membership, lets the leader's writes reach the shared
+ * resource, and drops the frames for dead nodes.  Returns how long to sleep in nanoseconds.
+ * Unless time is paused that is at most TICK_NS, because the pacer takes a long gap between two
+ * readings of the clock for a suspended process. */
 static int64_t housekeeper_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     const struct pacer *pacer = &self->base.pacer;
     struct ring *ring = &self->ring;
+
     ring_update_membership(ring);
     while (ring_next_write_us(ring) <= ring->now_us)
         ring_write_arrives(ring);
@@ -150,7 +179,7 @@ static int64_t housekeeper_work(struct task *task) {
 
         read_pipe(self, node);
         while (next_frame_us(channel) <= ring->now_us)
-            ring_receive(ring, &channel->inbox[channel->first++]);
+            ring_receive(ring, &channel->inbox[channel->first++]); /* which drops it */
         next_us = time_min(next_us, next_frame_us(channel));
         task_watch(task, channel->pipe[0], POLLIN);
     }
@@ -164,6 +193,8 @@ static int64_t housekeeper_work(struct task *task) {
 
 /* ---- lives -------------------------------------------------------------------------- */
 
+/* Starts a node's thread, and then the node.  The thread sleeps until the node is alive.  If the
+ * cluster is stopping, the node stays dead, which is no error. */
 static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
     struct task *task = &self->base.node[node];
     const enum err err = task_start(task, node_work, text_temp("node %c", node_letter(node)), info);
@@ -176,15 +207,16 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
     return ERR_NONE;
 }
 
-/* A killed node does nothing from the moment of the command on … */
+/* Passes a command on to the election.  A kill first tells the node's thread to quit, so that
+ * the node does nothing from the moment of the command on; end_node() completes the kill. */
 static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
     if (command->kind == COMMAND_KILL)
         threads_of(ring)->base.node[node].quit = true;
     elect_nodes.command(ring, node, command);
 }
 
-/* … but it counts as dead only when its thread is gone.  Frames that are due by then are dropped;
- * later ones may reach its next life. */
+/* Waits for the thread of a killed node to end; only then does the node count as dead.  Frames
+ * that are due by then are dropped, and later ones may reach its next life. */
 static void end_node(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
     task_join(&self->base.node[node]);
@@ -198,6 +230,8 @@ static void end_node(struct threads *self, uint8_t node) {
     cluster_end_step(&self->base);
 }
 
+/* Ends or starts the threads of the nodes that a KILL or REVIVE names.  It runs without the
+ * lock, because it waits for threads.  An error is left in ring->err. */
 static void change_lives(struct ring *ring, const struct command *command) {
     struct threads *self = threads_of(ring);
     for (uint8_t node = 0; node < ring->config.nodes && ring->err == ERR_NONE; node++) {
@@ -211,6 +245,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
     }
 }
 
+/* Closes the pipes of all nodes, as far as they were opened. */
 static void close_pipes(struct ring *ring) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         sys_close(&threads_of(ring)->channel[node].pipe[0]);
@@ -218,6 +253,8 @@ static void close_pipes(struct ring *ring) {
     }
 }
 
+/* Creates the cluster that `header` describes, starts all its threads, and lets time begin.  On
+ * failure nothing is left open, *out is NULL, and *info says why. */
 enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     struct threads *self = calloc(1, sizeof *self);
@@ -227,6 +264,9 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
 
     for (uint8_t node = 0; node < NODES_MAX; node++)
         self->channel[node].pipe[0] = self->channel[node].pipe[1] = -1;
+
+    /* The nodes are those of the built-in election, but their lives are threads and their links
+     * are pipes. */
     rng_init(&self->rng, header->seed);
     self->kind = elect_nodes;
     self->kind.command = on_command;

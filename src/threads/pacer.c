@@ -1,3 +1,10 @@
+/* Cluster time (_us) as a function of real time (_ns).
+ *
+ * At the real time real_ns it was the cluster time cluster_us; that pair is the origin.  From
+ * there cluster time runs at `permille` thousandths of real time, and from change_us on at
+ * `then`.  It pauses by itself at limit_us.  A long gap between two readings means that the
+ * process was suspended, and is left out.  The caller passes the present real time, which never
+ * falls. */
 #include "threads/pacer.h"
 
 #include "base/node.h"
@@ -11,6 +18,7 @@
 /* Readings multiply real time by speed; moving the origin this often keeps the product small. */
 #define REBASE_NS (3600 * NS_PER_S)
 
+/* Starts paused at cluster time 0, at the speed of real time. */
 void pacer_init(struct pacer *self, int64_t real_ns) {
     *self = (struct pacer){
         .paused = true,
@@ -22,18 +30,20 @@ void pacer_init(struct pacer *self, int64_t real_ns) {
     };
 }
 
-/* The real time at which it is cluster_us at the current speed, rounded up. */
+/* Returns the real time at which it is cluster_us at the current speed, rounded up.  The factor
+ * is 1000 for nanoseconds, times 1000 for permille. */
 static int64_t real_at(const struct pacer *self, int64_t cluster_us) {
     const int64_t us = cluster_us - self->cluster_us;
     return self->real_ns + (us * NS_PER_MS + self->permille - 1) / self->permille;
 }
 
-/* The reverse, rounded down. */
+/* Returns the cluster time at real_ns at the current speed, rounded down. */
 static int64_t cluster_at(const struct pacer *self, int64_t real_ns) {
     return time_plus(self->cluster_us, (real_ns - self->real_ns) * self->permille / NS_PER_MS);
 }
 
-/* The speed changes at its moment, not when that is noticed; if it was in the past, at once. */
+/* Changes to the speed `then`, as of the planned moment and not of when that is noticed.  If
+ * that moment is before the origin, the speed changes at the origin. */
 static void apply_change(struct pacer *self) {
     if (self->change_us > self->cluster_us) {
         self->real_ns = real_at(self, self->change_us);
@@ -43,6 +53,8 @@ static void apply_change(struct pacer *self) {
     self->change_us = TIME_NEVER;
 }
 
+/* Returns the cluster time now.  On the way it leaves out a gap, changes the speed and pauses at
+ * the limit, if any of these is due. */
 int64_t pacer_read(struct pacer *self, int64_t real_ns) {
     REQUIRE(real_ns >= self->read_ns);
 
@@ -72,17 +84,20 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
     return now_us;
 }
 
+/* Moves the origin to now, so that a change of speed or a pause does not affect the past. */
 static void rebase(struct pacer *self, int64_t real_ns) {
     self->cluster_us = pacer_read(self, real_ns);
     self->real_ns = real_ns;
 }
 
+/* Stops cluster time or lets it go on, and forgets any limit. */
 void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
     rebase(self, real_ns);
     self->paused = paused;
     self->limit_us = TIME_NEVER;
 }
 
+/* Sets the speed to `permille` now, and to `then` from the cluster time change_us on. */
 void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
                  int64_t real_ns) {
     rebase(self, real_ns);
@@ -91,15 +106,19 @@ void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint3
     self->change_us = change_us;
 }
 
+/* Lets cluster time run for `us` beyond where it is paused, or was going to pause.  It does
+ * nothing if time runs without a limit. */
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     rebase(self, real_ns);
     if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER))
         return;
+
     const int64_t from_us = self->paused ? self->cluster_us : self->limit_us;
     self->paused = false;
     self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
 }
 
+/* If real time was left out since the last call, puts an event that says how much into the sink. */
 void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
     struct event event;
     if (self->left_out_ns == 0)
@@ -111,10 +130,13 @@ void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sin
     sink->put(sink, &event);
 }
 
+/* Returns how long to sleep from real_ns until it is cluster_us, or -1 if time is paused or will
+ * pause before.  A far target is cut to WAIT_US_MAX, so that nothing overflows. */
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
     if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us)
         return -1;
 
+    /* Work on a copy, which takes the planned change of speed if that comes before the target. */
     struct pacer then = *self;
     if (then.change_us <= cluster_at(&then, real_ns))
         apply_change(&then);

@@ -1,3 +1,4 @@
+/* Thin wrappers of the operating system: clocks, pipes, poll() and threads. */
 #include "threads/sys.h"
 
 #include <errno.h>
@@ -17,6 +18,7 @@
 
 enum { STACK_BYTES = 512 * 1024 };
 
+/* How far clock_pass() has moved the clock, and whether nothing else moves it. */
 static _Atomic int64_t leap_ns;
 static _Atomic bool still;
 
@@ -26,16 +28,20 @@ int64_t sys_real_ns(void) {
     return now.tv_sec * NS_PER_S + now.tv_nsec;
 }
 
+/* Returns the monotonic clock plus all that clock_pass() has added, or only that after
+ * clock_still(). */
 int64_t sys_now_ns(void) {
     return still ? leap_ns : sys_real_ns() + leap_ns;
 }
 
+/* Returns the time of day, in microseconds since 1970 (UTC). */
 int64_t sys_day_us(void) {
     struct timespec now = { 0 };
     (void)clock_gettime(CLOCK_REALTIME, &now);
     return now.tv_sec * US_PER_S + now.tv_nsec / 1000;
 }
 
+/* Detaches sys_now_ns() from real time, so that a scripted run is the same on every machine. */
 void clock_still(void) {
     still = true;
 }
@@ -48,6 +54,7 @@ void clock_pass(int64_t us) {
     leap_ns += us * 1000;
 }
 
+/* Closes *fd unless it is -1, and sets it to -1.  errno is kept for the caller's error message. */
 void sys_close(int *fd) {
     const int error = errno;
     if (*fd >= 0)
@@ -56,6 +63,8 @@ void sys_close(int *fd) {
     errno = error;
 }
 
+/* Makes both descriptors non-blocking and closed on exec.  Always true, so that it can be
+ * chained. */
 static bool prepare_pair(const int fds[2]) {
     for (int i = 0; i < 2; i++) {
         (void)fcntl(fds[i], F_SETFD, FD_CLOEXEC);
@@ -64,6 +73,8 @@ static bool prepare_pair(const int fds[2]) {
     return true;
 }
 
+/* Opens a non-blocking pipe that is closed on exec.  On failure it returns false, and both are
+ * -1. */
 bool sys_pipe(int fds[2]) {
     fds[0] = fds[1] = -1;
 #ifdef __linux__ /* another thread may start a process at any moment */
@@ -78,6 +89,8 @@ bool sys_socket_pair(int fds[2]) {
     return socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0 && prepare_pair(fds);
 }
 
+/* Calls poll() with a timeout in nanoseconds; a negative one waits for ever.  Returns false,
+ * with no descriptor marked ready, if a signal or a passing shortage interrupted it. */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
 #ifdef __linux__
     const struct timespec timeout = { timeout_ns / NS_PER_S, timeout_ns % NS_PER_S };
@@ -94,6 +107,8 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return false;
 }
 
+/* Starts a thread with all signals blocked but those of a crash, so that the main thread gets
+ * the others.  On failure it returns false and sets errno. */
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     /* A crash of the thread must still reach the handler that restores the terminal. */
     static const int crashes[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGTRAP };
