@@ -15,9 +15,17 @@ struct date {
 
 /* Days since 1970-01-01.  A day beyond the end of its month counts into the next. */
 int64_t calendar_days(struct date date);
-struct date calendar_date(int64_t us);                           /* never earlier than the year 1 */
-int64_t calendar_time_of_day(int64_t us);                        /* microseconds since midnight */
-void calendar_add_date(struct text *out, int64_t us, bool year); /* "2026-12-23", "Dec 23" */
+
+/* The date of a time; never earlier than the year 1. */
+struct date calendar_date(int64_t us);
+
+/* Microseconds since midnight. */
+int64_t calendar_time_of_day(int64_t us);
+
+/* Adds "2026-12-23" or, without `year`, "Dec 23". */
+void calendar_add_date(struct text *out, int64_t us, bool year);
 /* "22:03:11" with 0 to 6 decimals, rounded down. */
 void calendar_add_time(struct text *out, int64_t us, int digits);
-void calendar_add_zone(struct text *out, int32_t zone_s); /* east of UTC: "UTC", "+01:00" */
+
+/* Adds a zone, given in seconds east of UTC: "UTC", "+01:00". */
+void calendar_add_zone(struct text *out, int32_t zone_s);

@@ -44,12 +44,16 @@ struct err_info {
     char text[400];
 };
 
+/* Sets the text of a struct err_info, as printf would. */
 #define err_info_describe(self, ...)                                                               \
     ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
-/* The same with the value `err`: return err_describe(info, ERR_WRITE, "cannot write %s", path); */
+/* Describes an error and yields it: return err_describe(info, ERR_WRITE, "cannot write"); */
 #define err_describe(self, err, ...) (err_info_describe(self, __VA_ARGS__), (err))
 
+/* A few words for the error, in static storage. */
 const char *err_text(enum err err);
+
+/* The exit code of a command that ends with this error. */
 enum exit_code err_exit_code(enum err err);
 /* The more important of two exit codes: 1, then signals, then 4, 2, 3, 0. */
 int exit_code_worse(int a, int b);

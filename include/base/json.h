@@ -26,6 +26,8 @@ enum json_type {
     JSON_LIST,
     JSON_OBJECT
 };
+
+/* The type of a value; a number with a point or an exponent is a JSON_FRACTION. */
 enum json_type json_type_of(const char *value);
 extern const char *const json_type_words[]; /* for messages: "a list" */
 
@@ -42,8 +44,14 @@ const char *json_find(const char *object, const char *name);
 bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out);
 /* Decodes a string; U+0000 and lone surrogates become U+FFFD. */
 void json_string(const char *string, struct text *out);
+
+/* Does the JSON string, once decoded, equal `word`? */
 bool json_string_is(const char *string, const char *word);
-/* The same, ignoring case and underscores: leader_id, leaderId, LeaderID. */
+/* Does it equal `word`, ignoring case and underscores (leader_id, leaderId, LeaderID)? */
 bool json_name_is(const char *string, const char *word);
-size_t json_length(const char *value);                /* its bytes as written */
-void json_quote(const char *value, struct text *out); /* adds these bytes */
+
+/* The bytes of a value as it is written. */
+size_t json_length(const char *value);
+
+/* Adds a value to *out as it is written. */
+void json_quote(const char *value, struct text *out);

@@ -43,27 +43,43 @@ struct reader {
 /* Fails at once if the line is not UTF-8 or has control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
 
-/* These only look at the current word. */
+/* Is a word left?  This and the next three functions consume nothing. */
 bool reader_more(const struct reader *self);
+
+/* The column of the current word, in characters from 1. */
 uint32_t reader_column(const struct reader *self);
+
+/* Is the current word exactly `word`? */
 bool reader_is(const struct reader *self, const char *word);
 bool reader_starts(const struct reader *self, const char *characters); /* with any of these */
 
 bool reader_word(struct reader *self, const char *words); /* one word, or two: "no leader" */
 int reader_choice(struct reader *self, const char *const *words, int count); /* an index, or -1 */
 size_t reader_any(struct reader *self, const char **word); /* its length; 0: there is none */
+
+/* Reads a node's letter; it is an error if that node is in `named` already. */
 bool reader_node(struct reader *self, uint8_t *out);
+
+/* Reads a duration such as "200ms", of at most STATEMENT_DURATION_MAX_US. */
 bool reader_duration(struct reader *self, int64_t *out_us);
+
+/* Reads a duration that may also count timers of the protocol: "2P". */
 bool reader_counted(struct reader *self, struct duration *out);
 bool reader_time(struct reader *self, struct duration *out, bool *relative); /* "2s", "+200ms" */
+
+/* Reads a percentage from 0 to 100, as parts in a million. */
 bool reader_percent(struct reader *self, uint32_t *out_ppm);
 /* what: static storage, "a term from 1 to 9". */
 bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out);
+
+/* Reads an unsigned number of 64 bits, decimal or 0x... */
 bool reader_seed(struct reader *self, uint64_t *out);
 bool reader_name(struct reader *self, char *out, size_t bytes);   /* safe in a file name */
 bool reader_quoted(struct reader *self, char *out, size_t bytes); /* "...", with \" and \\ in it */
 bool reader_text(struct reader *self, char *out, size_t bytes);   /* the rest of the line */
-bool reader_object(struct reader *self, char *out, size_t bytes); /* the same, JSON with a `type` */
+
+/* Copies the rest of the line, which must be a JSON object with a "type". */
+bool reader_object(struct reader *self, char *out, size_t bytes);
 /* Fails unless the line ends here. */
 bool reader_end(struct reader *self);
 

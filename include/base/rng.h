@@ -10,7 +10,10 @@ struct rng {
     uint64_t state[4];
 };
 
+/* Starts the sequence of this seed; every seed is good, 0 included. */
 void rng_init(struct rng *self, uint64_t seed);
+
+/* The next 64 random bits. */
 uint64_t rng_next(struct rng *self);
 /* A value in [0, bound).  Requires bound > 0. */
 uint32_t rng_below(struct rng *self, uint32_t bound);

@@ -40,12 +40,13 @@ void text_copy(char *out, size_t bytes, const char *string);
 void text_addf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_vaddf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
-/* The same as snprintf; returns `out`. */
+/* Formats into out[0, bytes) as text_addf() does, and returns `out`. */
 char *text_format(char *out, size_t bytes, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* A formatted string that lasts to the end of the enclosing block. */
 #define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
 
+/* Adds a decimal number. */
 void text_add_int(struct text *self, int64_t value);
 /* What comes before item `index` of a list of `count`: nothing, ", ", or `last` (" and "). */
 void text_add_separator(struct text *self, int index, int count, const char *last);
@@ -57,6 +58,8 @@ static inline const char *plural(uint64_t count) {
 struct short_text {
     char data[32];
 };
+
+/* Formats as text_addf() does; what does not fit is cut off. */
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
 struct short_text short_time(int64_t us);
@@ -64,7 +67,7 @@ struct short_text short_letters(struct node_set set);      /* "ABC", "" */
 struct short_text short_set(struct node_set set);          /* "A B C", "nobody" */
 struct short_text short_names(struct node_set set);        /* "A, B and C", "nobody" */
 struct short_text short_duration(int64_t us);              /* exact: "0s", "1500ms", "250us" */
-struct short_text short_counted(struct duration duration); /* the same, or "0.5H" */
+struct short_text short_counted(struct duration duration); /* "1500ms", "0.5H" */
 const char *node_name(uint8_t node);                       /* "A", "nobody"; static storage */
 /* value / unit exactly: 1500 / 10000 is "0.15".  value >= 0, and unit is a power of ten. */
 struct short_text short_decimal(int64_t value, int64_t unit);
@@ -111,8 +114,8 @@ static inline bool text_is_continuation(char c) {
 
 /* Each parses all of string[0..length), which need not end with a NUL, and allows no blanks.  On
  * failure or overflow *out is untouched. */
-bool text_parse_uint(const char *string, size_t length, uint64_t *out); /* decimal or 0x... */
-bool text_parse_int(const char *string, size_t length, int64_t *out);   /* the same with a sign */
+bool text_parse_uint(const char *string, size_t length, uint64_t *out);       /* decimal or 0x... */
+bool text_parse_int(const char *string, size_t length, int64_t *out);         /* may have a sign */
 bool text_parse_duration(const char *string, size_t length, int64_t *out_us); /* "1.5s", "0" */
 /* What it accepts, for help and error messages. */
 #define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"

@@ -17,7 +17,8 @@ extern const struct builtin gallery[];      /* the programs, likewise */
 extern const struct builtin manual_pages[]; /* laid out for a terminal */
 extern const struct builtin help_texts[];   /* for --help, and the scripts for shells */
 extern const struct builtin systems[];      /* the real systems, for run/systems.c */
-extern const struct builtin log_rules[];    /* what their logs mean (logs.h); names end in .logs */
+extern const struct builtin
+    log_rules[]; /* what their logs mean and how to read them; names end in .logs */
 extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
 extern const char *const dashboard_help; /* assets/dashboard-help.txt */
 
@@ -25,10 +26,14 @@ enum { GALLERY_HIDDEN = 1 };   /* the last program is the template for `new` */
 extern const int course_count; /* the first so many scenarios are the course */
 #define COURSE_WORD "course"   /* means its next lesson, on the dashboard's command line */
 
-/* NULL when there is none of this name. */
+/* The scenario of this name, or NULL. */
 const struct builtin *builtin_find(const char *name);
 /* The program that a command's first word names; NULL: it is no name of the gallery. */
 const struct builtin *gallery_find(const char *command);
+
+/* The real system that a command's first word names, or NULL. */
 const struct builtin *system_find(const char *command);
+
+/* The page of the manual of this name, or NULL. */
 const struct builtin *manual_page_find(const char *name);
 const char *help_text(const char *name); /* assets/help/NAME.txt, or NULL */

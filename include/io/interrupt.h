@@ -11,4 +11,6 @@ void signals_install(void);
 int signals_pending(void);
 /* True after a signal, or once the real time given to signals_interrupt_after() has passed. */
 bool signals_interrupt(void);
+
+/* Makes signals_interrupt() true once `us` of real time have passed. */
 void signals_interrupt_after(int64_t us);

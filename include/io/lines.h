@@ -27,6 +27,8 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info);
 /* Would lines_next() block on a slow pipe?  Waits a few milliseconds to find out. */
 bool lines_wait(struct lines *self);
+
+/* Closes the file and frees the buffer, also after a failed lines_open(). */
 void lines_close(struct lines *self);
 
 /* Puts FILE:LINE:COLUMN: before the message, which may be info->text itself.  ERR_TRACE. */

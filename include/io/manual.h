@@ -12,7 +12,10 @@ struct manual {
     bool begun;    /* something has been printed */
 };
 
+/* Prints a heading, which must not be empty. */
 void manual_head(struct manual *self, const char *title);
+
+/* Prints a name and its description. */
 void manual_row(struct manual *self, const char *name, const char *description);
 /* A paragraph; each line ends with a newline.  Indented lines are commands. */
 void manual_lines(struct manual *self, const char *text);

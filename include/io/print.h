@@ -8,7 +8,10 @@
 
 #include "election/rules.h"
 
+/* Prints as fprintf would, at most 32 KiB at a time. */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* Does what print() does, with a va_list. */
 void print_arguments(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 

@@ -2,7 +2,7 @@
  *
  * A command states each result once: its key, its value, and the text that shows it to people.
  *
- *     struct writer out = { .out = stdout, .json = options_json(line) };
+ *     struct writer out = { .out = stdout, .json = options_json(options) };
  *     writer_begin(&out, NULL, '{');
  *     writer_show(&out, "name", name, "%s: ");              {"name":"demo",     demo:
  *     writer_show(&out, "events", count, "%s event%s\n");    "events":79}       79 events
@@ -51,6 +51,7 @@ void writer_new_line(struct writer *self);
 void writer_text(struct writer *self, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* This and the next three functions are what writer_show() calls, by the type of its value. */
 void writer_string(struct writer *self, const char *key, const char *value, const char *format);
 void writer_number(struct writer *self, const char *key, int64_t value, const char *format);
 void writer_double(struct writer *self, const char *key, double value, const char *format);

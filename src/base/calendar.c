@@ -1,4 +1,5 @@
-/* Dates and times of day in logs, without time zones or locales. */
+/* Dates and times of day in the Gregorian calendar, without time zones or locales.  A time `us`
+ * is in microseconds since 1970, and may be negative. */
 #include "base/calendar.h"
 
 #include "base/text.h"
@@ -8,6 +9,8 @@ static bool is_leap(int year) {
     return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 }
 
+/* Returns the days from 1970-01-01 to the date: those of the whole years with their leap days,
+ * of the whole months, and of its own month. */
 int64_t calendar_days(struct date date) {
     enum { DAYS_BEFORE_1970 = 719162 };
     static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334 };
@@ -16,11 +19,13 @@ int64_t calendar_days(struct date date) {
            (date.month > 2 && is_leap(date.year)) + date.day - 1 - DAYS_BEFORE_1970;
 }
 
+/* Returns the microseconds since midnight, also for a time before 1970. */
 int64_t calendar_time_of_day(int64_t us) {
     const int64_t rest_us = us % US_PER_DAY;
     return rest_us < 0 ? rest_us + US_PER_DAY : rest_us;
 }
 
+/* Returns the date of a time, but none before the year 1. */
 struct date calendar_date(int64_t us) {
     enum { DAYS_OF_400_YEARS = 146097 };
     const int64_t days = us / US_PER_DAY - (us % US_PER_DAY < 0);
@@ -28,6 +33,7 @@ struct date calendar_date(int64_t us) {
     if (days < calendar_days(date))
         return date;
 
+    /* Guess a year that is surely not too early; then count the year and the month down. */
     date.year = (int)((days - calendar_days(date)) * 400 / DAYS_OF_400_YEARS) + 2;
     while (calendar_days(date) > days)
         date.year--;
@@ -38,6 +44,7 @@ struct date calendar_date(int64_t us) {
     return date;
 }
 
+/* Adds the date as "2026-12-23" or, without `year`, as "Dec 23". */
 void calendar_add_date(struct text *out, int64_t us, bool year) {
     static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
@@ -48,6 +55,7 @@ void calendar_add_date(struct text *out, int64_t us, bool year) {
         text_addf(out, "%s %d", months[date.month - 1], date.day);
 }
 
+/* Adds the time of day as "22:03:11", with up to six decimals (`digits`), rounded down. */
 void calendar_add_time(struct text *out, int64_t us, int digits) {
     const int64_t of_day_us = calendar_time_of_day(us);
     const int seconds = (int)(of_day_us / US_PER_S);
@@ -59,6 +67,7 @@ void calendar_add_time(struct text *out, int64_t us, int digits) {
     }
 }
 
+/* Adds a time zone that is zone_s seconds east of UTC: "UTC", "+01:00". */
 void calendar_add_zone(struct text *out, int32_t zone_s) {
     const int minutes = zone_s < 0 ? -(zone_s / 60) : zone_s / 60;
     if (zone_s == 0)

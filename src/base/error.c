@@ -23,6 +23,8 @@ enum exit_code err_exit_code(enum err err) {
     return errors[err].code;
 }
 
+/* Ranks an exit code: a violated property matters most, then an end by a signal, a system error,
+ * bad usage, an incomplete result, and last success. */
 static int severity(int code) {
     static const int of[] = {
         [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
@@ -30,6 +32,7 @@ static int severity(int code) {
     return (size_t)code < COUNT_OF(of) ? of[code] : 4; /* a signal */
 }
 
+/* Returns the exit code that matters more; `a` if they rank alike. */
 int exit_code_worse(int a, int b) {
     return severity(b) > severity(a) ? b : a;
 }

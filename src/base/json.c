@@ -1,4 +1,8 @@
-/* JSON, checked once and then read in place. */
+/* JSON (RFC 8259), checked once and then read in place, without allocation.
+ *
+ * The first half checks a text: each check_x() moves the scan over an x and returns whether it
+ * was well-formed.  The second half reads a checked text, so it tests no bounds; a value or a
+ * string is a pointer to its first byte, which for a string is the opening quote. */
 #include "base/json.h"
 
 #include <ctype.h>
@@ -17,145 +21,159 @@ struct scan {
     const char *at, *end;
 };
 
-static void pass_blanks(struct scan *s) {
-    while (s->at < s->end && is_blank(*s->at))
-        s->at++;
+static void skip_blanks(struct scan *scan) {
+    while (scan->at < scan->end && is_blank(*scan->at))
+        scan->at++;
 }
 
-static bool take(struct scan *s, char c) {
-    if (s->at == s->end || *s->at != c)
+/* Moves over the character `c` if it comes next, and returns whether it did. */
+static bool take(struct scan *scan, char c) {
+    if (scan->at == scan->end || *scan->at != c)
         return false;
-    s->at++;
+    scan->at++;
     return true;
 }
 
-static bool check_word(struct scan *s, const char *word) {
-    while (*word != '\0' && take(s, *word))
+/* Moves over a literal such as "true"; returns false at the first byte that differs. */
+static bool check_word(struct scan *scan, const char *word) {
+    while (*word != '\0' && take(scan, *word))
         word++;
     return *word == '\0';
 }
 
-static bool check_digits(struct scan *s) {
-    const char *first = s->at;
-    while (s->at < s->end && isdigit((unsigned char)*s->at))
-        s->at++;
-    return s->at > first;
+/* Moves over digits, and returns whether there was at least one. */
+static bool check_digits(struct scan *scan) {
+    const char *first = scan->at;
+    while (scan->at < scan->end && isdigit((unsigned char)*scan->at))
+        scan->at++;
+    return scan->at > first;
 }
 
-static bool check_escape(struct scan *s) {
-    s->at++;
+/* Checks the escape at whose backslash the scan is: one letter, or `u` and four hexadecimal
+ * digits. */
+static bool check_escape(struct scan *scan) {
+    scan->at++;
     for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
-        if (take(s, *letter))
+        if (take(scan, *letter))
             return true;
     }
 
-    if (!take(s, 'u'))
+    if (!take(scan, 'u'))
         return false;
 
-    for (int i = 0; i < 4; i++, s->at++) {
-        if (s->at == s->end || !isxdigit((unsigned char)*s->at))
+    for (int i = 0; i < 4; i++, scan->at++) {
+        if (scan->at == scan->end || !isxdigit((unsigned char)*scan->at))
             return false;
     }
 
     return true;
 }
 
-static bool check_string(struct scan *s) {
-    if (!take(s, '"'))
+/* Checks a string with its quotes: valid escapes, valid UTF-8, and no control characters. */
+static bool check_string(struct scan *scan) {
+    if (!take(scan, '"'))
         return false;
 
-    while (s->at < s->end && *s->at != '"') {
-        if (*s->at == '\\') {
-            if (!check_escape(s))
+    while (scan->at < scan->end && *scan->at != '"') {
+        if (*scan->at == '\\') {
+            if (!check_escape(scan))
                 return false;
             continue;
         }
 
-        const bool ascii = (unsigned char)*s->at < 0x80; /* nearly all: saves a call */
-        const size_t bytes = ascii ? 1 : text_character(s->at, (size_t)(s->end - s->at));
-        if (bytes == 0 || (unsigned char)*s->at < 0x20) {
-            const char *rest = s->at; /* does the text end within a character? */
-            while (rest < s->end && (unsigned char)*rest >= 0x80)
+        const bool ascii = (unsigned char)*scan->at < 0x80; /* nearly all: saves a call */
+        const size_t bytes = ascii ? 1 : text_character(scan->at, (size_t)(scan->end - scan->at));
+        if (bytes == 0 || (unsigned char)*scan->at < 0x20) {
+            /* If the text ends within a character, blame its end: it was cut short. */
+            const char *rest = scan->at;
+            while (rest < scan->end && (unsigned char)*rest >= 0x80)
                 rest++;
-            if (rest == s->end)
-                s->at = rest;
+            if (rest == scan->end)
+                scan->at = rest;
             return false;
         }
 
-        s->at += bytes;
+        scan->at += bytes;
     }
 
-    return take(s, '"');
+    return take(scan, '"');
 }
 
-static bool check_value(struct scan *s, int depth);
+static bool check_value(struct scan *scan, int depth);
 
-static bool check_members(struct scan *s, char closing, int depth) {
-    s->at++;
-    pass_blanks(s);
-    if (take(s, closing))
+/* Checks the object or list at whose opening bracket the scan is; `closing` says which it is.
+ * `depth` is how many levels of nesting are still allowed, this one included. */
+static bool check_members(struct scan *scan, char closing, int depth) {
+    scan->at++;
+    skip_blanks(scan);
+    if (take(scan, closing))
         return true;
 
     do {
-        pass_blanks(s);
+        skip_blanks(scan);
         if (closing == '}') {
-            if (!check_string(s))
+            if (!check_string(scan))
                 return false;
-            pass_blanks(s);
-            if (!take(s, ':'))
+            skip_blanks(scan);
+            if (!take(scan, ':'))
                 return false;
         }
 
-        if (!check_value(s, depth - 1))
+        if (!check_value(scan, depth - 1))
             return false;
 
-        pass_blanks(s);
-    } while (take(s, ','));
-    return take(s, closing);
+        skip_blanks(scan);
+    } while (take(scan, ','));
+    return take(scan, closing);
 }
 
-static bool check_value(struct scan *s, int depth) {
-    pass_blanks(s);
-    if (s->at == s->end)
+/* Checks any value.  `depth` is how many levels of nesting are still allowed, which bounds the
+ * stack. */
+static bool check_value(struct scan *scan, int depth) {
+    skip_blanks(scan);
+    if (scan->at == scan->end)
         return false;
 
-    switch (*s->at) {
+    switch (*scan->at) {
     case '{':
-        return depth > 0 && check_members(s, '}', depth);
+        return depth > 0 && check_members(scan, '}', depth);
     case '[':
-        return depth > 0 && check_members(s, ']', depth);
+        return depth > 0 && check_members(scan, ']', depth);
     case '"':
-        return check_string(s);
+        return check_string(scan);
     case 't':
-        return check_word(s, "true");
+        return check_word(scan, "true");
     case 'f':
-        return check_word(s, "false");
+        return check_word(scan, "false");
     case 'n':
-        return check_word(s, "null");
+        return check_word(scan, "null");
     default:
         break;
     }
 
-    (void)take(s, '-');
-    if (!take(s, '0') && !check_digits(s))
+    /* A number: a sign, an integer part without leading zeroes, a fraction, an exponent. */
+    (void)take(scan, '-');
+    if (!take(scan, '0') && !check_digits(scan))
         return false;
-    if (take(s, '.') && !check_digits(s))
+    if (take(scan, '.') && !check_digits(scan))
         return false;
-    if (!take(s, 'e') && !take(s, 'E'))
+    if (!take(scan, 'e') && !take(scan, 'E'))
         return true;
-    if (!take(s, '+'))
-        (void)take(s, '-');
+    if (!take(scan, '+'))
+        (void)take(scan, '-');
 
-    return check_digits(s);
+    return check_digits(scan);
 }
 
+/* Is the text exactly one JSON object, with only blanks around it?  If not, *wrong is the offset
+ * of the first bad byte, or `length` if it ends too early. */
 bool json_check(const char *text, size_t length, size_t *wrong) {
     struct scan scan = { text, text + length };
-    pass_blanks(&scan);
+    skip_blanks(&scan);
     const bool is_object = scan.at < scan.end && *scan.at == '{';
     const bool good = is_object && check_value(&scan, JSON_DEPTH_MAX);
     if (good)
-        pass_blanks(&scan);
+        skip_blanks(&scan);
 
     *wrong = (size_t)(scan.at - text);
     return good && scan.at == scan.end;
@@ -169,6 +187,7 @@ static const char *after_blanks(const char *at) {
     return at;
 }
 
+/* Returns the bytes of a number's sign and digits, up to any fraction or exponent. */
 static size_t integer_length(const char *number) {
     size_t length = *number == '-' ? 1 : 0;
     while (isdigit((unsigned char)number[length]))
@@ -179,6 +198,8 @@ static size_t integer_length(const char *number) {
 const char *const json_type_words[] = { "null",     "true or false", "an integer", "a fraction",
                                         "a string", "a list",        "an object" };
 
+/* Tells the type of a value from its first byte; a number is a fraction if it has a point or an
+ * exponent. */
 enum json_type json_type_of(const char *value) {
     switch (*value) {
     case '{':
@@ -200,6 +221,7 @@ enum json_type json_type_of(const char *value) {
     return next == '.' || next == 'e' || next == 'E' ? JSON_FRACTION : JSON_INTEGER;
 }
 
+/* Returns the byte after the closing quote of the string that begins at `at`. */
 static const char *end_of_string(const char *at) {
     for (at++; *at != '"'; at++) {
         if (*at == '\\')
@@ -208,7 +230,8 @@ static const char *end_of_string(const char *at) {
     return at + 1;
 }
 
-/* The value must be inside a list or an object, so that something follows it. */
+/* Returns the byte after the value that begins at `at`.  A number or a literal must be inside a
+ * list or an object, so that something follows it. */
 static const char *end_of(const char *at) {
     int depth = 0;
     if (*at == '"')
@@ -235,7 +258,8 @@ static const char *end_of(const char *at) {
     return at;
 }
 
-/* Between two calls *at is a comma or the closing bracket. */
+/* Reads the next member of an object or list into *out, or returns false at its end.  *at is
+ * first the opening bracket, and between two calls a comma or the closing bracket. */
 bool json_next(const char **at, struct json_member *out) {
     const char *next = after_blanks(*at);
     if (*next == '}' || *next == ']')
@@ -245,6 +269,7 @@ bool json_next(const char **at, struct json_member *out) {
     if (*next == '}' || *next == ']')
         return false;
 
+    /* A string that a colon follows is a name, and the value comes after it. */
     *out = (struct json_member){ .value = next };
     if (*next == '"') {
         const char *colon = after_blanks(end_of_string(next));
@@ -256,6 +281,7 @@ bool json_next(const char **at, struct json_member *out) {
     return true;
 }
 
+/* Returns the value of the object's first member of this name, or NULL. */
 const char *json_find(const char *object, const char *name) {
     struct json_member member;
     while (json_next(&object, &member) && member.name != NULL) {
@@ -265,6 +291,7 @@ const char *json_find(const char *object, const char *name) {
     return NULL;
 }
 
+/* Stores the value in *out and returns true if it is an integer from min to max. */
 bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
     int64_t number;
     if (json_type_of(value) != JSON_INTEGER ||
@@ -274,12 +301,14 @@ bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
     return true;
 }
 
+/* Returns the value of four hexadecimal digits. */
 static uint32_t hex_number(const char *digits) {
     const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
     return (uint32_t)strtoul(copy, NULL, 16);
 }
 
-/* The code point of the escape at *at, which is moved behind it. */
+/* Returns the code point of the escape at *at, and moves *at behind it.  A UTF-16 surrogate pair
+ * counts as one escape.  A lone surrogate, and NUL, which would end a C string, become U+FFFD. */
 static uint32_t take_escape(const char **at) {
     static const char escaped[] = "bfnrt", meant[] = "\b\f\n\r\t";
     const char letter = (*at)[1], *control = strchr(escaped, letter);
@@ -297,6 +326,7 @@ static uint32_t take_escape(const char **at) {
     return (code >= 0xD800 && code < 0xE000) || code == 0 ? 0xFFFD : code;
 }
 
+/* Adds the content of a JSON string to *out, with its escapes decoded. */
 void json_string(const char *string, struct text *out) {
     for (const char *at = string + 1; *at != '"';) {
         size_t plain = 0;
@@ -309,6 +339,7 @@ void json_string(const char *string, struct text *out) {
     }
 }
 
+/* Does the JSON string equal `word`?  It is decoded only if the comparison meets an escape. */
 bool json_string_is(const char *string, const char *word) {
     size_t same = 0;
     while (string[same + 1] == word[same] && word[same] != '"' && word[same] != '\\')
@@ -321,6 +352,7 @@ bool json_string_is(const char *string, const char *word) {
     return !decoded.cut && text_equal(decoded.data, word);
 }
 
+/* Does the JSON string equal `word`, ignoring case and underscores (leader_id, LeaderID)? */
 bool json_name_is(const char *string, const char *word) {
     for (const char *at = string + 1;; at++, word++) {
         while (*at == '_')
@@ -338,6 +370,7 @@ size_t json_length(const char *value) {
     return (size_t)(end_of(value) - value);
 }
 
+/* Adds a value to *out as it is written. */
 void json_quote(const char *value, struct text *out) {
     text_add_n(out, value, json_length(value));
 }

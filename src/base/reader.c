@@ -1,4 +1,10 @@
-/* Reads the words of a line, and explains what was expected where it failed. */
+/* Reads the words of a line, and explains what was expected where it failed.
+ *
+ * text[at, end) is the current word.  A function that reads an x either consumes it and returns
+ * true, or notes that an x was wanted here and returns false, so that the caller can try
+ * something else.  If nothing fits, reader_fail() makes a message from all that was wanted.
+ * Once the reader has failed, it keeps that first error and reads nothing more.  Nodes are named
+ * by capital letters from A. */
 #include "base/reader.h"
 
 #include <ctype.h>
@@ -17,6 +23,7 @@ static bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
 
+/* Returns the letter of the last node. */
 static char last_name(const struct reader *self) {
     return node_letter((uint8_t)(self->nodes - 1));
 }
@@ -25,6 +32,7 @@ bool reader_more(const struct reader *self) {
     return self->at < self->length;
 }
 
+/* Returns the column of the current word, in characters from 1. */
 uint32_t reader_column(const struct reader *self) {
     uint32_t column = 1;
     for (size_t i = 0; i < self->at; i++)
@@ -32,6 +40,7 @@ uint32_t reader_column(const struct reader *self) {
     return column;
 }
 
+/* Has something of this kind been noted as acceptable at the current word? */
 static bool wants(const struct reader *self, enum want kind) {
     for (int i = 0; i < self->wanted_count; i++) {
         if (self->wanted[i].kind == kind)
@@ -40,7 +49,8 @@ static bool wants(const struct reader *self, enum want kind) {
     return false;
 }
 
-/* Notes what would have been accepted here, and returns false. */
+/* Notes what would have been accepted at the current word, and returns false.  Each literal word
+ * is noted, but of the other kinds only the first. */
 static bool note_wanted(struct reader *self, enum want kind, const char *words) {
     if (self->failed || (kind != WANT_WORD && wants(self, kind)))
         return false;
@@ -51,6 +61,7 @@ static bool note_wanted(struct reader *self, enum want kind, const char *words) 
 
 /* ---- errors ---------------------------------------------------------------------------------- */
 
+/* Records an error at the current word, unless there is one already, and returns false. */
 bool reader_failf(struct reader *self, const char *format, ...) {
     if (self->failed)
         return false;
@@ -82,6 +93,7 @@ static void quote(const struct reader *self, size_t end, struct text *out) {
     text_add(out, stop < end ? "...`" : "`");
 }
 
+/* Adds what would have been accepted here: "`a` or `b`", or "one of a, b or c". */
 void reader_describe_wanted(const struct reader *self, struct text *out) {
     const int count = self->wanted_count;
     if (count > 2)
@@ -96,7 +108,7 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
     }
 }
 
-/* The wanted word that was probably meant, or NULL. */
+/* Returns the wanted word of which the current one is probably a misspelling, or NULL. */
 static const char *guess_word(const struct reader *self) {
     const size_t length = self->end - self->at;
     const char *word = self->text + self->at, *words[READER_WANTED_MAX];
@@ -118,7 +130,8 @@ static const char *guess_word(const struct reader *self) {
     return text_nearest(lower, words, count);
 }
 
-/* Fails if the current word is one of the common mistakes with node names. */
+/* Fails if the current word is a common mistake with node names: a small letter, a letter beyond
+ * the last node, or several names without blanks. */
 static void check_names(struct reader *self) {
     const char *word = self->text + self->at, last = last_name(self);
     const size_t length = self->end - self->at;
@@ -139,6 +152,8 @@ static void check_names(struct reader *self) {
     (void)reader_failf(self, "separate the names: `%s`", apart.data);
 }
 
+/* Fails with the most helpful message about the current word and what was wanted in its place.
+ * Returns false. */
 bool reader_fail(struct reader *self) {
     if (self->failed)
         return false;
@@ -195,7 +210,8 @@ static bool advance(struct reader *self) {
     return true;
 }
 
-/* The closing mark of the quotation that begins at `at`; `length`: it has none. */
+/* Returns the offset of the quote that closes the one at `at`, or `length` if there is none.  A
+ * backslash escapes the next character. */
 static size_t closing_quote(const char *text, size_t length, size_t at) {
     size_t end = at + 1;
     while (end < length && text[end] != '"')
@@ -203,6 +219,8 @@ static size_t closing_quote(const char *text, size_t length, size_t at) {
     return end < length ? end : length;
 }
 
+/* Starts at the first word of a line, without its comment.  `nodes` is how many letters name
+ * nodes.  It fails at once if the line is not UTF-8 or has control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
@@ -236,10 +254,12 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     (void)advance(self);
 }
 
+/* Does the current word begin with one of these characters? */
 bool reader_starts(const struct reader *self, const char *characters) {
     return reader_more(self) && strchr(characters, self->text[self->at]) != NULL;
 }
 
+/* Is the current word exactly word[0, length)?  Never after a failure. */
 static bool word_is(const struct reader *self, const char *word, size_t length) {
     return !self->failed && reader_more(self) && self->end - self->at == length &&
            memcmp(self->text + self->at, word, length) == 0;
@@ -249,6 +269,8 @@ bool reader_is(const struct reader *self, const char *word) {
     return word_is(self, word, strlen(word));
 }
 
+/* Reads one literal word, or several that blanks separate ("no leader").  Once the first has
+ * matched, it is an error if the others do not follow. */
 bool reader_word(struct reader *self, const char *words) {
     const size_t first = strcspn(words, " ");
     if (!word_is(self, words, first))
@@ -257,6 +279,7 @@ bool reader_word(struct reader *self, const char *words) {
     return words[first] == '\0' || reader_word(self, words + first + 1) || reader_fail(self);
 }
 
+/* Reads one of the words, and returns its index; -1 if it is none of them. */
 int reader_choice(struct reader *self, const char *const *words, int count) {
     for (int i = 0; i < count; i++) {
         if (reader_word(self, words[i]))
@@ -265,6 +288,7 @@ int reader_choice(struct reader *self, const char *const *words, int count) {
     return -1;
 }
 
+/* Reads any word: points *word at it and returns its length, or 0 if there is none. */
 size_t reader_any(struct reader *self, const char **word) {
     const size_t length = self->end - self->at;
     if (self->failed || !reader_more(self))
@@ -274,6 +298,7 @@ size_t reader_any(struct reader *self, const char **word) {
     return length;
 }
 
+/* Returns true if the line ends here without an error; fails if a word is left. */
 bool reader_end(struct reader *self) {
     (void)note_wanted(self, WANT_END, "the end of the line");
     return !self->failed && (!reader_more(self) || reader_fail(self));
@@ -281,6 +306,8 @@ bool reader_end(struct reader *self) {
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
+/* Reads the letter of a node, which must not have been named before, and notes the column where
+ * it first stood.  Once all nodes are named, none is noted as wanted. */
 bool reader_node(struct reader *self, uint8_t *out) {
     if (self->failed)
         return false;
@@ -303,7 +330,9 @@ bool reader_node(struct reader *self, uint8_t *out) {
     return advance(self);
 }
 
-/* A duration that begins `skip` bytes into the word.  counted: timers may be its unit. */
+/* Reads a duration that begins `skip` bytes into the word.  If `counted`, its unit may be a
+ * timer of the protocol ("2P"), and then its amount is in thousandths.  `what` names it in
+ * messages. */
 static bool read_duration(struct reader *self, size_t skip, bool counted, const char *what,
                           struct duration *out) {
     struct duration duration;
@@ -322,6 +351,7 @@ static bool read_duration(struct reader *self, size_t skip, bool counted, const 
     return advance(self);
 }
 
+/* Reads a duration in us, ms, s or m. */
 bool reader_duration(struct reader *self, int64_t *out_us) {
     struct duration duration = { 0 };
     if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration))
@@ -330,21 +360,25 @@ bool reader_duration(struct reader *self, int64_t *out_us) {
     return true;
 }
 
+/* Reads a duration whose unit may also be a timer of the protocol, as in "2P". */
 bool reader_counted(struct reader *self, struct duration *out) {
     return read_duration(self, 0, true, "a duration such as 200ms, 1.5s or 2P", out);
 }
 
+/* Reads a point in time.  *relative says whether it began with a plus sign. */
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts(self, "+");
     return read_duration(self, *relative, true, "a time such as 2s, +200ms or +2P", out);
 }
 
+/* Reads a percentage, as parts in a million. */
 bool reader_percent(struct reader *self, uint32_t *out_ppm) {
     if (self->failed || !text_parse_percent(self->text + self->at, self->end - self->at, out_ppm))
         return note_wanted(self, WANT_VALUE, "a percentage from 0 to 100");
     return advance(self);
 }
 
+/* Reads an integer from min to max; `what` names it in messages. */
 bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out) {
     int64_t value;
     if (self->failed || !text_parse_int(self->text + self->at, self->end - self->at, &value) ||
@@ -354,13 +388,15 @@ bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max,
     return advance(self);
 }
 
+/* Reads any unsigned number of 64 bits. */
 bool reader_seed(struct reader *self, uint64_t *out) {
     if (self->failed || !text_parse_uint(self->text + self->at, self->end - self->at, out))
         return note_wanted(self, WANT_VALUE, "a number, decimal or 0x...");
     return advance(self);
 }
 
-/* The name may become part of a file's name. */
+/* Copies a word into out[0, bytes).  It may become part of a file's name, so it must not choose
+ * a folder, hide the file, or hold the `%` of a pattern. */
 bool reader_name(struct reader *self, char *out, size_t bytes) {
     const char *word = self->text + self->at;
     const size_t length = self->end - self->at;
@@ -379,6 +415,7 @@ bool reader_name(struct reader *self, char *out, size_t bytes) {
     return advance(self);
 }
 
+/* Copies the rest of the line into out[0, bytes), with blanks for tabs. */
 bool reader_text(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     const size_t length = self->length - self->at;
@@ -395,6 +432,8 @@ bool reader_text(struct reader *self, char *out, size_t bytes) {
     return advance(self);
 }
 
+/* Copies the rest of the line into out[0, bytes).  It is a message for a node program, and must
+ * be a JSON object whose "type" is a string that is not empty. */
 bool reader_object(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     size_t wrong;
@@ -416,6 +455,8 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
     return reader_failf(self, "the message needs a \"type\", such as {\"type\":\"stand\"}");
 }
 
+/* Copies a text in double quotes into out[0, bytes), without them.  A backslash escapes the next
+ * character.  The text must not be empty. */
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     if (self->failed || !reader_starts(self, "\""))
         return note_wanted(self, WANT_VALUE, "a text in \"...\"");

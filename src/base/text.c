@@ -1,4 +1,10 @@
-/* Bounded text: building it, making it safe to show, and parsing numbers from it. */
+/* Bounded text: building it, making it safe to show, and parsing numbers from it.
+ *
+ * A struct text is a string in a fixed buffer.  It always ends with a NUL; what does not fit is
+ * left out, and `cut` says so.  Foreign text, such as file names or logs, may hold hidden
+ * characters that would control a terminal; to make them visible is to write them as escapes of
+ * the form backslash, u, and four hexadecimal digits.  A short_text is a small string that is
+ * returned by value. */
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "base/text.h"
 
@@ -15,12 +21,15 @@
 #include "base/require.h"
 #include "base/time.h"
 
+/* Returns an empty text that writes into buffer[0, bytes). */
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
     buffer[0] = '\0';
     return (struct text){ .data = buffer, .bytes = bytes };
 }
 
+/* Adds `length` bytes as they are.  If not all fit, they go one by one, to cut between
+ * characters. */
 void text_add_n(struct text *self, const char *string, size_t length) {
     if (self->cut || length >= self->bytes - self->length) {
         for (size_t i = 0; i < length; i++)
@@ -38,7 +47,8 @@ void text_add(struct text *self, const char *string) {
     text_add_n(self, string, strlen(string));
 }
 
-/* A character that does not fit is left out as a whole, and so is all that comes after. */
+/* Adds one byte.  A character that does not fit is left out as a whole, so the bytes of it that
+ * were added are taken back, and nothing is added afterwards. */
 void text_add_char(struct text *self, char c) {
     if (!self->cut && self->length + 1 < self->bytes) {
         self->data[self->length++] = c;
@@ -57,6 +67,7 @@ void text_add_char(struct text *self, char c) {
     self->cut = true;
 }
 
+/* Adds a code point as UTF-8: a lead byte, and `more` bytes with six bits each. */
 void text_add_code(struct text *self, uint32_t code) {
     static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
     const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
@@ -65,6 +76,7 @@ void text_add_code(struct text *self, uint32_t code) {
         text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
 }
 
+/* Copies a string into out[0, bytes), cut between two characters if it does not fit. */
 void text_copy(char *out, size_t bytes, const char *string) {
     struct text text = text_in(out, bytes);
     text_add(&text, string);
@@ -72,6 +84,7 @@ void text_copy(char *out, size_t bytes, const char *string) {
 
 /* ---- foreign text ------------------------------------------------------------------ */
 
+/* Is this a code point that shows nothing, but may control a terminal or disguise other text? */
 bool text_is_hidden(uint32_t code) {
     static const uint32_t hidden[][2] = {
         { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
@@ -91,7 +104,8 @@ bool text_is_hidden(uint32_t code) {
     return false;
 }
 
-/* The first code point.  A byte that is not UTF-8 counts as a hidden U+FFFD. */
+/* Returns the first code point of the string, its length in *bytes, and whether it is hidden.  A
+ * byte that is not UTF-8 counts as a hidden U+FFFD. */
 static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     *bytes = text_character(string, SIZE_MAX);
     const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
@@ -101,6 +115,8 @@ static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     return code;
 }
 
+/* Adds the first character of the string, as an escape if it is hidden.  Returns its bytes
+ * there. */
 size_t text_add_visible(struct text *self, const char *string) {
     size_t bytes;
     bool hidden;
@@ -124,6 +140,7 @@ size_t text_add_visible(struct text *self, const char *string) {
     return bytes;
 }
 
+/* Does the word have a character that a shell might treat specially? */
 static bool needs_quotes(const char *word) {
     for (; *word != '\0'; word++) {
         if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)
@@ -132,6 +149,8 @@ static bool needs_quotes(const char *word) {
     return false;
 }
 
+/* Adds a file name so that people can paste it into bash or zsh: in quotes if need be, and in
+ * the form $'...' with escapes if it has hidden characters. */
 void text_add_shell_word(struct text *self, const char *word) {
     bool escapes = false; /* $'...' is needed */
     for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
@@ -158,6 +177,7 @@ void text_add_shell_word(struct text *self, const char *word) {
     text_add(self, quotes ? "'" : "");
 }
 
+/* Adds a string as one argument for a POSIX shell, in single quotes if need be. */
 void text_add_argument(struct text *self, const char *argument) {
     const bool quotes = *argument == '\0' || needs_quotes(argument);
     if (quotes)
@@ -174,7 +194,8 @@ void text_add_argument(struct text *self, const char *argument) {
         text_add_char(self, '\'');
 }
 
-/* The columns of the first character once it is made visible. */
+/* Returns the columns of the first character once it is made visible, and its length in *bytes.
+ * An escape takes six columns, and a code point beyond 16 bits takes two escapes. */
 static int next_columns(const char *string, size_t *bytes) {
     bool hidden;
     *bytes = 1;
@@ -189,6 +210,7 @@ static int next_columns(const char *string, size_t *bytes) {
     return columns < 0 ? 1 : columns;
 }
 
+/* Returns the columns that a string takes on a terminal once it is made visible. */
 int text_columns(const char *string) {
     int columns = 0;
     for (size_t bytes; *string != '\0'; string += bytes)
@@ -196,6 +218,7 @@ int text_columns(const char *string) {
     return columns;
 }
 
+/* Returns the bytes of the longest prefix that takes at most so many columns. */
 size_t text_fit(const char *string, int columns) {
     size_t length = 0;
     for (size_t bytes; string[length] != '\0'; length += bytes) {
@@ -209,19 +232,23 @@ size_t text_fit(const char *string, int columns) {
 
 /* ---- formats ------------------------------------------------------------------------- */
 
-/* `spec` is "%-12.40s" or the like. */
+/* Adds a string, made visible, as %s would.  `spec` is the conversion without its letter, such
+ * as "%-12.40"; its width counts columns, and its precision characters. */
 static void add_string(struct text *self, const char *spec, const char *string) {
     while (spec[1] == '\0' && *string != '\0')
         string += text_add_visible(self, string);
     if (spec[1] == '\0')
         return; /* nearly all have neither width nor precision */
+
     char *end;
     const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
+
     int blanks = abs(width);
     const char *stop = string;
     for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
         blanks -= next_columns(stop, &bytes);
+
     for (; width > 0 && blanks > 0; blanks--)
         text_add_char(self, ' ');
     while (string < stop)
@@ -230,13 +257,16 @@ static void add_string(struct text *self, const char *spec, const char *string) 
         text_add_char(self, ' ');
 }
 
-/* One conversion at a time: libc prints the numbers, but strings must be made visible. */
+/* Adds formatted text as vprintf would, one conversion at a time: the C library prints the
+ * numbers, but strings and characters must be made visible. */
 void text_vaddf(struct text *self, const char *format, va_list arguments) {
     while (*format != '\0') {
         if (*format != '%') {
             text_add_char(self, *format++);
             continue;
         }
+
+        /* Collect flags, width and precision.  Length modifiers are only counted. */
         struct text spec = text_local(32);
         char value[64] = "";
         int longs = 0;
@@ -248,17 +278,21 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             else
                 text_add_char(&spec, *format);
         } while (strchr("scduxXfg%", *++format) == NULL);
+
         const char letter = *format++;
         if (letter == 's') {
             const char *string = va_arg(arguments, const char *);
             add_string(self, spec.data, string != NULL ? string : "(null)");
             continue;
         }
+
         if (letter == 'c' || letter == '%') {
             value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
             add_string(self, spec.data, value);
             continue;
         }
+
+        /* Every integer is fetched as its own type, and printed as the widest one. */
         if (letter != 'f' && letter != 'g')
             text_add_char(&spec, 'j');
         text_add_char(&spec, letter);
@@ -285,6 +319,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
     }
 }
 
+/* Formats into out[0, bytes) as text_addf() does, and returns `out`. */
 char *text_format(char *out, size_t bytes, const char *format, ...) {
     struct text text = text_in(out, bytes);
     va_list arguments;
@@ -294,6 +329,7 @@ char *text_format(char *out, size_t bytes, const char *format, ...) {
     return out;
 }
 
+/* Adds formatted text as printf would, but makes hidden characters of %s and %c visible. */
 void text_addf(struct text *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -303,18 +339,24 @@ void text_addf(struct text *self, const char *format, ...) {
 
 /* ---- numbers, times, names ------------------------------------------------------------- */
 
+/* Adds a decimal number.  It does without text_addf(), which calls it. */
 void text_add_int(struct text *self, int64_t value) {
     char digits[20];
     size_t count = 0;
     if (value < 0)
         text_add_char(self, '-');
-    do
+
+    do {
         digits[count++] = (char)('0' + llabs(value % 10));
-    while ((value /= 10) != 0);
+        value /= 10;
+    } while (value != 0);
+
     while (count > 0)
         text_add_char(self, digits[--count]);
 }
 
+/* Returns value / unit exactly, without trailing zeroes: 1500 / 10000 is "0.15".  `unit` is a
+ * power of ten, and `value` is not negative. */
 struct short_text short_decimal(int64_t value, int64_t unit) {
     int digits = 0;
     int64_t fraction = value % unit;
@@ -328,15 +370,19 @@ struct short_text short_decimal(int64_t value, int64_t unit) {
     return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
 }
 
+/* Adds what comes before item `index` of a list of `count`: nothing, a comma, or `last` (" and
+ * "). */
 void text_add_separator(struct text *self, int index, int count, const char *last) {
     if (index > 0)
         text_add(self, index + 1 == count ? last : ", ");
 }
 
+/* Lists the letters of the nodes, with `last` before the last one and `between` before the
+ * others. */
 static struct short_text join(struct node_set set, const char *between, const char *last) {
     struct short_text out;
     struct text text = text_in(out.data, sizeof out.data);
-    for (uint8_t node; (node = set_first(set)) != NODE_NONE;) {
+    for (uint8_t node = set_first(set); node != NODE_NONE; node = set_first(set)) {
         set = set_without(set, node);
         if (text.length > 0)
             text_add(&text, set_is_empty(set) ? last : between);
@@ -358,7 +404,8 @@ struct short_text short_names(struct node_set set) {
     return set_is_empty(set) ? short_format("nobody") : join(set, ", ", " and ");
 }
 
-/* The first rows are in the order of enum duration_unit. */
+/* The units of durations.  `scale` turns a number into microseconds, or into thousandths of a
+ * timer of the protocol.  The first rows are in the order of enum duration_unit. */
 static const struct {
     const char *name;
     int64_t scale;
@@ -377,6 +424,7 @@ static const struct {
     { "m", 60 * US_PER_S, DURATION_US },
 };
 
+/* Returns a duration exactly, in the largest unit that divides it: "2s", "1500ms", "250us". */
 struct short_text short_duration(int64_t us) {
     if (us % US_PER_S == 0)
         return short_format("%llds", (long long)(us / US_PER_S));
@@ -385,6 +433,7 @@ struct short_text short_duration(int64_t us) {
     return short_format("%lldus", (long long)us);
 }
 
+/* Returns a duration as a scenario would write it: "1500ms", or in timers "0.5H". */
 struct short_text short_counted(struct duration duration) {
     if (duration.unit == DURATION_US)
         return short_duration(duration.amount);
@@ -392,6 +441,7 @@ struct short_text short_counted(struct duration duration) {
                         units[duration.unit].name);
 }
 
+/* Formats as text_addf() does, into a small string that is returned by value. */
 struct short_text short_format(const char *format, ...) {
     struct short_text out;
     struct text text = text_in(out.data, sizeof out.data);
@@ -402,6 +452,8 @@ struct short_text short_format(const char *format, ...) {
     return out;
 }
 
+/* Returns a time for people, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" if there is
+ * none. */
 struct short_text short_time(int64_t us) {
     if (us == TIME_PAST || us == TIME_NEVER)
         return short_format("-");
@@ -416,6 +468,7 @@ struct short_text short_time(int64_t us) {
     return short_format("%s%lld.%lld ms", sign, ms, size % 1000 / 100);
 }
 
+/* Returns the node's letter as a string, or "nobody" for NODE_NONE. */
 const char *node_name(uint8_t node) {
     static const char names[NODES_MAX][2] = { "A", "B", "C", "D", "E", "F", "G", "H", "I", "J" };
     return node < NODES_MAX ? names[node] : "nobody";
@@ -423,7 +476,8 @@ const char *node_name(uint8_t node) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-/* RFC 3629: no overlong forms, no surrogates, nothing above U+10FFFF. */
+/* Returns the bytes of the first character of string[0, length), or 0 if it is not UTF-8.  By
+ * RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
 size_t text_character(const char *string, size_t length) {
     const unsigned char *at = (const unsigned char *)string;
     if (at[0] < 0x80)
@@ -444,6 +498,7 @@ size_t text_character(const char *string, size_t length) {
     return overlong || surrogate || beyond ? 0 : size;
 }
 
+/* Decodes a UTF-8 character of so many bytes: the low bits of the first, and six of each other. */
 uint32_t text_code(const char *character, size_t bytes) {
     uint32_t code = (unsigned char)character[0] & (bytes == 1 ? 0x7fu : 0xffu >> (bytes + 1));
     for (size_t i = 1; i < bytes; i++)
@@ -451,6 +506,7 @@ uint32_t text_code(const char *character, size_t bytes) {
     return code;
 }
 
+/* Returns the line at *at and its *length without LF or CRLF, and moves *at to the next line. */
 const char *text_next_line(const char **at, const char *end, size_t *length) {
     const char *line = *at, *newline = memchr(line, '\n', (size_t)(end - line));
     *length = (size_t)((newline != NULL ? newline : end) - line);
@@ -460,6 +516,7 @@ const char *text_next_line(const char **at, const char *end, size_t *length) {
     return line;
 }
 
+/* Returns the offset of `part` in text[0, bytes), ignoring case, or -1. */
 int text_find(const char *text, size_t bytes, const char *part) {
     const size_t length = strlen(part);
     for (size_t at = 0; at + length <= bytes; at++) {
@@ -474,6 +531,8 @@ int text_find(const char *text, size_t bytes, const char *part) {
     return -1;
 }
 
+/* Parses all of string[0, length) as a decimal or 0x... number.  Returns false if it is none, or
+ * overflows. */
 bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
     unsigned base = 10;
     size_t at = 0;
@@ -502,6 +561,7 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
     return true;
 }
 
+/* Parses a number as text_parse_uint() does, but with an optional sign. */
 bool text_parse_int(const char *string, size_t length, int64_t *out) {
     const bool negative = length > 0 && string[0] == '-';
     const size_t sign = length > 0 && (string[0] == '-' || string[0] == '+') ? 1 : 0;
@@ -513,7 +573,8 @@ bool text_parse_int(const char *string, size_t length, int64_t *out) {
     return true;
 }
 
-/* Parses digits[.digits] and multiplies by scale, rounding down. */
+/* Parses digits[.digits] and multiplies by `scale`, rounding down.  Returns false if there is no
+ * digit, any other character, or too large a number; the limit leaves space for the fraction. */
 static bool parse_scaled(const char *string, size_t length, int64_t scale, int64_t *out) {
     const int64_t limit = INT64_MAX / 2 / scale;
     int64_t whole = 0, fraction = 0, weight = scale;
@@ -521,20 +582,23 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
 
     for (size_t at = 0; at < length; at++) {
         const int digit = string[at] - '0';
-        if (string[at] == '.' && !point)
+        if (string[at] == '.' && !point) {
             point = true;
-        else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10))
+        } else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10)) {
             return false;
-        else if (point)
-            fraction += (weight /= 10) * digit;
-        else
+        } else if (point) {
+            weight /= 10;
+            fraction += weight * digit;
+        } else {
             whole = whole * 10 + digit;
+        }
     }
 
     *out = whole * scale + fraction;
     return length > (point ? 1 : 0);
 }
 
+/* Parses a number with one of the `units`, such as "1.5s" or "2P".  Only "0" needs no unit. */
 bool text_parse_counted(const char *string, size_t length, struct duration *out) {
     if (length == 1 && string[0] == '0') {
         *out = (struct duration){ 0 };
@@ -554,6 +618,7 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
     return false;
 }
 
+/* Parses a duration in us, ms, s or m; timers of the protocol are not allowed as its unit. */
 bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
     struct duration duration;
     if (!text_parse_counted(string, length, &duration) || duration.unit != DURATION_US)
@@ -562,6 +627,7 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
     return true;
 }
 
+/* Parses a percentage from 0 to 100, with or without its sign, into parts in a million. */
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     if (length > 0 && string[length - 1] == '%')
         length--;
@@ -575,7 +641,8 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
 
 enum { NEAREST_WORD_MAX = 32 };
 
-/* Levenshtein distance (V. Levenshtein, 1966), one row at a time. */
+/* Returns how many bytes must be inserted, removed or changed to turn `a` into `b` (Levenshtein,
+ * 1966).  It keeps one row of the table; b_length is at most NEAREST_WORD_MAX. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
     size_t row[NEAREST_WORD_MAX + 1];
     for (size_t j = 0; j <= b_length; j++)
@@ -596,6 +663,8 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
     return row[b_length];
 }
 
+/* For "did you mean": returns the first of the words that is most like `word`, or NULL if none
+ * is within one edit plus one for every three letters. */
 const char *text_nearest(const char *word, const char *const *words, size_t count) {
     const size_t length = strlen(word);
     const char *best = NULL;

@@ -16,18 +16,22 @@ enum { GRACE_S = 2 }; /* for cleaning up, which takes some milliseconds */
 static atomic_int noted; /* set by a handler on any thread, read by all */
 static int64_t deadline_us = TIME_NEVER;
 
+/* Notes the first signal for the command to find, and gives it GRACE_S seconds to clean up. */
 static void on_signal(int number) {
     int none = 0;
     if (atomic_compare_exchange_strong(&noted, &none, number))
         (void)alarm(GRACE_S);
 }
 
-/* Still running: a write blocks on a pipe that is not read, and would do so for ever. */
+/* Ends a program that still runs after its time for cleaning up: a write may block for ever on a
+ * pipe that nobody reads. */
 static void on_alarm(int number) {
     (void)number;
     _exit(EXIT_SIGNAL_BASE + noted);
 }
 
+/* From now on the signals that end a program are only noted, and interrupt blocking calls, so
+ * that the command can clean up. */
 void signals_install(void) {
     if (IN_BROWSER)
         return;
@@ -48,14 +52,17 @@ void signals_install(void) {
     }
 }
 
+/* Returns the number of the first signal that was noted, or 0. */
 int signals_pending(void) {
     return noted;
 }
 
+/* Should the command stop, because a signal came or its time limit has passed? */
 bool signals_interrupt(void) {
     return noted != 0 || (deadline_us != TIME_NEVER && clock_now_us() >= deadline_us);
 }
 
+/* Sets the time limit of signals_interrupt() to `us` of real time from now. */
 void signals_interrupt_after(int64_t us) {
     deadline_us = clock_now_us() + us;
 }

@@ -1,3 +1,5 @@
+/* Reads a file or a pipe line by line.  `unread` holds what has been read from it but not yet
+ * taken as a line.  A line beyond bytes_max is an error, and is never cut silently. */
 #include "io/lines.h"
 
 #include <errno.h>
@@ -15,18 +17,23 @@
 
 enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
+/* Describes an error in the last line as FILE:LINE:COLUMN: MESSAGE, and returns ERR_TRACE.  The
+ * message is copied first, because it may be info->text itself. */
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info) {
     return err_describe(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
                         column, text_temp("%s", message));
 }
 
+/* Describes errno.  A path that names no file is the user's mistake (ERR_TRACE); all else is an
+ * error of the system (ERR_READ). */
 static enum err cannot_read(const char *path, struct err_info *info) {
     const int error = errno;
     err_info_describe(info, "cannot read %.200s: %s", path, strerror(error));
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
 }
 
+/* Opens a file, or for "-" a copy of stdin, so that both can be closed alike. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
@@ -41,6 +48,7 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
+/* Closes the file and frees the buffer.  It is safe after a failed lines_open(), and on zeroes. */
 void lines_close(struct lines *self) {
     if (self->fd > STDIN_FILENO)
         close(self->fd);
@@ -49,6 +57,7 @@ void lines_close(struct lines *self) {
     self->unread.data = NULL;
 }
 
+/* Appends the next block of the file to `unread`, and may wait for it.  *ended: there was none. */
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
     if (!buffer_reserve(&self->unread, READ_BYTES))
@@ -65,11 +74,14 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
     return ERR_NONE;
 }
 
+/* Takes the next line, with its newline if it has one; *bytes is 0 at the end of the file.  The
+ * line is valid until the next call. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info) {
     struct buffer *unread = &self->unread;
     const char *newline = NULL;
     bool ended = false;
 
+    /* Read until there is a newline; the first `seen` bytes are known to have none. */
     for (size_t seen = 0; !ended;) {
         newline = memchr(unread->data + unread->begin + seen, '\n', buffer_bytes(unread) - seen);
         if (newline != NULL)
@@ -97,6 +109,8 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     return ERR_NONE;
 }
 
+/* Returns true if lines_next() would block, because a pipe has brought no whole line and stays
+ * silent for WAIT_MS. */
 bool lines_wait(struct lines *self) {
     struct pollfd more = { .fd = self->fd, .events = POLLIN };
     struct err_info info;
@@ -114,6 +128,8 @@ bool lines_wait(struct lines *self) {
     }
 }
 
+/* Returns what to call input `number` in messages: its path, "stdin", or for the shell's <(...)
+ * a name such as "pipe2", which is written to *out. */
 const char *lines_input_name(const char *path, int number, struct text *out) {
     if (text_equal(path, "-"))
         return "stdin";

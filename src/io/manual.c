@@ -1,3 +1,5 @@
+/* Prints reference tables, either as text for --help and `list`, or as Markdown for the man
+ * page. */
 #include "io/manual.h"
 
 #include <stdio.h>
@@ -8,6 +10,8 @@
 
 #define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
 
+/* Prints a heading, below which rows are indented.  As text it gets a colon, unless it is a
+ * question. */
 void manual_head(struct manual *self, const char *title) {
     if (self->begun)
         fputc('\n', self->out);
@@ -22,6 +26,8 @@ void manual_head(struct manual *self, const char *title) {
     fputc('\n', self->out);
 }
 
+/* Prints a name and its description: in two columns, or as an item of a Markdown definition
+ * list. */
 void manual_row(struct manual *self, const char *name, const char *description) {
     const int indent = self->indented ? 2 : 0;
     self->begun = true;
@@ -35,6 +41,8 @@ void manual_row(struct manual *self, const char *name, const char *description) 
     fputc('\n', self->out);
 }
 
+/* Prints a paragraph whose lines each end with a newline.  Indented lines are commands, which
+ * become code in Markdown. */
 void manual_lines(struct manual *self, const char *text) {
     if (self->begun)
         fputc('\n', self->out);

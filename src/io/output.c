@@ -1,3 +1,5 @@
+/* Files that a command writes, and stdout.  The aim is never to destroy a file by mistake, and
+ * never to lose output unnoticed.  The path "-" is stdout, or for an input stdin. */
 #include "io/output.h"
 
 #include <errno.h>
@@ -12,6 +14,7 @@
 #include "base/text.h"
 #include "io/print.h"
 
+/* For each kind of output: its name in messages, and how such a file begins. */
 static const struct {
     const char *name, *begins;
 } kinds[] = {
@@ -21,19 +24,23 @@ static const struct {
     [OUTPUT_NOTES] = { "file of speaker's notes", OUTPUT_NOTES_BEGIN },
 };
 
+/* Describes in *info why the file cannot be written, and returns `err`. */
 enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
     return err_describe(info, err, "cannot write %.200s: %s", path, reason);
 }
 
-/* - is stdin. */
+/* Does `path` name the file of this status?  It may be NULL, or "-" for stdin. */
 static bool is_same(const char *path, const struct stat *status) {
     struct stat other;
     if (path == NULL)
         return false;
+
     const int failed = text_equal(path, "-") ? fstat(STDIN_FILENO, &other) : stat(path, &other);
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
+/* May the file be written?  A regular file that exists may be replaced only if the command does
+ * not use it otherwise, and it is empty, of the same kind, or the policy forces it. */
 enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info) {
     struct stat status;
@@ -64,10 +71,12 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
         kinds[kind].name);
 }
 
+/* Creates or replaces a file if output_check() allows it.  On NULL, *info says why not. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
     if (output_check(policy, path, kind, info) != ERR_NONE)
         return NULL;
+
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
     if (file == NULL)
         output_refuse(path, ERR_WRITE, strerror(errno), info);
@@ -89,6 +98,8 @@ static bool stays_below(const char *path) {
     return true;
 }
 
+/* Creates a file that does not exist yet.  With `below` it must lie below the working directory,
+ * because its name comes from a script that may be hostile.  On NULL, *info says why not. */
 FILE *output_new(const char *path, bool below, struct err_info *info) {
     const char *reason =
         "a script writes only below the folder it was started in, and through no links";
@@ -105,11 +116,14 @@ FILE *output_new(const char *path, bool below, struct err_info *info) {
 
 static int output_errno;
 
+/* Remembers the errno of the first write that failed, which later calls would overwrite. */
 void output_note(FILE *out) {
     if (ferror(out) && output_errno == 0)
         output_errno = errno;
 }
 
+/* Flushes a file, and closes it unless it is stdout.  Returns ERR_WRITE if any write to it
+ * failed. */
 enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
     if (!written)
@@ -119,6 +133,8 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
     return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
+/* Closes a file of output_new(), and removes it if it is incomplete.  Returns whether all was
+ * written; `file` may be NULL. */
 bool output_close_new(FILE *file, const char *path, struct err_info *info) {
     if (file == NULL)
         return false;
@@ -128,6 +144,7 @@ bool output_close_new(FILE *file, const char *path, struct err_info *info) {
     return false;
 }
 
+/* Flushes stdout, and returns the program's final exit code, which a failed write makes worse. */
 int output_end(int exit_code) {
     if (fflush(stdout) == 0 && !ferror(stdout))
         return exit_code;
@@ -135,6 +152,7 @@ int output_end(int exit_code) {
     output_note(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
+    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short. */
     if (output_errno == EPIPE)
         return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
 
@@ -143,6 +161,8 @@ int output_end(int exit_code) {
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
 }
 
+/* Adds `pattern` with its first % replaced by `name`.  Slashes of the name become dashes, so
+ * that it cannot choose a folder. */
 void output_trace_name(const char *pattern, const char *name, struct text *out) {
     const size_t before = strcspn(pattern, "%");
     text_add_n(out, pattern, before);

@@ -1,3 +1,5 @@
+/* Printing for people.  What is printed may come from hostile files, so control characters are
+ * made visible as escapes; only the format's own line breaks stay. */
 #include "io/print.h"
 
 #include <stdarg.h>
@@ -10,6 +12,7 @@
 /* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
 
+/* Prints as fprintf would, but with control characters of %s and %c made visible. */
 void print(FILE *out, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -17,6 +20,7 @@ void print(FILE *out, const char *format, ...) {
     va_end(arguments);
 }
 
+/* Does the work of print() for a va_list.  Output that is too long ends with "...". */
 void print_arguments(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
     struct text text = text_in(buffer, sizeof buffer);
@@ -26,6 +30,7 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
         fputs("...\n", out);
 }
 
+/* Prints the first character of the string, made visible, and returns its bytes in the string. */
 size_t print_character(FILE *out, const char *string) {
     char buffer[VISIBLE_BYTES];
     struct text text = text_in(buffer, sizeof buffer);
@@ -34,6 +39,7 @@ size_t print_character(FILE *out, const char *string) {
     return bytes;
 }
 
+/* Prints a text of any length, made visible but for its line breaks. */
 void print_lines(FILE *out, const char *string) {
     while (*string != '\0') {
         if (*string == '\n')
@@ -43,6 +49,7 @@ void print_lines(FILE *out, const char *string) {
     }
 }
 
+/* Prints a string, made visible, with a backslash before each of the `special` characters. */
 void print_escaped(FILE *out, const char *string, const char *special) {
     for (; *string != '\0'; string += print_character(out, string)) {
         if (strchr(special, *string) != NULL)
@@ -50,12 +57,15 @@ void print_escaped(FILE *out, const char *string, const char *special) {
     }
 }
 
+/* Prints a string as JSON, in quotes. */
 void print_quoted(FILE *out, const char *string) {
     fputc('"', out);
     print_escaped(out, string, "\"\\");
     fputc('"', out);
 }
 
+/* Returns the end of an error message that suggests the nearest of the words, or "" if none is
+ * near.  The leading dashes of an option are kept.  The result lasts until the next call. */
 const char *did_you_mean(const char *word, const char *const *words, int count) {
     static char hint[100];
     const size_t dashes = strspn(word, "-");
@@ -67,6 +77,7 @@ const char *did_you_mean(const char *word, const char *const *words, int count) 
     return hint;
 }
 
+/* Prints a line for each rule of the election that `--break` has switched off. */
 void print_broken_rules(FILE *out, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_broken(broken, rule))

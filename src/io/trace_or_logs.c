@@ -1,3 +1,5 @@
+/* Tells from its first lines whether a file is one of our traces, which have a JSON object on
+ * each line, or something else, which may be the log of a real system. */
 #include "io/trace_or_logs.h"
 
 #include <string.h>
@@ -9,13 +11,14 @@
 #include "base/text.h"
 #include "io/lines.h"
 
-/* Is it a line of a trace?  It may be torn, or reformatted by another program. */
+/* Is it a line of a trace?  One that is torn is known by how it begins, if more than the common
+ * start is left; one that another program has reformatted is known by its keys. */
 static bool is_record(const char *line, size_t bytes) {
     static const char *const begins[] = { "{\"type\":\"header\"", "{\"type\":\"event\",\"t_us\"",
                                           "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
     struct json_member member;
     size_t wrong;
-    int signs = 0; /* an event has two */
+    int event_keys = 0; /* an event has both "t_us" and "seq"; only a header has "timers_us" */
     for (size_t i = 0; i < COUNT_OF(begins); i++) {
         const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
         if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0)
@@ -28,14 +31,14 @@ static bool is_record(const char *line, size_t bytes) {
     while (json_next(&line, &member)) {
         if (json_string_is(member.name, "timers_us"))
             return true;
-        signs += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
+        event_keys += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
     }
 
-    return signs > 1;
+    return event_keys > 1;
 }
 
-/* Before the first line is taken: buffer[0..end) becomes the beginning of the file, with at least
- * its first line that is not empty, unless that is too long or the file has none. */
+/* Reads ahead until `unread` holds the first line that is not empty, unless that is too long or
+ * the file has none.  No line may have been taken yet. */
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, begun = false;
@@ -55,6 +58,8 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
+/* Opens a file, and tells in *out what it holds.  It looks at up to two lines, as the first may
+ * be damaged.  They stay unread in *file, so this suits a pipe; the caller closes it. */
 enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
                             struct err_info *info) {
     enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
@@ -84,6 +89,8 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
     return ERR_NONE;
 }
 
+/* Tells in *out what a file holds.  A pipe can be read only once, so all but regular files count
+ * as CONTENT_OTHER.  Returns false only if memory ran out. */
 bool trace_or_logs_sniff(const char *path, enum content *out) {
     struct stat about;
     struct lines file;
@@ -96,6 +103,7 @@ bool trace_or_logs_sniff(const char *path, enum content *out) {
     return err != ERR_NO_MEMORY;
 }
 
+/* Is this a regular file with a trace? */
 bool trace_or_logs_is_trace(const char *path) {
     enum content content;
     return trace_or_logs_sniff(path, &content) && content == CONTENT_TRACE;

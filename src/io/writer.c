@@ -1,3 +1,8 @@
+/* Prints the results of a command, either as JSON or as text for people.
+ *
+ * A command states each result once.  `key` is its name in JSON, or NULL in a list.  `format`
+ * shows it as text: its first %s is the value and a second one the "s" of a plural; with NULL
+ * the value is only in the JSON. */
 #include "io/writer.h"
 
 #include <inttypes.h>
@@ -11,6 +16,8 @@
 #include "judge/unjudged.h"
 #include "trace/property.h"
 
+/* Prints what comes before a JSON value: a comma if it is not the first, and its key if it has
+ * one. */
 static void begin_value(struct writer *self, const char *key) {
     if (self->needs_comma)
         fputc(',', self->out);
@@ -19,6 +26,7 @@ static void begin_value(struct writer *self, const char *key) {
         print(self->out, "\"%s\":", key);
 }
 
+/* Opens a JSON object or list; `bracket` is '{' or '['.  Text shows neither. */
 void writer_begin(struct writer *self, const char *key, char bracket) {
     if (!self->json)
         return;
@@ -31,6 +39,7 @@ void writer_begin(struct writer *self, const char *key, char bracket) {
     self->needs_comma = false;
 }
 
+/* Closes the innermost JSON object or list, and ends the line after the outermost. */
 void writer_end(struct writer *self) {
     if (!self->json)
         return;
@@ -43,12 +52,14 @@ void writer_end(struct writer *self) {
         fputc('\n', self->out);
 }
 
+/* Lets the next JSON value begin on a new line, after the comma that it needs. */
 void writer_new_line(struct writer *self) {
     if (self->json)
         fputs(self->needs_comma ? ",\n" : "\n", self->out);
     self->needs_comma = false;
 }
 
+/* Prints something that is only in the text, not in the JSON. */
 void writer_text(struct writer *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -60,6 +71,7 @@ void writer_text(struct writer *self, const char *format, ...) {
 /* The formats are literals of our callers. */
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 
+/* States a value that is valid JSON as it is, such as 2.301 or null. */
 void writer_literal(struct writer *self, const char *key, const char *value, const char *format) {
     if (self->json) {
         begin_value(self, key);
@@ -69,6 +81,7 @@ void writer_literal(struct writer *self, const char *key, const char *value, con
     }
 }
 
+/* States a string.  NULL is null in JSON, and is left out of the text. */
 void writer_string(struct writer *self, const char *key, const char *value, const char *format) {
     if (value == NULL) {
         writer_literal(self, key, "null", NULL);
@@ -84,6 +97,7 @@ void writer_number(struct writer *self, const char *key, int64_t value, const ch
     writer_literal(self, key, short_format("%" PRId64, value).data, format);
 }
 
+/* States a fraction: with six digits in JSON, and with one decimal for people. */
 void writer_double(struct writer *self, const char *key, double value, const char *format) {
     writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).data, format);
 }
@@ -92,10 +106,12 @@ void writer_bool(struct writer *self, const char *key, bool value, const char *f
     writer_literal(self, key, value ? "true" : "false", format);
 }
 
+/* States a seed, as a string: not every reader of JSON keeps all 64 bits of a number. */
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
     writer_string(self, key, short_format("%" PRIu64, seed).data, format);
 }
 
+/* Lists the rules of the election that are broken on purpose, only in the JSON. */
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
     writer_begin(self, key, '[');
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
@@ -105,6 +121,7 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
     writer_end(self);
 }
 
+/* States which properties could not be judged, and why: a list in JSON, a remark in the text. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
     struct text all = text_local(400);
     unjudged_describe(unjudged, &all);
