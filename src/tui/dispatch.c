@@ -27,7 +27,8 @@ static bool is_text(int code) {
     return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
 }
 
-/* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
+/* Returns true if the key is part of a paste, and has dealt with it: the text goes into the line
+ * that is being typed, or nowhere.  Pasted text must never act as keys. */
 static bool paste_takes(struct dashboard *d, int code) {
     static int64_t until_us = TIME_PAST;
     static bool blank; /* a line break is waiting to become a blank */
@@ -51,6 +52,8 @@ static bool paste_takes(struct dashboard *d, int code) {
     return true;
 }
 
+/* Handles a click on this cell of the screen.  The open pages get it first, from the top down.
+ * If none takes it, it selects a node, goes to a time, or presses a key that is shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
     struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
@@ -75,17 +78,23 @@ static void click_at(struct dashboard *d, int row, int col) {
         d->selected = (uint8_t)click.number;
     if (click.on == CLICK_TIME)
         timeline_go(d, click.number);
+
+    /* While a sheet or dialog is open, only the keys in the footer can be clicked. */
     if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells->rows - 1))
         press_key(d, keymap_find(d, code), code);
 }
 
-/* Are PgUp and PgDn a presenter's clicker now? */
+/* Returns whether PgUp and PgDn count as the buttons of a presenter's remote control, which turn
+ * the pages of a lecture.  In dialogs, the menu and the help they keep their usual meaning. */
 static bool has_clicker(const struct dashboard *d) {
     const struct page *top = page_on_top(d);
     const bool presents = playlist_place(d).lecture || (d->projector && dashboard_shows_lesson(d));
     return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
 }
 
+/* Handles one key or click.  It stops a link that is still being played, clears the last answer,
+ * and calls the key's function.  A character without one is typed into the open line, or
+ * refused. */
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);

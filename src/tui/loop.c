@@ -1,4 +1,8 @@
-/* The frame loop: takes events, keys and signals, and draws. */
+/* The frame loop: takes events, keys and signals, and draws.
+ *
+ * It shows a running cluster, or a trace or log files, which are read while they are shown.  The
+ * playhead is the position in the past that the screen shows.  The answer is the line that tells
+ * the user what a key did.  Seeking plays a run up to the moment that --do and --at name. */
 #include "tui/loop.h"
 
 #include <signal.h>
@@ -62,8 +66,8 @@ static struct {
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* Moves the playhead of a trace to where it opens: the time asked for, or just before a violation.
- * It tries again while that is not read yet. */
+/* Moves the playhead of a trace to where it opens: loop.opening_us, or just before the first
+ * violation if that is 0.  While that place is not read yet, opening_us stays for another try. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
         if (!playhead_before_violation(d->playhead))
@@ -80,7 +84,8 @@ static void go_to_opening(struct dashboard *d) {
 
 /* ---- keys and signals ------------------------------------------------------------------- */
 
-/* Reads them all first: those typed after `q` must not go to the shell. */
+/* Handles the keys that are waiting.  It reads them all first, because those typed after `q`
+ * must not go to the shell.  A terminal that is gone counts as a hang-up. */
 static void take_keys(struct dashboard *d) {
     static struct term_key keys[KEYS_PER_TURN];
     int count = 0;
@@ -99,7 +104,8 @@ static void take_keys(struct dashboard *d) {
 
 /* ---- frames ----------------------------------------------------------------------------- */
 
-/* A script's `resize` goes before --size, and that before the display's own. */
+/* Sets the size of the screen.  A script's `resize` takes precedence over --size, and that over
+ * the display's own size. */
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
 
@@ -114,6 +120,8 @@ static void find_size(struct dashboard *d) {
         d->cols = d->script_cols;
 }
 
+/* Draws a frame, and records it if asked to, unless nothing has changed or the last frame was
+ * less than FRAME_MIN_US ago. */
 static void draw(struct dashboard *d) {
     if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US)
         return;
@@ -129,6 +137,7 @@ static void draw(struct dashboard *d) {
     d->changed = !caught_up;
 }
 
+/* Returns the real time at which the answer to the last key disappears; TIME_NEVER without one. */
 static int64_t answer_ends_us(const struct dashboard *d) {
     if (d->answer[0] == '\0')
         return TIME_NEVER;
@@ -137,7 +146,8 @@ static int64_t answer_ends_us(const struct dashboard *d) {
     return d->answered_us + (d->answer_bad ? REFUSAL_US : ANSWER_US);
 }
 
-/* Until something is due; -1: for ever, so that an idle screen costs nothing. */
+/* Returns how many milliseconds the loop may sleep before something is due.  It is 0 while there
+ * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
     if (d->reading || d->session->engine.behind || d->seek.active)
         return 0;
@@ -163,6 +173,8 @@ static int wait_ms(const struct dashboard *d) {
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
+/* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
+ * script and the search for a counterexample go on. */
 static void turn(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
@@ -206,6 +218,9 @@ static void turn(struct dashboard *d) {
 
 /* ---- open, run, close ------------------------------------------------------------------- */
 
+/* Sets up the dashboard for a new run, with `session` as its first branch and the options of
+ * `next`.  The theme and the other members at the end of *d are kept from the run before.
+ * Returns false if there is no memory. */
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     static struct cells cells; /* only the part that is in use takes memory */
     const struct tui_options *options = &next->options;
@@ -255,7 +270,7 @@ void loop_close(struct dashboard *d) {
     branches_drop(d, 0);
 }
 
-/* Reads logs to their end, and goes to --at or to the first incident. */
+/* Reads logs to their end, and goes to at_us if --at was given, or else to the first incident. */
 static void open_logs(struct dashboard *d, int64_t at_us) {
     const int64_t incident_us = d->session->header.logs.incident_us;
     const bool asked = d->next->given->at_text != NULL;
@@ -271,7 +286,8 @@ static void open_logs(struct dashboard *d, int64_t at_us) {
         answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
 }
 
-/* Reads a trace for a moment before it is shown. */
+/* Reads a trace for a moment before it is shown, and goes to at_us.  If that is 0, it goes to
+ * just before the first violation, or plays from the start while none has been read. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
     while (d->reading && clock_now_us() < until_us)
@@ -283,6 +299,10 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
     dashboard_update_view(d);
 }
 
+/* Opens the display, runs the loop until the dashboard is over, and restores the terminal.  A
+ * trace or logs open at at_us.  `warning` is the first answer unless it is "", and `cast`
+ * records the screen unless it is NULL.  Returns the exit code; the caller reports a failed
+ * session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };

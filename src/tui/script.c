@@ -66,7 +66,7 @@ static struct {
 } script;
 
 /* The statement that was read last. */
-static struct step {
+static struct script_step {
     int kind;
     uint32_t column;
     int row, col;           /* of a click; the size of `resize` */
@@ -86,6 +86,7 @@ void script_help(struct manual *out) {
 
 /* ---- parsing ---- */
 
+/* Reads the names of keys up to the end of the line into `codes`. */
 static bool read_keys(struct reader *in) {
     do {
         const struct reader before = *in;
@@ -104,13 +105,15 @@ static bool read_keys(struct reader *in) {
     return true;
 }
 
-/* A quoted text or, if it may be `bare`, the rest of the line. */
+/* Reads a quoted text into step.text.  If `bare` is set, the rest of the line will do as well. */
 static bool read_text(struct reader *in, bool bare) {
     if (reader_quoted(in, step.text, sizeof step.text))
         return true;
     return (!in->failed && bare && reader_text(in, step.text, sizeof step.text)) || reader_fail(in);
 }
 
+/* Reads the text of `type` or `paste`, and stores a key for each character in `codes`.  A paste
+ * is framed by the codes that a terminal sends around one. */
 static bool read_typed(struct reader *in) {
     const struct reader before = *in;
     if (!read_text(in, step.kind == TYPE))
@@ -131,6 +134,7 @@ static bool read_typed(struct reader *in) {
     return true;
 }
 
+/* Reads a duration above 0, in microseconds. */
 static bool read_duration(struct reader *in, int64_t *us) {
     const struct reader before = *in;
     if (!reader_duration(in, us))
@@ -142,7 +146,8 @@ static bool read_duration(struct reader *in, int64_t *us) {
     return reader_fail_with(in, "expected a duration above 0");
 }
 
-/* "80x24", or "own" for 0 x 0. */
+/* Reads a size such as "80x24" into `step`.  For "own", the terminal's size, it leaves 0 x 0
+ * there. */
 static bool read_size(struct reader *in) {
     const struct reader before = *in;
     const char *word = "";
@@ -164,9 +169,10 @@ static bool read_size(struct reader *in) {
     return reader_fail_with(in, "expected COLUMNSxROWS, 1x1 to 320x110, or own");
 }
 
+/* Reads one statement into `step`.  Rows and columns count from 1 in the file, and from 0 there. */
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
-    step = (struct step){ 0, reader_column(in), .timeout_us = script.timeout_us };
+    step = (struct script_step){ 0, reader_column(in), .timeout_us = script.timeout_us };
     while (step.kind < KINDS && !reader_word(in, statements[step.kind].word))
         step.kind++;
 
@@ -204,7 +210,8 @@ static bool read_statement(struct reader *in) {
     }
 }
 
-/* False: there is none, or script.in has failed. */
+/* Reads the next statement of the script into `step`, skipping empty lines.  Returns false at
+ * the end of the script, or at a mistake; then script.in has failed. */
 static bool read_step(void) {
     struct reader *in = &script.in;
     while (script.at < script.end) {
@@ -221,6 +228,7 @@ static bool read_step(void) {
     return false;
 }
 
+/* Makes these bytes the script, to be read from its first line. */
 static void go_to_start(const char *bytes, size_t length) {
     script.at = bytes;
     script.end = bytes + length;
@@ -229,6 +237,8 @@ static void go_to_start(const char *bytes, size_t length) {
     script.in.failed = false;
 }
 
+/* Checks all lines of a script, and makes it ready to play.  Returns 0, or the number of the
+ * first wrong line with *error set.  With a terminal, the screen cannot be written to stdout. */
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
     if (length >= SCRIPT_BYTES_MAX) {
@@ -253,6 +263,8 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     return 0;
 }
 
+/* Reads the script from a file or from stdin ("-"), and checks it.  Prints errors on stderr, and
+ * returns an exit code. */
 int script_load(const char *path, bool has_terminal) {
     static char bytes[SCRIPT_BYTES_MAX];
     const bool from_stdin = text_equal(path, "-");
@@ -276,6 +288,7 @@ int script_load(const char *path, bool has_terminal) {
 
 /* ---- playing ---- */
 
+/* Returns whether a row of the screen contains the text, and stores where it first begins. */
 static bool find_on_screen(const struct cells *cells, const char *text, struct term_key *where) {
     char line[CELLS_ROW_BYTES];
     for (int row = 0; row < cells->rows; row++) {
@@ -293,6 +306,8 @@ static bool find_on_screen(const struct cells *cells, const char *text, struct t
     return false;
 }
 
+/* Writes the screen to a new file in the format that its name asks for, or as text to stdout
+ * ("-").  Returns false, with script.failure set, if the file cannot be written. */
 static bool write_screen(struct dashboard *d, const char *path) {
     if (text_equal(path, "-")) {
         picture_write(d->cells, PICTURE_TEXT, d->theme, stdout);
@@ -311,8 +326,9 @@ static bool write_screen(struct dashboard *d, const char *path) {
     return output_close_new(file, path, &script.failure);
 }
 
-/* Returns whether the step, or one key of it, is done.  The times are those since it began.  Steps
- * that look at the screen first wait until it is up to date. */
+/* Tries the current step, and returns whether it, or one key of it, is done.  real_us and
+ * cluster_us have passed since it began.  A step that fails sets script.failure.  Steps that
+ * look at the screen first wait until that is up to date. */
 static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     struct term_key key = { CODE_NONE, step.row, step.col };
     switch (step.kind) {
@@ -338,7 +354,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         if (cluster_us >= step.us)
             return true;
         if ((real_us - step.timeout_us) / 20 < step.us)
-            return false; /* it may just run slowly */
+            return false; /* it may just run slowly: allow for a twentieth of real time */
         err_info_describe(&script.failure,
                           "the cluster's clock did not move on by %s (is it paused?)",
                           short_duration(step.us).data);
@@ -364,6 +380,8 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     return true;
 }
 
+/* Plays the script until a step has to wait.  At its end the keyboard takes over; a failure ends
+ * the dashboard. */
 void script_play(struct dashboard *d) {
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
         const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
@@ -392,6 +410,7 @@ void script_play(struct dashboard *d) {
     d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
+/* If a step has failed, prints why on stderr, with the screen that it was looking at. */
 void script_report(const struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;

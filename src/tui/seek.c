@@ -1,5 +1,9 @@
-/* Plays a run from its start to the moment that --do and --at name.
- * assets/manual/dashboard.md describes the lines. */
+/* Plays a run from its start to the moment that --do and --at name; a link consists of those.
+ *
+ * The lines of --do repeat what a user has done, such as "1.2s kill A; 3s heal; 9s back 2.5s".
+ * A line with a time lets the cluster run until then, and one without is of the same instant.
+ * assets/manual/dashboard.md describes them.  The answer is the line in which the dashboard
+ * tells the user what went wrong. */
 #include "tui/seek.h"
 
 #include <sys/stat.h>
@@ -51,6 +55,9 @@ static int batch_count;
 
 /* ---- one line; where these return false, the reader has failed -------------------------- */
 
+/* Carries out a line that begins with `word`, one of those in do_line(), and reads its
+ * arguments.  Each does what the user had done: go back in time, open a view, switch branches,
+ * press a lesson's key, end a detour, play or stop a scenario, or choose the second world. */
 static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     char rest[BESIDE_BYTES];
     if (text_equal(word, "back")) {
@@ -105,12 +112,15 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     return true;
 }
 
+/* Carries out the commands that were collected for this instant, if there are any. */
 static bool submit_batch(struct dashboard *d, struct reader *in) {
     const int count = batch_count;
     batch_count = 0;
     return count == 0 || act_on_ring(d, batch, count) || reader_fail_with(in, d->answer);
 }
 
+/* Reads a line that is a statement of the scenario language.  A command joins the batch of this
+ * instant; an expectation starts at once; anything else is refused. */
 static bool do_statement(struct dashboard *d, struct reader *in) {
     static struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement statement;
@@ -139,6 +149,9 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     return true;
 }
 
+/* Carries out one line, without its time.  It is empty, or begins with a word of the dashboard
+ * or of a page, or is a statement.  Commands that were collected before a word are submitted
+ * first. */
 static bool do_line(struct dashboard *d, struct reader *in) {
     static const char *const words[] = { "back",   "view", "branch", "press",
                                          "return", "play", "stop",   "beside" };
@@ -164,8 +177,8 @@ static bool do_line(struct dashboard *d, struct reader *in) {
     return do_statement(d, in);
 }
 
-/* Takes the time that the line begins with.  True: the clock has to run there first, and the line
- * is read again then. */
+/* Reads the time that the line begins with, if it has one.  Returns true if the clock has to run
+ * there first.  The line is then read again, and d->seek.timed tells that its time has come. */
 static bool must_wait(struct dashboard *d, struct reader *in) {
     struct duration time;
     bool relative;
@@ -186,7 +199,8 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
 
 /* ---- the way there ---------------------------------------------------------------------- */
 
-/* --node and --view.  A link names the node unless it is A. */
+/* Selects the node of --node, and opens the page of --view.  A link (it has --mark) names the
+ * selected node unless that is A. */
 static void apply_view(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
     uint8_t node = given->mark != NULL ? 0 : d->selected;
@@ -201,6 +215,8 @@ static void apply_view(struct dashboard *d) {
         page_open_named(d, given->view);
 }
 
+/* Ends the seeking where it is, and hands the run to the user.  The clock stops if `pause` is
+ * set, if the past is shown, or if a lesson holds it. */
 void seek_stop(struct dashboard *d, bool pause) {
     d->seek.to_us = 0;
     intake_events(d); /* the rest of this instant */
@@ -211,7 +227,8 @@ void seek_stop(struct dashboard *d, bool pause) {
     apply_view(d);
 }
 
-/* Does the lines up to the next one whose time has not come. */
+/* Carries out the lines up to the next one whose time has not come.  A wrong line ends the
+ * seeking, and the answer says why. */
 static void do_instant(struct dashboard *d) {
     char line[ACTION_BYTES];
     struct reader in;
@@ -235,6 +252,8 @@ static void do_instant(struct dashboard *d) {
     d->answered_us += ERROR_US;
 }
 
+/* Takes one step towards the moment: lets the engine catch up, then does the next lines, or else
+ * heads for --at.  On arrival it warns if the run's digest differs from the link's --mark. */
 static void step(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
     if (d->seek.timed || d->seek.to_us > d->present_us)
@@ -265,6 +284,7 @@ static void step(struct dashboard *d) {
     }
 }
 
+/* Seeks on for one turn of the loop, so that keys are still answered meanwhile. */
 void seek_continue(struct dashboard *d) {
     const int64_t until_us = clock_now_us() + TURN_US;
     for (int i = 0; i < TURN_STEPS && d->seek.active && clock_now_us() < until_us; i++)
@@ -273,6 +293,8 @@ void seek_continue(struct dashboard *d) {
         answer_with(d, "on the way to the moment that was asked for; any key stops here");
 }
 
+/* Starts to seek if this is the first run and the command line names a moment.  Otherwise it
+ * takes the first events, and in the first run applies --node and --view. */
 void seek_begin(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
     const bool first = d->next->number == 1;

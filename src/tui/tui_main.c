@@ -46,6 +46,8 @@ static struct session session;
 static struct next_run next;
 static struct cast cast;
 
+/* Returns whether the trace or logs to be replayed come from stdin, which then is not the
+ * keyboard. */
 static bool reads_stdin(const struct tui_options *options) {
     for (int i = 0; options->recorded && i < options->source_count; i++) {
         const char *path = options->sources[i];
@@ -55,9 +57,11 @@ static bool reads_stdin(const struct tui_options *options) {
     return false;
 }
 
-/* Says what to do instead.  A recording that cannot be read is the more important error. */
+/* Reports that `stream` ("stdin" or "stdout") is not a terminal, says what to run instead, and
+ * returns the exit code.  A trace that cannot be read is reported instead, as the more important
+ * error. */
 static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
-    static struct trace_source recording;
+    static struct trace_source source;
     struct err_info info = { "" };
     struct text instead = text_local(220);
     if (options->recording.follow) {
@@ -66,11 +70,11 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     }
 
     if (options->recorded) {
-        const enum err err = trace_source_take(&recording, &options->recording, &info);
+        const enum err err = trace_source_take(&source, &options->recording, &info);
         if (err != ERR_NONE)
             return setup_fail(err, &info);
 
-        trace_source_close(&recording);
+        trace_source_close(&source);
         text_add(&instead, "replay --headless");
         for (int i = 0; i < options->source_count; i++)
             text_addf(&instead, " %s", options->sources[i]);
@@ -85,7 +89,9 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     return setup_fail(ERR_NO_TERMINAL, &info);
 }
 
-/* For the first run; a later one reports this on the screen. */
+/* Checks that the second world of --beside can be opened next to the run with the header
+ * `first`, and returns an exit code.  Only the first run needs this: a later one reports it on
+ * the screen. */
 static int check_beside(const struct trace_header *first) {
     struct err_info why;
     if (next.number > 1 || next.given->beside == NULL)
@@ -103,7 +109,8 @@ static int check_beside(const struct trace_header *first) {
     return EXIT_HOLDS;
 }
 
-/* Creates neither file unless both may be written. */
+/* Opens the files of --trace and --record, and returns an exit code.  It creates neither unless
+ * both may be written.  The asciicast is opened only once, and goes on through all runs. */
 static int open_outputs(const struct tui_options *options) {
     const char *trace = options->trace;
     const char *record = cast.file == NULL ? options->record : NULL;
@@ -132,6 +139,8 @@ static int open_outputs(const struct tui_options *options) {
     return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
 }
 
+/* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
+ * shown first, unless it is "".  Returns an exit code. */
 static int show_session(const char *warning) {
     const struct tui_options *options = &next.options;
     struct err_info info;
@@ -155,7 +164,8 @@ static int show_session(const char *warning) {
     return code;
 }
 
-/* Opens the run in `next`, shows it and closes it.  By then `next` may describe another. */
+/* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
+ * By then `next` may describe another run.  Returns an exit code. */
 static int show_run(const struct scenario *scenario, const char *warning) {
     const struct tui_options *given = next.given;
     const bool replay = given->recorded, follows = given->recording.follow;
@@ -183,6 +193,8 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     return given->strict && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED : closed;
 }
 
+/* Runs `tui` or `replay`: checks for a terminal, reads the script and the user's files, and
+ * shows one run after another until the user leaves.  Returns the exit code. */
 int tui_main(const struct tui_options *options) {
     const bool out = isatty(STDOUT_FILENO) != 0;
     const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
@@ -228,7 +240,8 @@ int tui_main(const struct tui_options *options) {
     return no_terminal ? output_end(code) : code;
 }
 
-/* Reads the whole trace and shows the moment of --at as if it were the present. */
+/* Reads the whole trace, and writes the screen to `out` as if the moment of --at (or else the
+ * end) were the present.  Warnings go to `errors`; the text of a failure is in session.info. */
 static enum err write_snapshot(struct dashboard *d, const struct tui_options *options,
                                enum picture_format format, FILE *out, FILE *errors) {
     int64_t at_us = options->at_text != NULL ? options->at_us : TIME_NEVER;
@@ -263,6 +276,8 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     return ERR_NONE;
 }
 
+/* Runs `snapshot`: writes one screen of a trace to `out` in this format, without a terminal.
+ * Returns the exit code. */
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
     const struct session_options opening = { .trace_source = &options->recording,

@@ -45,6 +45,7 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
     text_add_char(out, 'm');
 }
 
+/* Writes the screen as lines of coloured text, without their trailing blanks. */
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
     for (int row = 0; row < cells->rows; row++) {
         const struct cell *line = cells->cell[row];
@@ -69,8 +70,9 @@ static bool differs(const struct cell *a, const struct cell *b) {
     return memcmp(a, b, sizeof *a) != 0;
 }
 
-/* Writes the changed cells of one row that have this look.  The terminal may disagree about the
- * width of foreign text, so what follows it is placed by its absolute position. */
+/* Appends the changed cells of one row that have this look (style and reverse video).  A short
+ * gap between them is rewritten, and a longer one skipped.  The terminal may disagree about the
+ * width of foreign text, so what follows that is placed by its absolute position. */
 static void update_row(const struct cast *self, const struct cell *line, int row, int look,
                        struct text *out) {
     int cursor = -1; /* its column in this row, if known */
@@ -105,6 +107,8 @@ static void update_row(const struct cast *self, const struct cell *line, int row
     }
 }
 
+/* Appends the sequence that clears the screen, and makes the remembered frame a blank one with
+ * the size of `cells` and this theme. */
 static void clear_screen(struct cast *self, const struct cells *cells, enum theme theme,
                          struct text *out) {
     self->rows = cells->rows;
@@ -155,6 +159,7 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
     }
 }
 
+/* Writes one event of an asciicast: `kind` is 'o' for output, or 'r' for a new size. */
 static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
     const long long us = now_us - self->start_us;
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
@@ -162,6 +167,8 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
     fputs("]\n", self->file);
 }
 
+/* Records what has changed since the last frame, at the real time now_us.  The first frame also
+ * writes the header of the file. */
 void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us) {
     static char bytes[FRAME_BYTES];

@@ -1,4 +1,8 @@
-/* The grid of cells, and the frames, bars and texts that pages draw on it. */
+/* The screen as a grid of cells, which pages draw into.
+ *
+ * A cell holds one character (a rune is its Unicode code point) with its combining marks and its
+ * style, and remembers what a click on it refers to.  Positions count from 0 and are relative to
+ * the rectangle `clip`, outside of which nothing is drawn. */
 #include "tui/draw/cells.h"
 
 #include <string.h>
@@ -6,12 +10,16 @@
 #include "base/text.h"
 #include "tui/draw/style.h"
 
+/* Returns whether the cell holds text whose width terminals may disagree about: anything but
+ * Latin letters and the symbols that we draw with, or a character with combining marks. */
 bool cell_is_foreign(const struct cell *cell) {
     const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
     const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800; /* all our glyphs */
     return cell->mark[0] != 0 || !(latin || symbol);
 }
 
+/* Appends the cell's character and its combining marks; nothing for the right half of a wide
+ * one. */
 void cell_add_text(const struct cell *cell, struct text *out) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return;
@@ -22,6 +30,7 @@ void cell_add_text(const struct cell *cell, struct text *out) {
 
 /* ---- the grid ---- */
 
+/* Gives the grid this size, within its limits, and fills it with blanks that no click refers to. */
 void cells_clear(struct cells *self, int rows, int cols) {
     self->rows = clamp(rows, 1, CELLS_ROWS_MAX);
     self->cols = clamp(cols, 1, CELLS_COLS_MAX);
@@ -38,6 +47,7 @@ void cells_clear(struct cells *self, int rows, int cols) {
     cells_end(self);
 }
 
+/* Returns whether a position, relative to `clip`, lies both inside that and on the grid. */
 static inline bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
     if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols)
         return false;
@@ -46,7 +56,8 @@ static inline bool is_inside(const struct cells *self, struct rect clip, int row
     return row >= 0 && col >= 0 && row < self->rows && col < self->cols;
 }
 
-/* Returns the cell, or NULL if it is clipped. */
+/* Stores a character in a cell, with what a click on it refers to.  Returns the cell, or NULL if
+ * it is clipped. */
 static inline struct cell *put(struct cells *self, struct rect clip, int row, int col,
                                uint32_t rune, enum style style) {
     if (!is_inside(self, clip, row, col))
@@ -67,13 +78,16 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
     return cell;
 }
 
+/* Draws a character that is one column wide; an invisible one becomes '?'.  ASCII and the box
+ * and symbol characters are known to be visible, which saves the test. */
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style) {
     const bool common = (rune >= ' ' && rune <= '~') || (rune >= 0x2500 && rune < 0x2800);
     put(self, clip, row, col, common || !text_is_hidden(rune) ? rune : '?', style);
 }
 
-/* A mark without a base character is dropped, and so is one that a cell has no room for. */
+/* Adds a combining mark to the character in `base`.  It is dropped if `base` is NULL, if it
+ * needs more than 16 bits, or if the cell has no space left. */
 static void add_mark(struct cell *base, uint32_t mark) {
     for (int i = 0; base != NULL && mark <= UINT16_MAX && i < CELL_MARKS_MAX; i++) {
         if (base->mark[i] != 0)
@@ -83,6 +97,8 @@ static void add_mark(struct cell *base, uint32_t mark) {
     }
 }
 
+/* Draws UTF-8 text, and returns its width in columns before clipping.  Control characters are
+ * drawn as escapes.  A wide character takes two cells, and becomes a blank if one is clipped. */
 int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
                const char *text) {
     const int first = col;
@@ -122,6 +138,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
     return col - first;
 }
 
+/* Switches reverse video on or off in `cols` cells of a row. */
 void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse) {
     for (int at = col; at < col + cols; at++) {
         if (is_inside(self, clip, row, at))
@@ -133,6 +150,7 @@ uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) 
     return is_inside(self, clip, row, col) ? self->cell[clip.row + row][clip.col + col].rune : 0;
 }
 
+/* Stores a row as text without trailing blanks in the `bytes` of `out`, and returns its length. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     struct text text = text_in(out, (size_t)bytes);
     for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
@@ -142,6 +160,7 @@ int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     return (int)text.length;
 }
 
+/* Makes a click anywhere in the rectangle refer to the thing of kind `what` with this number. */
 void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number) {
     for (int row = 0; row < rect.rows; row++) {
         for (int col = 0; col < rect.cols; col++) {

@@ -14,6 +14,8 @@ void draw_erase(struct cells *cells, struct rect rect) {
     }
 }
 
+/* Draws a frame round the rectangle if `boxed` is set, or else only its top line.  That line
+ * holds `title`, and `right` at its right end if there is space.  Returns the inside. */
 struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
                        const char *title, const char *right) {
     const int bottom = rect.rows - 1, last = rect.cols - 1;
@@ -51,6 +53,7 @@ struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
     return draw_frame(cells, rect, true, STYLE_KEY, title, right);
 }
 
+/* Draws a bar of `cols` cells that is filled to part/whole, in steps of half a cell. */
 void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
               int64_t part, int64_t whole) {
     int64_t halves = 0;
@@ -69,6 +72,7 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
     }
 }
 
+/* Returns the middle `cols` columns of a rectangle, or all of it if it is no wider. */
 struct rect draw_narrowed(struct rect rect, int cols) {
     if (rect.cols <= cols)
         return rect;
@@ -80,17 +84,18 @@ void draw_text_right(struct cells *cells, struct rect clip, int row, int end, en
     cells_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
+/* Draws a text in at most `cols` columns.  A longer one is cut, and ends with an ellipsis. */
 void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
                    enum style style, const char *text) {
-    const int room = clip.cols - col < cols ? clip.cols - col : cols;
-    if (room <= 0)
+    const int space = clip.cols - col < cols ? clip.cols - col : cols;
+    if (space <= 0)
         return;
-    if (text[text_fit(text, room)] != '\0') {
+    if (text[text_fit(text, space)] != '\0') {
         /* It is cut after a word, unless too little would be left. */
-        const char *cut = text + text_fit(text, room - 1), *word = cut;
+        const char *cut = text + text_fit(text, space - 1), *word = cut;
         while (word > text && word[-1] != ' ')
             word--;
-        if (text_columns(text) - text_columns(word) > room * 2 / 3)
+        if (text_columns(text) - text_columns(word) > space * 2 / 3)
             cut = word;
 
         const int end = col + text_columns(text) - text_columns(cut);
@@ -101,6 +106,8 @@ void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int 
     cells_text(cells, clip, row, col, style, text);
 }
 
+/* Returns how many bytes of the text go into a line of `cols` columns, which ends at a blank if
+ * there is one.  *rest is set to the start of the next line. */
 int draw_wrap(const char *text, int cols, const char **rest) {
     size_t end = text_fit(text, cols);
     if (text[end] != '\0') {
@@ -119,6 +126,7 @@ int draw_wrap(const char *text, int cols, const char **rest) {
     return (int)end;
 }
 
+/* Returns how many rows of `cols` columns the wrapped text takes; at least 1. */
 int draw_wrapped_rows(const char *text, int cols) {
     int rows = 0;
     for (; *text != '\0'; rows++)
@@ -126,6 +134,8 @@ int draw_wrapped_rows(const char *text, int cols) {
     return rows > 0 ? rows : 1;
 }
 
+/* Draws a wrapped text from `row` on, with a margin of one column on each side, and returns the
+ * next free row.  If the text does not fit, the last row ends with an ellipsis. */
 int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text) {
     const int cols = rect.cols > 2 ? rect.cols - 2 : 1;
     for (const char *rest; *text != '\0' && row < rect.rows; row++, text = rest) {

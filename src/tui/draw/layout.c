@@ -3,7 +3,9 @@
 
 #include "tui/draw/cells.h"
 
-/* As the screen gets lower, first the timeline is left out, then the title. */
+/* Divides the screen.  Each node needs a row, and so do the status, the message and the footer.
+ * As the screen gets lower, first the timeline is left out, then the title.  A lesson's text
+ * gets as many of `lesson_rows` as the nodes leave free. */
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
     *out = (struct layout){ .rows_needed = nodes + 3, .cols_needed = LAYOUT_COLS_MIN };
     out->too_small = rows < out->rows_needed || cols < out->cols_needed;
@@ -19,8 +21,8 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     if (rows >= nodes + 11)
         out->timeline = (struct rect){ --bottom, 0, 1, cols };
 
-    const int room = bottom - top - nodes;
-    const int lesson = lesson_rows < room ? lesson_rows : room;
+    const int space = bottom - top - nodes;
+    const int lesson = lesson_rows < space ? lesson_rows : space;
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
     out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
     out->boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;

@@ -12,7 +12,7 @@ enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
 struct layout {
     bool too_small;
     int rows_needed, cols_needed;
-    bool boxed;                                           /* pages have room for frames */
+    bool boxed;                                           /* pages have space for frames */
     struct rect title, status, timeline, message, footer; /* no rows: not shown */
     struct rect body;                                     /* where the page draws */
     struct rect lesson;                                   /* a lesson's text, below the body */

@@ -19,13 +19,15 @@ const struct look look_of_status[STATUS_COUNT] = {
     [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
 };
 
-const struct look look_of_token[MESSAGE_COUNT] = {
+const struct look look_of_message[MESSAGE_COUNT] = {
     [MESSAGE_PRE_VOTE] = { STYLE_PRE_VOTE, "◇", U'╌' },
     [MESSAGE_HEARTBEAT] = { STYLE_HEARTBEAT, "◉", U'─' },
     [MESSAGE_RELEASE] = { STYLE_FOLLOWER, "○", U'─' },
     [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
 };
 
+/* Returns how an event is drawn: style, symbol, weight (of several in one cell the heaviest is
+ * shown) and a word to put beside it.  An event without a look of its own is a dim dot. */
 struct glyph look_of_event(const struct event *event) {
     static const struct glyph glyphs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "killed" },

@@ -8,12 +8,12 @@
 #include "trace/state.h"
 #include "tui/draw/style.h"
 
-/* How a node's status, and a token of the built-in election, look on every page. */
+/* How a node's status, and a message of the built-in election, look on every page. */
 extern const struct look {
     enum style style;
     const char *glyph;
     uint32_t line; /* in the space-time diagram */
-} look_of_status[STATUS_COUNT], look_of_token[MESSAGE_COUNT];
+} look_of_status[STATUS_COUNT], look_of_message[MESSAGE_COUNT];
 
 /* How an event looks in the list of events and in the space-time diagram. */
 enum { GLYPH_WEIGHT_MAX = 9 };

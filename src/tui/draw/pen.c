@@ -5,6 +5,8 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 
+/* Writes a piece of text, on a new row if it does not fit into this one, and leaves `gap`
+ * columns behind it.  Without cells it only advances, which counts the rows. */
 void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
     if (self->col + text_columns(piece) > self->rect.cols)
         pen_break(self);

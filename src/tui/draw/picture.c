@@ -37,6 +37,7 @@ static const struct picture_stroke strokes[] = {
     { U'█', 9, "m4.5-.25v19.5" },
 };
 
+/* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
 const struct picture_stroke *picture_stroke(uint32_t rune) {
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
         if (strokes[i].rune == rune)
@@ -53,7 +54,8 @@ struct svg_piece {
     uint8_t attributes;
 };
 
-/* One path for all strokes of this width; horizontal neighbours become one line. */
+/* Writes one SVG path for all box characters of the piece whose strokes are `width` pixels wide.
+ * Horizontal neighbours become one line. */
 static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
     bool any = false;
     for (int i = 0; i < piece->count; i++) {
@@ -91,7 +93,9 @@ static bool is_text(const struct cell *cell) {
     return cell->rune != ' ' && picture_stroke(cell->rune) == NULL;
 }
 
-/* The text is stretched to its cells, so that columns line up in any font. */
+/* Writes the characters of the piece that are not strokes as one SVG text element.  It is
+ * stretched to its cells, so that columns line up in any font.  default_ink is the picture's
+ * text colour. */
 static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE *out) {
     const struct cell *cell = piece->cell;
     int from = 0, end = piece->count;
@@ -157,6 +161,8 @@ static int piece_length(const struct cell *cell, int most) {
     return count;
 }
 
+/* Writes the screen as an SVG picture: piece by piece its background, its thin, thick and solid
+ * strokes, and its text. */
 static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
     const struct theme_look plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
     const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
@@ -202,6 +208,7 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
     fputs("</svg>\n", out);
 }
 
+/* Writes the screen to `out` as SVG, as coloured text or as plain text. */
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    FILE *out) {
     if (format == PICTURE_SVG) {
@@ -217,6 +224,8 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
     }
 }
 
+/* Stores the format that the file name's extension asks for.  Returns false if it has no known
+ * one. */
 bool picture_format(const char *path, enum picture_format *out) {
     const char *dot = strrchr(path, '.');
     if (dot == NULL || dot == path || dot[-1] == '/')

@@ -1,3 +1,9 @@
+/* The geometry of the main page, the stage.
+ *
+ * Each node has a panel on the ring, a rounded rectangle.  A node's place counts clockwise from
+ * the panel on top, and link i is the part of the ring from place i to the next.  A tier is a
+ * row of panels.  Inside the ring stand the headline, the story of the last incident, and the
+ * latest events.  A route is the list of cells that a moving message passes. */
 #include "tui/draw/stage.h"
 
 #include <stdlib.h>
@@ -17,7 +23,7 @@ enum {
     LINK_COLS_MIN = 8, /* between two panels in one row */
     WIDE_NODES = 6,    /* from here on the top row may have three panels */
 
-    /* The slim shape is for phones.  Its ring runs near the edges, to leave room for the texts. */
+    /* The slim shape is for phones.  Its ring runs near the edges, to leave space for texts. */
     SLIM_PANEL_COLS = 18,
     SLIM_INSET = 4,
     SLIM_GAP_MIN = 3,
@@ -42,6 +48,9 @@ struct shape {
     int cols, rows, gap;
 };
 
+/* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
+ * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
+ * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
 static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shape *out) {
     *out = (struct shape){
         .wide = wide,
@@ -74,6 +83,7 @@ static bool is_in(struct rect rect, int row, int col) {
            col < rect.col + rect.cols;
 }
 
+/* Returns whether this cell lies in the panel of any node. */
 bool stage_is_panel(const struct stage *self, int row, int col) {
     for (int i = 0; i < self->nodes; i++) {
         if (is_in(self->panel[i], row, col))
@@ -84,7 +94,8 @@ bool stage_is_panel(const struct stage *self, int row, int col) {
 
 /* ---- the ring ---- */
 
-/* Walks clockwise round this rectangle, from within the first panel. */
+/* Walks clockwise round the rectangle `ring`, from within the first panel.  Stores the cells
+ * that no panel covers in out->path, and where each link begins in out->first. */
 static void place_path(struct rect ring, struct stage *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
@@ -109,10 +120,11 @@ static struct rect centred(struct rect in, int row, int rows, int cols) {
     return draw_narrowed((struct rect){ in.row + row, in.col, rows, in.cols }, cols);
 }
 
-/* The headline, an empty row, the story, and the latest events if there is much room. */
+/* Places the headline, an empty row and the story in the middle of the ring, and below them the
+ * latest events if there is much space. */
 static void place_block(struct rect middle, struct stage *out) {
-    const int room = middle.rows - HEADLINE_LINES - 1;
-    const int story = room < STORY_ROWS_MIN ? 0 : clamp(room, 0, STORY_ROWS_MAX);
+    const int space = middle.rows - HEADLINE_LINES - 1;
+    const int story = space < STORY_ROWS_MIN ? 0 : clamp(space, 0, STORY_ROWS_MAX);
     const int cols = middle.cols >= STORY_COLS ? STORY_COLS : SHORT_STORY_COLS;
     const bool events = middle.cols >= EVENTS_COLS && middle.rows >= EVENTS_ROWS;
     const int headline = middle.rows < HEADLINE_LINES ? 1 : HEADLINE_LINES;
@@ -141,6 +153,8 @@ static void place_in_gaps(const struct shape *shape, int cols, struct stage *out
     }
 }
 
+/* Places the panels of `nodes` nodes, the ring between them and the texts on a stage of cols x
+ * rows.  out->fits is false if the stage is too small. */
 void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     struct shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
@@ -182,6 +196,8 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
 /* ---- routes ---- */
 
+/* Stores the route of a message along the ring from place `from` to place `to`.  Bit i of
+ * cut_links says that link i is cut; the route notes its first and last cell with such a cut. */
 void stage_along(const struct stage *self, int from, int to, bool clockwise, unsigned cut_links,
                  struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
@@ -216,7 +232,8 @@ static struct stage_cell anchor(struct rect panel, int i) {
     return (struct stage_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
 }
 
-/* A row is twice as high as a column is wide, so it counts as two steps. */
+/* Stores the cells of a straight line from a to b, one for each step of a steady motion.  A row
+ * is twice as high as a column is wide, so it counts as two steps. */
 static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_route *out) {
     const int rows = b.row - a.row, cols = b.col - a.col;
     const int steps = abs(cols) > 2 * abs(rows) ? abs(cols) : 2 * abs(rows);
@@ -231,6 +248,8 @@ static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_ro
     }
 }
 
+/* Returns how bad a line between two panels looks: its length, plus a penalty for each cell that
+ * is behind a text, on the ring's sides, or hidden by a panel or the stage's edge. */
 static int cost_of(const struct stage *self, const struct stage_route *line) {
     enum { BEHIND_TEXT = 4, ON_RING = 20, HIDDEN = 1000 };
     const struct rect top = self->panel[0], right = self->panel[1];
@@ -259,6 +278,8 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     return cost;
 }
 
+/* Stores the route of a message in a straight line from place `from` to place `to`: the cheapest
+ * of the lines between the anchors of the two panels. */
 void stage_across(const struct stage *self, int from, int to, struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 

@@ -27,15 +27,16 @@ struct stage {
     bool fits;                           /* if not, nothing else is valid: show a list */
     int inset;                           /* columns left and right of the ring */
     struct rect panel[NODES_MAX];        /* by place */
-    struct rect headline, story, events; /* between the panels; no rows if there is no room */
+    struct rect headline, story, events; /* between the panels; no rows without space */
     /* The visible cells of the ring, clockwise.  The link from place i to the next is
      * [first[i], first[i + 1]), and if it is cut, the scissors are at cut[i]. */
     struct stage_cell path[STAGE_PATH_MAX];
     int first[NODES_MAX + 1], cut[NODES_MAX];
 };
 
-/* Requires NODES_MIN <= nodes <= NODES_MAX. */
+/* Places everything on a stage of cols x rows.  Requires NODES_MIN <= nodes <= NODES_MAX. */
 void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out);
+/* Returns whether this cell lies in the panel of any node. */
 bool stage_is_panel(const struct stage *self, int row, int col);
 
 /* The cells that a message passes, at a steady speed. */

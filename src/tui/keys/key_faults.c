@@ -23,6 +23,7 @@ static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t nod
     act_on_ring(d, &command, 1);
 }
 
+/* The key k kills the selected node; the key s stalls it, or wakes it if it is stalled. */
 void key_kill_or_stall(struct dashboard *d) {
     const struct state_node *node = dashboard_selected(d);
     if (!node->live)
@@ -34,6 +35,7 @@ void key_kill_or_stall(struct dashboard *d) {
         act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
 }
 
+/* Restarts the selected node if it is down. */
 void key_revive(struct dashboard *d) {
     if (!dashboard_selected(d)->live)
         act_on_node(d, COMMAND_REVIVE, d->selected);
@@ -43,6 +45,7 @@ void key_revive(struct dashboard *d) {
         answer_refuse(d, "%s is not down", node_name(d->selected));
 }
 
+/* The key K kills the leader; the key R makes it resign. */
 void key_end_leader(struct dashboard *d) {
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const bool kills = d->key == 'K';
@@ -58,6 +61,7 @@ void key_end_leader(struct dashboard *d) {
         act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
 }
 
+/* Makes the disk of the selected node hang, or frees it, if these nodes have such disks. */
 void key_toggle_disk(struct dashboard *d) {
     struct statement disk = { .command = command_for(COMMAND_DISK, set_of(d->selected)) };
     struct statement_error error;
@@ -68,6 +72,7 @@ void key_toggle_disk(struct dashboard *d) {
         answer_refuse(d, "%s", error.message);
 }
 
+/* Cuts the selected node off from all others.  If it is cut off already, restores its links. */
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
@@ -86,6 +91,7 @@ void key_isolate(struct dashboard *d) {
     act_on_ring(d, heal, count);
 }
 
+/* Restores all links.  If none is cut, it points to the hanging disks that it does not repair. */
 void key_heal(struct dashboard *d) {
     const struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
     if (cuts_any(&d->view->state->cuts))
@@ -96,6 +102,7 @@ void key_heal(struct dashboard *d) {
         answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
 }
 
+/* Undoes the last fault that is still in force at the time that is shown, and says which. */
 void key_undo(struct dashboard *d) {
     static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;

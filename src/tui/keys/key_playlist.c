@@ -1,4 +1,5 @@
-/* The keys that move through a lecture or the course. */
+/* The keys that move through a playlist: the acts of a lecture (several scenarios on the command
+ * line), or the lessons of the course. */
 #include "tui/keys/key_playlist.h"
 
 #include "scenario/player.h"
@@ -9,6 +10,8 @@
 #include "tui/model/playlist.h"
 #include "tui/terminal/codes.h"
 
+/* Begins the next act or lesson (]), the first (Home), or else the previous one.  From a
+ * scenario that was opened aside, "previous" is the act that was interrupted. */
 void key_playlist(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
     if (d->key == ']')
@@ -19,6 +22,8 @@ void key_playlist(struct dashboard *d) {
         playlist_begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
 }
 
+/* Goes back as a music player does: to the beginning of this act if it is past its first page,
+ * and else to the act before.  A lesson outside any playlist is restarted. */
 void key_act_again(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
     const struct player *player = &d->session->player;
@@ -36,6 +41,7 @@ void key_act_again(struct dashboard *d) {
         next_again(d, NULL);
 }
 
+/* Handles Enter when no page of a lesson has taken it: begins the next act if that is waiting. */
 void key_read_on(struct dashboard *d) {
     if (playlist_waits(d)) {
         playlist_begin_at(d, playlist_place(d).at + 1);

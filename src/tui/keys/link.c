@@ -1,4 +1,5 @@
-/* Writes the command line that repeats a moment of a run. */
+/* Writes the command line that repeats a moment of a run.  In a browser it becomes a link.  It
+ * works because a simulated run with the same seed and the same actions comes out the same. */
 #include "tui/keys/link.h"
 
 #include <stdio.h>
@@ -21,6 +22,9 @@ enum { LINK_BYTES = 4 * ACTIONS_BYTES };
 
 enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */
 
+/* Returns the value of --mark, such as "1-3fa2": the version of links, and 16 bits of a hash of
+ * the run's events and the time that is shown.  It tells whether a link has led to the same
+ * moment. */
 struct short_text link_mark(const struct dashboard *d) {
     const uint32_t digest = command_log_digest_add(d->branch->command_log->digest, d->now_us);
     return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
@@ -31,7 +35,8 @@ static void add_option(struct text *out, const char *name, const char *value) {
     text_add_argument(out, value);
 }
 
-/* All that was done, and then where the screen looks. */
+/* Appends the option --do, unless it would be empty.  Its lines are all that the user has done,
+ * and then those that restore the moment, the second world and the state of the open pages. */
 static void add_do(const struct dashboard *d, struct text *out) {
     static char bytes[ACTIONS_BYTES + 4 * ACTION_BYTES];
     struct text lines = text_in(bytes, sizeof bytes);
@@ -55,6 +60,8 @@ static void add_do(const struct dashboard *d, struct text *out) {
         add_option(out, "do", bytes);
 }
 
+/* Appends the arguments of `ringleader tui` that show this moment again: scenario, settings,
+ * view, actions and time.  Returns NULL, or why there can be no link. */
 const char *link_write(const struct dashboard *d, struct text *out) {
     const char *source = next_source(d->next), *written = d->next->given->scenario_text;
     if (d->branches.branch[0].session->recorded)
@@ -104,6 +111,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
 
 static char link_line[LINK_BYTES], link_kept[LINK_BYTES];
 
+/* In a browser, hands the link to the web page and returns true.  It returns false, without an
+ * answer, in a terminal or if there is no link. */
 bool link_to_page(const struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
     if (!IN_BROWSER || link_write(d, &text) != NULL)
@@ -112,6 +121,8 @@ bool link_to_page(const struct dashboard *d) {
     return true;
 }
 
+/* Carries out `:link`.  A browser shows the link at once; a terminal keeps it until the user
+ * quits. */
 void link_show(struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
     const char *why_not = link_write(d, &text);
@@ -127,6 +138,7 @@ void link_show(struct dashboard *d) {
     }
 }
 
+/* Prints the command line that `:link` kept last, if there is one. */
 void link_print(FILE *out) {
     if (link_kept[0] == '\0')
         return;

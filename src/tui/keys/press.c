@@ -1,4 +1,8 @@
-/* Calls the function of a key, after a lesson has seen the key. */
+/* Calls the function of a key, after a lesson has seen the key.
+ *
+ * A lesson is a scenario with pages of text, and a page may wait for a key.  A detour is a
+ * branch of the run on which the reader has done something else.  A link repeats a run, with its
+ * keys. */
 #include "tui/keys/press.h"
 
 #include <string.h>
@@ -17,8 +21,9 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-/* True: the lesson takes the key, and *code becomes the key that is still to be handled, or
- * CODE_NONE.  Call lesson_keyed() after that. */
+/* Offers a key to the lesson, and returns true if its page was waiting for it.  *code then
+ * becomes the key that is still to be handled, or CODE_NONE.  Call lesson_keyed() after handling
+ * that. */
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
     struct text line = text_local(32);
@@ -39,7 +44,8 @@ static bool lesson_takes(struct dashboard *d, int *code) {
     return true;
 }
 
-/* Offers a key to the lesson as lesson_takes() does, but Enter first returns to the lesson. */
+/* Offers a key to the lesson, unless a sheet or dialog is open.  If the reader has left the
+ * lesson's track, Enter returns to it.  The result and *code are those of lesson_takes(). */
 static bool lesson_key(struct dashboard *d, int *code) {
     struct text ignored = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0)
@@ -52,6 +58,8 @@ static bool lesson_key(struct dashboard *d, int *code) {
     return true;
 }
 
+/* Finishes a key that the lesson has taken.  If the page had asked for it, the screen that it
+ * has led to becomes the one that the lesson expects. */
 static void lesson_keyed(struct dashboard *d) {
     if (d->lesson.keyed)
         lesson_adopt_look(d);
@@ -59,12 +67,16 @@ static void lesson_keyed(struct dashboard *d) {
     d->lesson.keyed = false;
 }
 
+/* Calls the function of `key` (NULL: none), unless it acts on the cluster and that is not
+ * allowed. */
 static void call(struct dashboard *d, const struct key *key, int code) {
     d->key = code;
     if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d)))
         key->press(d);
 }
 
+/* Presses `key` (NULL: none), which `code` stands for.  The playlist and the lesson see it
+ * first, and the lesson may turn Enter into the key that its page asks for. */
 void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     if (code == CODE_ENTER && d->on_top_count == 0 && playlist_enter(d))
@@ -82,6 +94,9 @@ void press_key(struct dashboard *d, const struct key *key, int code) {
         lesson_keyed(d);
 }
 
+/* Replays from a link a key that the lesson waits for; returns false if it does not.  A link is
+ * untrusted, so only keys that act, are marked as harmless, or open a full page are really
+ * called. */
 bool press_again(struct dashboard *d, int code) {
     page_home(d);
     if (!lesson_takes(d, &code))
@@ -99,10 +114,12 @@ bool press_again(struct dashboard *d, int code) {
     return true;
 }
 
+/* Replays from a link the Enter that ends a detour.  Returns false if there is no detour. */
 bool press_enter_on_detour(struct dashboard *d) {
     return d->session->player.detour && lesson_key(d, &(int){ CODE_ENTER });
 }
 
+/* Turns the lesson's page as Enter would, whatever is open on top.  PgDn does this in a lecture. */
 void press_continue(struct dashboard *d) {
     if (d->lesson.keyed)
         return; /* the lesson asked for this very key */

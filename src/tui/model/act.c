@@ -1,4 +1,5 @@
-/* Acting on the ring: in the present, or on a new branch. */
+/* Carries out the user's commands on the cluster: in the present, or on a new branch (a fork of
+ * the run) if the past is shown.  The answer is the line that tells the user what a key did. */
 #include "tui/model/act.h"
 
 #include "base/text.h"
@@ -12,9 +13,14 @@
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
 
+/* Notes the commands for links, forks the run if the past is shown or a lesson asks for that,
+ * and submits them to the engine.  Returns false, with the reason in the answer, if the fork
+ * fails. */
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
     const size_t noted = d->actions.text.length;
-    const bool reading = dashboard_shows_lesson(d), forks = !reading && d->playhead->past;
+    const bool in_lesson = dashboard_shows_lesson(d);
+    const bool forks = !in_lesson && d->playhead->past; /* a lesson makes its own branches */
+
     for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
         struct text line = text_local(ACTION_BYTES);
         command_print(&commands[i], &line);
@@ -24,7 +30,9 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
             actions_add(&d->actions.text, line.data);
     }
 
-    if (reading ? !lesson_before_act(d, commands, count) : forks && !branches_fork(d, commands)) {
+    const bool may_submit =
+        in_lesson ? lesson_before_act(d, commands, count) : !forks || branches_fork(d, commands);
+    if (!may_submit) {
         actions_truncate(d, noted);
         return false;
     }

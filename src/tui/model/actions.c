@@ -1,4 +1,9 @@
-/* Notes what the user does as the lines of --do. */
+/* Notes what the user does as the lines of --do, from which a link can repeat the run:
+ *
+ * "1.2s kill A; 3s heal A B; 9s back 2.5s; kill B"
+ *
+ * The second world is another run that is shown beside the first.  A detour is a branch on which
+ * the reader of a lesson does something that the lesson did not ask for. */
 #include "tui/model/actions.h"
 
 #include "base/reader.h"
@@ -15,7 +20,8 @@ struct short_text actions_time(int64_t t_us) {
     return short_format("%ss", short_decimal(t_us, US_PER_S).data);
 }
 
-/* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
+/* Writes the moment at t_us after `count` events of the run: "2.5s" if all events of that time
+ * have happened, or "2.5s -3" if the last three of them have not. */
 static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t count) {
     const size_t all = history_until(&d->playhead->history, t_us);
     if (count >= all)
@@ -23,11 +29,12 @@ static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t 
     return short_format("%s -%zu", actions_time(t_us).data, all - count);
 }
 
-/* A blank at the end of *out means that it ends with a time, to which the line belongs. */
+/* Appends a line to *out, behind a semicolon and with its own semicolons escaped.  If *out ends
+ * with a blank, it ends with a time, to which the line belongs: then no separator is added. */
 void actions_add(struct text *out, const char *line) {
     const int last = out->length > 0 ? out->data[out->length - 1] : ' ';
     if (last != ' ')
-        text_add(out, last == '\\' ? " ; " : "; ");
+        text_add(out, last == '\\' ? " ; " : "; "); /* a backslash must not escape the separator */
 
     for (; *line != '\0'; line++) {
         if (*line == ';')
@@ -36,13 +43,14 @@ void actions_add(struct text *out, const char *line) {
     }
 }
 
+/* Appends the present time and, if the past is shown, the `back` line that goes there. */
 void actions_add_now(const struct dashboard *d, struct text *out) {
     actions_add(out, text_temp("%s ", actions_time(d->present_us).data));
     if (d->playhead->past)
         text_addf(out, "back %s", moment(d, d->now_us, dashboard_shown_events(d)).data);
 }
 
-/* As --beside takes them. */
+/* Appends the settings that are given in `over`, separated by commas as --beside takes them. */
 static void add_settings(struct text *out, const struct settings *over) {
     const size_t begin = out->length;
     for (unsigned i = 0; i <= SETTING_COUNT; i++) { /* a program comes last: it takes the rest */
@@ -55,11 +63,15 @@ static void add_settings(struct text *out, const struct settings *over) {
     }
 }
 
+/* Appends a `beside` line that restores the second world as it is now.  It is left out if
+ * playing the lines is sure to end with that world anyway. */
 void actions_add_world(const struct dashboard *d, struct text *out) {
     const struct scenario *scenario = d->branches.branch[0].session->scenario;
     struct text world = text_local(BESIDE_BYTES);
     if (d->second != NULL)
         add_settings(&world, &d->second->over);
+
+    /* The scenario opens a second world by itself, but the user has closed that. */
     const bool closed = scenario != NULL && scenario->beside_line > 0 && world.length == 0;
     if (closed || d->actions.looked || !text_equal(world.data, d->actions.world))
         actions_add(out, text_temp("beside %s", world.length > 0 ? world.data : "off"));
@@ -67,6 +79,7 @@ void actions_add_world(const struct dashboard *d, struct text *out) {
 
 /* ---- noting ----------------------------------------------------------------------------- */
 
+/* Starts an empty list, and remembers the second world with which the run begins. */
 void actions_begin(struct dashboard *d) {
     struct text world = text_in(d->actions.world, sizeof d->actions.world);
     d->actions.text = text_in(d->actions.bytes, sizeof d->actions.bytes);
@@ -74,6 +87,8 @@ void actions_begin(struct dashboard *d) {
         add_settings(&world, &d->second->over);
 }
 
+/* Notes a line at the moment that is shown.  Outside a detour it also remembers where the list
+ * ended, so that a detour that begins with this line can be taken out again. */
 void actions_note(struct dashboard *d, const char *line) {
     if (d->lesson.detour.branches == 0)
         d->actions.before_detour = d->actions.text.length;
@@ -81,11 +96,15 @@ void actions_note(struct dashboard *d, const char *line) {
     actions_add(&d->actions.text, line);
 }
 
+/* Notes which page and which second world are shown, because a lesson is about to take them as
+ * the screen that it expects.  If neither needs a line, the time that was noted is removed
+ * again. */
 void actions_note_look(struct dashboard *d) {
     struct text *text = &d->actions.text, chosen = text_local(BESIDE_BYTES);
     const size_t before = text->length;
     actions_note(d, "");
     const size_t timed = text->length;
+
     if (!dashboard_is_home(d) || d->actions.looked)
         actions_add(text, text_temp("view %s", d->page_name));
     if (d->second == NULL)
@@ -108,11 +127,14 @@ void actions_truncate(struct dashboard *d, size_t length) {
 
 /* ---- moments ---------------------------------------------------------------------------- */
 
+/* Appends the moment just after the event of this number, unless the history has dropped it. */
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
     if (history_has(&d->playhead->history, number))
         text_addf(out, " %s", moment(d, dashboard_event(d, number).t_us, number + 1).data);
 }
 
+/* Reads a moment such as "2.5s" or "2.5s -3" up to the end of the line.  Stores its time, and
+ * how many events of the run have happened by then.  Returns false if the reader has failed. */
 bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us,
                          size_t *count) {
     const struct history *history = &d->playhead->history;
@@ -133,6 +155,8 @@ bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *
     return reader_end(in);
 }
 
+/* Reads a moment, and stores the number of the last event before it.  Returns false if the
+ * reader has failed. */
 bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number) {
     int64_t t_us;
     size_t count = 0;

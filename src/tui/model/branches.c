@@ -1,4 +1,8 @@
-/* Forks the run, and switches between its branches. */
+/* Forks the run, and switches between its branches.
+ *
+ * Acting in the past starts a branch: a session of its own that shares the events up to that
+ * moment.  Branch 0 is the original run.  One branch is shown, and the others are paused.  The
+ * answer is the line that tells the user what a key did. */
 #include "tui/model/branches.h"
 
 #include <stdlib.h>
@@ -17,6 +21,8 @@
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
 
+/* Pauses the branch that is shown, and points the dashboard at the branch of index `to`, at its
+ * present and with its own speed. */
 void branches_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);
 
@@ -42,6 +48,7 @@ void branches_show(struct dashboard *d, int to) {
     dashboard_update_view(d);
 }
 
+/* Closes and frees the newest branches until only `count` are left. */
 void branches_drop(struct dashboard *d, int count) {
     while (d->branches.count > count) {
         struct branch *branch = &d->branches.branch[--d->branches.count];
@@ -57,6 +64,9 @@ void branches_drop(struct dashboard *d, int count) {
     }
 }
 
+/* Makes a new branch at the moment that is shown, with a copy of the events up to there, and
+ * shows it.  `did` is the command that causes the fork; it only labels the branch.  Returns
+ * false, with the reason in the answer, if there can be no branch. */
 bool branches_fork(struct dashboard *d, const struct command *did) {
     const struct playhead *from = d->playhead;
     const size_t count = dashboard_shown_events(d);
@@ -99,6 +109,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     return true;
 }
 
+/* Shows the branch of index `to` at the user's wish, and notes that for links. */
 void branches_choose(struct dashboard *d, int to) {
     if (to == d->branches.at)
         return;

@@ -14,6 +14,8 @@
 #include "tui/model/speed.h"
 #include "why/words.h"
 
+/* Starts to watch the condition at now_us.  If it is true already, remembers since when, so that
+ * only its next change to true is a hit. */
 static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
     self->active = true;
     self->checked_us = now_us;
@@ -21,6 +23,8 @@ static void arm(struct breakpoint *self, const struct state *state, int64_t now_
     self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
 }
 
+/* Carries out `:until WORDS`: a condition sets the breakpoint, "off" removes it, and no words
+ * only ask for it.  Returns false, with *error set, if the condition cannot be parsed. */
 bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error) {
     struct breakpoint *self = &d->breakpoint;
     struct condition condition;
@@ -43,6 +47,9 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
     return true;
 }
 
+/* Returns true if the condition has become true by now_us; that disarms the breakpoint.  Time
+ * alone can make it true after the last event, so it is evaluated at each time since the last
+ * check at which it could change. */
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
     if (!self->active)
         return false;
@@ -57,6 +64,8 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
         self->true_us = condition_look(&self->watch, &self->condition, state, at_us);
         if (self->true_us == TIME_NEVER)
             self->already_us = TIME_NEVER;
+
+        /* It stays armed while the condition is false, or has been true ever since it was set. */
         self->active = self->true_us == self->already_us;
     }
 
@@ -64,6 +73,7 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
     return !self->active;
 }
 
+/* Answers that the breakpoint was hit and when, and returns the answer for the caller to add to. */
 struct text breakpoint_answer_hit(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "until ");
@@ -72,6 +82,8 @@ struct text breakpoint_answer_hit(struct dashboard *d) {
     return answer;
 }
 
+/* Checks the breakpoint against the present.  On a hit it pauses the clock, tells the user how
+ * far the clock has run on meanwhile, and returns true. */
 bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     if (d->playhead->past ||
         !breakpoint_is_hit(&d->breakpoint, dashboard_present(d)->state, now_us))

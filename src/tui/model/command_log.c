@@ -1,4 +1,9 @@
-/* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
+/* Logs a run's commands and their outcomes, to undo a fault or to save the run as a scenario.
+ *
+ * Each row of the log is a command, an expectation that was met or failed, or an outcome:
+ * something that happened (a new leader, a refused write), worded as a line `expect ...` for the
+ * scenario.  The story is the list of the steps of the last incident.  The digest is a hash of
+ * the events, by which a link recognises its run. */
 #include "tui/model/command_log.h"
 
 #include <stdio.h>
@@ -31,6 +36,7 @@
 
 /* ---- recording -------------------------------------------------------------------------- */
 
+/* Appends a row.  Once the log is full it is marked as cut, and takes no more rows. */
 static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind kind,
                     const char *text) {
     self->cut |= self->count == RECORDED_MAX;
@@ -41,8 +47,10 @@ static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind k
     text_copy(row->text, sizeof row->text, text);
 }
 
-/* How long an expectation waits: L1's bound, plus the time that the active list needs to take in
- * all nodes one by one, or took_us if that is longer; rounded up to seconds. */
+/* Returns how long a saved expectation waits, in whole seconds rounded up.  That is the time
+ * within which a leader must be elected (property L1; a generous guess for a real system), plus
+ * the time that a changing membership needs to take in all nodes one by one.  If the outcome
+ * took longer in this run (took_us), that time counts. */
 static struct short_text deadline(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
@@ -54,6 +62,7 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
 
+/* Appends a row that expects `condition`, which has just come true, within a deadline. */
 static void add_outcome(struct command_log *self, const struct state *state,
                         const char *condition) {
     const struct short_text span = deadline(state, state->now_us - self->commanded_us);
@@ -61,7 +70,7 @@ static void add_outcome(struct command_log *self, const struct state *state,
             text_temp("expect %s within %s", condition, span.data));
 }
 
-/* Each new step of the story becomes an expectation. */
+/* Turns each step of the story that began with the newest event into an expectation. */
 static void add_story(struct command_log *self, const struct story *story,
                       const struct state *state) {
     int first = story->count;
@@ -77,7 +86,8 @@ static void add_story(struct command_log *self, const struct story *story,
         if (step->kind == STORY_LAPSE && state_leader(state, step->t_us) == NODE_NONE)
             add_outcome(self, state, "no leader");
 
-        /* Without a quorum it may only have outlasted another leader. */
+        /* The leader has kept its place.  If no quorum is required, it may only have outlasted
+         * another leader, so nothing is expected then. */
         if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
             add_row(self, state->now_us, RECORDED_OUTCOME,
                     text_temp("expect stable for %s",
@@ -89,6 +99,9 @@ uint32_t command_log_digest_add(uint32_t digest, int64_t value) {
     return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
 }
 
+/* Takes the next event of the run: adds it to the digest, and appends a row if it is a command,
+ * a decided expectation or the first violation of a property.  `after` already includes the
+ * event. */
 void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after) {
     const struct state *state = after->state;
@@ -115,7 +128,8 @@ void command_log_event(struct command_log *self, const struct event *event,
 
 /* ---- undoing the last fault ------------------------------------------------------------- */
 
-/* Of a fault of messages, clocks or disks; 0 for other rows and for repairs like `loss 0%`. */
+/* Returns the size of a fault of messages, clocks or disks, in the command's own unit (1 for a
+ * disk that fails or hangs).  It is 0 for other rows, and for repairs such as `loss 0%`. */
 static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
     if (row->kind != RECORDED_COMMAND)
@@ -125,7 +139,9 @@ static int64_t strength(const struct recorded *row) {
     return command->fails || command->hangs ? 1 : command->delay_us;
 }
 
-/* Has a row before `end` repaired such a fault? */
+/* Returns whether a row after row `fault` and before row `end` has repaired that fault: a
+ * command of the same kind with strength 0, for the same link or all links, or for all of its
+ * nodes. */
 static bool is_repaired(const struct command_log *self, int fault, int end) {
     const struct command *was = &self->row[fault].command;
     for (const struct recorded *row = &self->row[fault + 1]; row < &self->row[end]; row++) {
@@ -153,7 +169,8 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
     return cuts;
 }
 
-/* Restores the links that were whole before this fault. */
+/* Stores the commands that restore the links that were whole before row `fault` and are cut now,
+ * and returns their number.  If no link was cut before, that is one `heal` of everything. */
 static int heal(const struct command_log *self, int fault, const struct state *state,
                 struct command *out) {
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
@@ -173,7 +190,8 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     return count;
 }
 
-/* The commands that undo this row; returns their number. */
+/* Stores the commands that undo row `fault`, and returns their number: 0 if it is no fault, or
+ * is no longer in force.  `state` is the cluster after the rows before `end`. */
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
@@ -196,14 +214,18 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end))
         return 0;
 
+    /* The repair is the same command with strength 0. */
     *out = *was;
     out->delay_us = 0;
     out->ppm = 0;
     out->drift_ppm = 0;
-    out->fails = out->hangs = false;
+    out->fails = false;
+    out->hangs = false;
     return 1;
 }
 
+/* Searches backwards from now_us for the last fault that is still in force.  Stores its row in
+ * *fault and the commands that undo it in `out`, and returns their number; 0 if there is none. */
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
     int end = self->count;
@@ -223,8 +245,11 @@ int command_log_repair(const struct command_log *self, const struct state *state
 
 /* ---- writing a scenario ----------------------------------------------------------------- */
 
-/* "", or the comment that disables an expectation at row `end` because nothing guarantees it: rules
- * are broken, `check` chose the events, or messages, clocks or disks are faulty. */
+/* Returns the prefix for an expectation at row `end`: "" if the election guarantees the outcome,
+ * or else a comment sign with a reason, which disables the line.  Nothing is guaranteed if rules
+ * or timer inequalities are broken on purpose, if the model checker chose the events, if
+ * messages, clocks or disks are still faulty, or if the cuts do not split the cluster into clean
+ * groups. */
 static const char *doubt(const struct command_log *self, const struct trace_header *header, int end,
                          const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
@@ -242,6 +267,9 @@ static const char *doubt(const struct command_log *self, const struct trace_head
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
 }
 
+/* Writes row `i`, an outcome, as an expectation that follows the line before it at once ("+0s").
+ * `expect stable` is left out if the next command came within one lease, for that would disturb
+ * it. */
 static void write_outcome(const struct command_log *self, int i, const struct trace_header *header,
                           FILE *out) {
     const struct recorded *row = &self->row[i];
@@ -259,8 +287,9 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
     print(out, "%s+0s %s\n", breaks ? "" : doubt(self, header, i, &cuts), row->text);
 }
 
-/* An expectation is written at the time when it was decided, so one with `for` becomes a comment.
- * Its text may come from a trace, and be anything. */
+/* Returns the prefix that turns a row into a comment, or "" if the row can be played again.  A
+ * met expectation is written at the time when it was decided, which is too late for one that
+ * must last (`for`).  Its text may come from a trace and be anything, so it is parsed first. */
 static const char *comment(const struct recorded *row) {
     struct statement statement;
     struct statement_error error;
@@ -273,7 +302,8 @@ static const char *comment(const struct recorded *row) {
     return statement.condition.lasting ? "# met: " : "";
 }
 
-/* The last line: the largest connected group agrees if it is a quorum; else no node leads. */
+/* Writes the last line of the scenario.  It expects that the largest connected group of running
+ * nodes agrees on a leader if that group is a quorum, and otherwise that no node leads. */
 static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
     const enum quorum_policy policy = header->elect.policy;
@@ -291,7 +321,7 @@ static void write_end(const struct command_log *self, const struct state *state,
     const char *among =
         quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
 
-    /* Without a quorum the next election may make two leaders of one term. */
+    /* If no quorum is required, the next election may make two leaders of one term. */
     const bool open =
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
@@ -299,6 +329,8 @@ static void write_end(const struct command_log *self, const struct state *state,
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
+/* Writes a scenario called `name` that repeats the run: its settings, one line for each row, and
+ * a last expectation about the final `state`. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;

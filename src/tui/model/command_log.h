@@ -1,4 +1,4 @@
-/* The recorder keeps all commands and their outcomes, for undo and `:save`. */
+/* The command log keeps all commands and their outcomes, for undo and `:save`. */
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -1,4 +1,8 @@
-/* What follows from the state of the dashboard. */
+/* What follows from the state of the dashboard.
+ *
+ * The screen shows the present of a running cluster, or its past at the playhead.  A trace that
+ * is replayed has only a past.  Acting in the past forks the run into a new branch.  The answer
+ * is the line that tells the user what a key did. */
 #include "tui/model/dashboard.h"
 
 #include "base/error.h"
@@ -9,10 +13,12 @@
 #include "tui/model/answer.h"
 #include "tui/model/playhead.h"
 
+/* Returns why the run cannot fork at the moment that is shown, or NULL if it can.  A fork
+ * simulates the run again from its first event, so it needs the simulator and the whole history. */
 const char *dashboard_why_no_branch(const struct dashboard *d) {
     if (!subject_info[d->session->header.subject].takes_faults)
         return "logs can only be looked at: ? lists their keys";
-    if (!d->live && !d->playhead->past)
+    if (!d->live && !d->playhead->past) /* only a snapshot shows a trace as the present */
         return "this is a picture";
     if (!subject_info[d->session->header.subject].can_be_simulated)
         return "the past of a real system cannot be changed";
@@ -24,6 +30,8 @@ const char *dashboard_why_no_branch(const struct dashboard *d) {
     return NULL;
 }
 
+/* Returns why no key can act on the cluster now, or NULL if keys can.  In the past and in a
+ * trace, acting makes a branch, so it is possible only where a fork is. */
 const char *dashboard_why_not_act(const struct dashboard *d) {
     if (d->readonly)
         return "--readonly: keys that act on the cluster do nothing";
@@ -35,9 +43,12 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
     return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q leaves";
 }
 
+/* Returns true if a key may act on the cluster; otherwise puts the reason into the answer. */
 bool dashboard_may_act(struct dashboard *d) {
     if (d->seek.active)
         return true; /* it was allowed when the link was made */
+
+    /* Refuse an action whose effect the user could not see. */
     /* refuse what the user could not see */
     const char *why_not = d->too_small ? "not done: too small" : dashboard_why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
@@ -48,6 +59,8 @@ int64_t dashboard_newest_us(const struct dashboard *d) {
     return newest > d->now_us ? newest : d->now_us;
 }
 
+/* Returns how many events have happened by the time that is shown: those before the playhead, or
+ * in the present all of them. */
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
     return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
@@ -67,6 +80,7 @@ bool dashboard_shows_lesson(const struct dashboard *d) {
     return dashboard_lesson_page(d, &page);
 }
 
+/* Ends the dashboard with the exit code that a shell gives for this signal.  0 means no signal. */
 void dashboard_end_by_signal(struct dashboard *d, int signal) {
     if (signal == 0)
         return;

@@ -33,7 +33,7 @@
 
 enum { ON_TOP_MAX = 4 };
 
-/* The name of the first page, of a ring as of logs. */
+/* The name of the first page, both of a running cluster and of log files. */
 #define HOME_PAGE_NAME "dashboard"
 
 /* The model only holds these for the layers above it. */
@@ -138,19 +138,20 @@ static inline const struct state_node *dashboard_selected(const struct dashboard
     return &d->view->state->node[d->selected];
 }
 
-/* Requires: the history has it. */
+/* Returns the event of this number, which the history must still have. */
 static inline struct event dashboard_event(const struct dashboard *d, size_t number) {
     struct event event;
     return *history_get(&d->playhead->history, number, &event);
 }
 
-/* The current step of the scenario.  False: none plays.  out may be NULL. */
+/* Stores the current step of the scenario in *out, unless out is NULL.  Returns false if no
+ * scenario is playing. */
 static inline bool dashboard_scenario_step(const struct dashboard *d, struct player_page *out) {
     struct player_page unused;
     return player_page(&d->session->player, d->present_us, out != NULL ? out : &unused);
 }
 
-/* The one of `:play`, or else the run's own; NULL: none. */
+/* Returns the scenario that `:play` has started, or else the run's own; NULL if there is none. */
 static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
     return d->branch->played.scenario != NULL ? d->branch->played.scenario : d->session->scenario;
 }

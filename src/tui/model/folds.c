@@ -1,9 +1,16 @@
+/* Folds the long quiet periods of log files, so that the timeline has space for the incidents.
+ *
+ * A mark is an event that the timeline shows.  A fold is a period without marks.  Real time is
+ * that of the logs; shown time is the position on the timeline, where every fold takes
+ * FOLD_SHOWN_US however long it really was. */
 #include "tui/model/folds.h"
 
 #include <stdlib.h>
 
 #include "base/time.h"
 
+/* Notes that time has advanced to t_us.  A fold opens once there has been no mark for
+ * FOLD_QUIET_US, and grows until the next mark.  `marked` says that there is one at t_us. */
 void folds_reach(struct folds *self, int64_t t_us, bool marked) {
     const bool opens = !self->open && t_us - self->mark_us > FOLD_QUIET_US;
     if (opens && self->count == self->capacity) {
@@ -34,6 +41,8 @@ void folds_reach(struct folds *self, int64_t t_us, bool marked) {
     self->mark_us = t_us;
 }
 
+/* Returns the last fold that begins at or before `us`, or NULL.  `us` is shown time if `shown`
+ * is true, and else real time. */
 const struct fold *folds_before(const struct folds *self, int64_t us, bool shown) {
     size_t low = 0, high = self->count;
     while (low < high) {
@@ -47,11 +56,12 @@ const struct fold *folds_before(const struct folds *self, int64_t us, bool shown
     return low > 0 ? &self->fold[low - 1] : NULL;
 }
 
-/* Real microseconds per shown one, rounded up. */
+/* Returns how many real microseconds one shown microsecond stands for in this fold, rounded up. */
 static int64_t scale_of(const struct fold *fold) {
     return (fold->to_us - fold->from_us) / FOLD_SHOWN_US + 1;
 }
 
+/* Converts a real time to shown time. */
 int64_t folds_shown_us(const struct folds *self, int64_t t_us) {
     const struct fold *fold = folds_before(self, t_us, false);
     if (fold == NULL)
@@ -61,6 +71,7 @@ int64_t folds_shown_us(const struct folds *self, int64_t t_us) {
     return fold->shown_us + (t_us - fold->from_us) / scale_of(fold);
 }
 
+/* Converts a shown time to the first real time that is shown there or later. */
 int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
     const struct fold *fold = folds_before(self, shown_us, true);
     if (fold == NULL)
@@ -72,6 +83,7 @@ int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
     return time_min(fold->from_us + into_us * scale_of(fold), fold->to_us);
 }
 
+/* Returns the last fold that overlaps [from_us, to_us) of shown time, or NULL. */
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us) {
     const struct fold *fold = folds_before(self, folds_real_us(self, to_us) - 1, false);
     return fold != NULL && fold->shown_us + FOLD_SHOWN_US > from_us ? fold : NULL;

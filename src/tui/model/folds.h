@@ -1,5 +1,4 @@
-/* tui/model/folds.h - long quiet periods of logs, which the timeline shortens and playback skips.
- */
+/* Long quiet periods of logs, which the timeline compresses and playback skips. */
 #pragma once
 
 #include <stdbool.h>
@@ -23,12 +22,13 @@ struct folds {
     int64_t mark_us; /* of the last mark */
 };
 
-/* Time has advanced to t_us. */
+/* Notes that time has advanced to t_us; `marked` says that the timeline has a mark there. */
 void folds_reach(struct folds *self, int64_t t_us, bool marked);
 /* The last fold that begins by this real or shown time; NULL: none. */
 const struct fold *folds_before(const struct folds *self, int64_t us, bool shown);
+/* Converts a real time to shown time. */
 int64_t folds_shown_us(const struct folds *self, int64_t t_us);
-/* The first time that is shown there or later. */
+/* Converts a shown time to the first real time that is shown there or later. */
 int64_t folds_real_us(const struct folds *self, int64_t shown_us);
 /* A fold that overlaps [from_us, to_us) of shown time; NULL: none. */
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us);

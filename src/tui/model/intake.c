@@ -1,4 +1,6 @@
-/* Takes the events of the running session into the model. */
+/* Takes the events of the session into the model.  The session is a running cluster, or a trace
+ * that is still being read (d->reading).  The second world is another run that is shown beside
+ * the first, and gets the same commands. */
 #include "tui/model/intake.h"
 
 #include "base/error.h"
@@ -21,12 +23,14 @@
 enum { EVENTS_PER_TURN = 5000 };
 enum { STILL_FRAME_US = 150000 }; /* real time between frames while only bars drain */
 
-/* False: no more for now. */
+/* Takes the next event of the session, which also adds it to the history, and tells the user
+ * about expectations.  Returns false if there is nothing more to take for now: the engine is
+ * idle, the breakpoint is hit, or the run or trace has ended. */
 static bool take_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
     const enum engine_answer answer = session_next(d->session, false, &event);
-    if (d->playhead->t_us != shown_us)
+    if (d->playhead->t_us != shown_us) /* the history has dropped the moment that was shown */
         answer_if_forgotten(d, shown_us);
 
     d->up_to_date = answer == ENGINE_IDLE;
@@ -36,7 +40,7 @@ static bool take_event(struct dashboard *d) {
         if (event.kind == EVENT_EXPECT && !d->reading) {
             if (!event.met)
                 answer_refuse(d, "not met: %s", event.statement);
-            else if (event.scenario_line == 0)
+            else if (event.scenario_line == 0) /* the user has typed it */
                 answer_with(d, "met: %s", event.statement);
         }
 
@@ -46,6 +50,7 @@ static bool take_event(struct dashboard *d) {
     if (answer == ENGINE_TIME || answer == ENGINE_IDLE)
         return answer == ENGINE_TIME;
 
+    /* The run has ended, or the trace is read to its end. */
     if (!d->reading) {
         d->over = d->session->err != ERR_NONE;
         d->changed |= !d->ended;
@@ -58,6 +63,9 @@ static bool take_event(struct dashboard *d) {
     return false;
 }
 
+/* Takes the events that have happened, at most EVENTS_PER_TURN so that keys are not kept
+ * waiting.  Then it updates the present time, the lesson, the speed, the view and the
+ * breakpoint. */
 void intake_events(struct dashboard *d) {
     d->taken_us = d->real_us;
     if (session_follows(d->session))
@@ -83,6 +91,8 @@ void intake_events(struct dashboard *d) {
         breakpoint_check(d, d->present_us);
 }
 
+/* Lets the second world run up to the time that the first has reached; if it fails, closes it
+ * and says why.  Returns false if it has not caught up yet, so that another frame is needed. */
 bool intake_second_world(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
     const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;

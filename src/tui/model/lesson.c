@@ -1,4 +1,10 @@
-/* Keeps the screen in step with the page of a lesson. */
+/* Keeps the screen in step with the page of a lesson.
+ *
+ * A lesson is a scenario with pages of text, played by the session's player.  Its look is the
+ * screen that it expects: which view, past or present, and which second world (another run
+ * beside the first).  What the reader does unasked happens on a detour, a branch of the run that
+ * is dropped when Enter returns to the lesson.  A riddle is a page that the reader solves by
+ * acting freely.  A page holds the clock if it has paused it. */
 #include "tui/model/lesson.h"
 
 #include "base/node.h"
@@ -22,16 +28,18 @@
 
 /* ---- detours ---------------------------------------------------------------------------- */
 
-/* The lesson moves along to the new branch. */
+/* Forks the run for the reader's command `did`, and moves the lesson to the new branch.  The
+ * first fork of a detour remembers where to return.  Returns false, with the reason in the
+ * answer, if the run cannot fork. */
 static bool begin_detour(struct dashboard *d, const struct command *did) {
     struct lesson *lesson = &d->lesson;
     struct branch *from = d->branch;
-    const int home = d->branches.at, count = d->branches.count;
+    const int origin = d->branches.at, count = d->branches.count;
     if (!branches_fork(d, did))
         return false;
 
     if (lesson->detour.branches == 0) {
-        lesson->detour.home = home;
+        lesson->detour.origin = origin;
         lesson->detour.branches = count;
         lesson->detour.first = *did;
         lesson->detour.keyed = lesson->keyed;
@@ -47,6 +55,9 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     return true;
 }
 
+/* Prepares for commands of the reader during a lesson: begins a detour if the past is shown, or
+ * if the page does not ask for them.  Returns false if they must not be carried out, which
+ * happens only in the past, when the run cannot fork. */
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
     const struct player *player = &d->session->player;
     if (d->playhead->past)
@@ -75,7 +86,8 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
     second_run_label(second, true, &label);
 }
 
-/* Never of real systems: a second cluster could not be opened again. */
+/* Returns whether the second world, or its absence, differs from what the lesson expects.  For a
+ * real system it never does, because a second cluster could not be opened again. */
 static bool has_other_worlds(const struct dashboard *d) {
     struct text label = text_local(EVENT_TEXT_BYTES);
     if (subject_info[d->session->header.subject].runs_in_real_time)
@@ -98,6 +110,8 @@ static bool is_blocked(const struct dashboard *d, const struct player_page *page
     return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
 
+/* Returns whether the screen differs from what the lesson's page describes.  If so, it writes
+ * how, and what Enter does about it, to *out, which must be empty. */
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
@@ -134,18 +148,20 @@ static void restore_look(struct dashboard *d) {
         adopt_worlds(lesson, d->second);
 }
 
+/* Brings the reader back to the lesson: drops the branches of a detour, shows the screen that
+ * the lesson expects, and lets the clock run if the page waits for it. */
 void lesson_return(struct dashboard *d) {
     struct player_page page;
     if (d->session->player.detour) {
         struct lesson *lesson = &d->lesson;
-        d->branches.branch[lesson->detour.home].played = d->branch->played;
+        d->branches.branch[lesson->detour.origin].played = d->branch->played;
         d->branch->played.scenario = NULL;
         if (lesson->detour.keyed)
             actions_note(d, "return"); /* the page has had its key */
         else
             actions_truncate(d, d->actions.before_detour);
 
-        branches_show(d, lesson->detour.home);
+        branches_show(d, lesson->detour.origin);
         branches_drop(d, lesson->detour.branches);
         lesson->detour.branches = 0;
     }
@@ -157,6 +173,7 @@ void lesson_return(struct dashboard *d) {
     d->lesson.keyed = false;
 }
 
+/* Takes the screen as it is now for the one that the lesson expects. */
 void lesson_adopt_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     lesson->look.page_name = d->page_name;
@@ -167,6 +184,8 @@ void lesson_adopt_look(struct dashboard *d) {
 
 /* ---- following the pages ---------------------------------------------------------------- */
 
+/* Pauses the clock for a page of the lesson (`holds`), or lets it run again if it was a page
+ * that had paused it. */
 static void hold_clock(struct dashboard *d, bool holds) {
     if (holds ? !d->branch->paused : d->lesson.holds) {
         speed_set_paused(d, holds);
@@ -193,15 +212,18 @@ static void select_asked(struct dashboard *d) {
     d->lesson.asked = left;
 }
 
+/* Brings the dashboard in line with the lesson's current page: resets the screen when a page is
+ * turned, holds the clock while the page waits for the reader, and selects the node to act on. */
 void lesson_follow(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     const struct player *player = &d->session->player;
     struct player_page page;
     if (player->detour)
         return;
+
     if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
         for (int i = 0; i < d->branches.at; i++) {
-            if (i == lesson->detour.home || i >= lesson->detour.branches)
+            if (i == lesson->detour.origin || i >= lesson->detour.branches)
                 session_play(d->branches.branch[i].session, NULL, NULL);
         }
         lesson->detour.branches = 0;
@@ -213,11 +235,11 @@ void lesson_follow(struct dashboard *d) {
         return;
     }
 
-    if (lesson->page == NULL) {
+    if (lesson->page == NULL) { /* the lesson begins */
         *lesson =
             (struct lesson){ .look = { .page_name = d->page_name, .paused = d->branch->paused } };
         adopt_worlds(lesson, d->second);
-    } else if (lesson->page != &player->line[player->page]) {
+    } else if (lesson->page != &player->line[player->page]) { /* a page was turned */
         /* What a key has opened for the lesson stays for one more page. */
         if (!lesson->keyed &&
             (!text_equal(lesson->look.page_name, HOME_PAGE_NAME) || lesson->look.past)) {
@@ -231,8 +253,8 @@ void lesson_follow(struct dashboard *d) {
     }
 
     lesson->page = &player->line[player->page];
-    hold_clock(
-        d, player->this_page.pauses &&
-               (page.wants == PAGE_KEY || page.wants == PAGE_COMMAND || page.wants == PAGE_GUESS));
+    const bool waits_for_reader =
+        page.wants == PAGE_KEY || page.wants == PAGE_COMMAND || page.wants == PAGE_GUESS;
+    hold_clock(d, player->this_page.pauses && waits_for_reader);
     select_asked(d);
 }

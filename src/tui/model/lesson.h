@@ -29,7 +29,8 @@ struct lesson {
         char label[EVENT_TEXT_BYTES]; /* second_run_label() */
     } look;
     struct {
-        int home, branches; /* the lesson's branch, and how many there were; 0: no detour */
+        int origin;   /* the branch on which the lesson was left */
+        int branches; /* how many there were then; 0: no detour */
         struct command first;
         bool keyed; /* that came from a key which the page asks for, in the past */
     } detour;

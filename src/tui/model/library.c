@@ -19,12 +19,16 @@ const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
 }
 
+/* Returns whether `name` could name a scenario or its file, and refuses in the answer if not.
+ * "-" cannot, because stdin is the keyboard. */
 bool library_check_name(struct dashboard *d, const char *name) {
     if (*name != '\0' && !text_equal(name, "-"))
-        return true; /* stdin is the keyboard */
+        return true;
     return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
 }
 
+/* Loads the scenario `name` and plays it on the running cluster, in the present.  Returns false,
+ * with the reason in the answer, if it cannot be loaded or played. */
 bool library_play(struct dashboard *d, const char *name) {
     struct diagnostics wrong;
     if (!dashboard_may_act(d))
@@ -51,6 +55,7 @@ bool library_play(struct dashboard *d, const char *name) {
     return true;
 }
 
+/* Stops the scenario that is playing.  The faults that it has caused stay. */
 void library_stop(struct dashboard *d) {
     if (!dashboard_scenario_step(d, NULL)) {
         answer_refuse(d, "no scenario is playing; L lists them");

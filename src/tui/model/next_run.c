@@ -1,4 +1,10 @@
-/* Prepares the dashboard's first run, and each one that replaces it. */
+/* Prepares the dashboard's first run, and each one that replaces it.
+ *
+ * The acts of a lecture are the scenarios named on the command line.  The library is the list of
+ * scenarios that the user can open in the dashboard; the first built-in ones are the lessons of
+ * the course.  The second world is another run shown beside the first.  A hop is the time that a
+ * message takes from one node to the next.  `given` in settings has a bit for each one that is
+ * set. */
 #include "tui/model/next_run.h"
 
 #include <stdio.h>
@@ -35,8 +41,10 @@
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-/* Tokens must be seen to travel.  Unless the hop is given, this chooses the slowest one that the
- * other timers allow, and a heartbeat that is the same under every quorum policy. */
+/* Returns the given settings with a hop that is slow enough to see messages travel.  Unless the
+ * hop is set or a program runs, it tries 40 ms (20 ms for more than five nodes) and halves that
+ * until the timers' inequalities hold.  The heartbeat is made the same under every quorum
+ * policy. */
 static struct settings with_visible_hops(const struct settings *given,
                                          const struct scenario *scenario) {
     struct settings all, out = *given;
@@ -66,8 +74,9 @@ static struct settings with_visible_hops(const struct settings *given,
     return out;
 }
 
-/* A scenario from the library has its own settings.  The user's program plays it, unless it is
- * written for other nodes.  A built-in one counts votes as the course teaches it. */
+/* Adapts the settings that are kept from the last run to a scenario from the library.  Its own
+ * seed and engine win.  The user's program plays it, unless it is written for other nodes.  A
+ * built-in scenario (`builtin` is not NULL) gets the majority quorum that the course teaches. */
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
@@ -97,13 +106,16 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
 
 /* ---- preparing a run -------------------------------------------------------------------- */
 
+/* Returns the file or name of this run's scenario; NULL if there is none, or it is that of
+ * --scenario. */
 const char *next_source(const struct next_run *self) {
     if (self->typed[0] != '\0')
         return self->typed;
     return self->given->source_count > 0 ? self->given->sources[self->act] : NULL;
 }
 
-/* Loads the scenario and makes the header.  False: see self->wrong. */
+/* Loads the chosen scenario, and makes the run's header and the settings of its second world.
+ * Returns false if anything is wrong; self->wrong then says what. */
 static bool prepare(struct next_run *self) {
     struct diagnostics *wrong = &self->wrong;
     const char *source = next_source(self), *written = self->given->scenario_text;
@@ -142,6 +154,7 @@ static bool prepare(struct next_run *self) {
         diagnostics_add(wrong, EXIT_USAGE, 0, 0,
                         "the browser version has no threads; " PAGE_ADVICE);
 
+    /* A scenario may ask for a second world, unless the user has decided about that. */
     if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
         struct statement_error error;
         struct trace_header header;
@@ -156,18 +169,21 @@ static bool prepare(struct next_run *self) {
     return wrong->exit == EXIT_HOLDS;
 }
 
-/* Chooses a scenario of the command line.  False: *error is about --beside. */
+/* Chooses the scenario of index `act` on the command line, with the command line's options.
+ * Returns false, with *error set, if --beside cannot be parsed. */
 static bool choose_act(struct next_run *self, int act, struct statement_error *error) {
     const char *second = self->given->beside;
     self->options = *self->given;
     self->act = act;
     self->typed[0] = '\0';
-    self->again = self->from_library = false;
+    self->again = false;
+    self->from_library = false;
     self->two_worlds = second != NULL;
     settings_init(&self->second);
     return second == NULL || second_run_parse(&self->second, second, error);
 }
 
+/* Makes the scenario `name` the only one in this run's options. */
 static void choose_name(struct next_run *self, const char *name) {
     text_copy(self->typed, sizeof self->typed, name);
     self->operand = self->typed;
@@ -175,6 +191,8 @@ static void choose_name(struct next_run *self, const char *name) {
     self->options.source_count = 1;
 }
 
+/* Chooses the scenario `name` from the library.  Of the user's settings it keeps only the seed,
+ * the engine and the program, if one was chosen. */
 static void choose_from_library(struct next_run *self, const char *name) {
     struct settings kept = self->chosen;
     kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE |
@@ -182,18 +200,20 @@ static void choose_from_library(struct next_run *self, const char *name) {
     settings_init(&self->options.settings);
     settings_override(&self->options.settings, &kept);
     settings_init(&self->second);
-    self->again = self->two_worlds = false;
+    self->again = false;
+    self->two_worlds = false;
     self->from_library = true;
     choose_name(self, name);
 }
 
-/* Errors as log_folder_open(). */
+/* Creates the folder of the members' logs for this run, and returns what log_folder_open() does. */
 static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     const struct log_folder logs = { self->options.log_folder, self->options.force };
     return log_folder_open(logs, NULL, &self->header, info);
 }
 
-/* Checks every act of a lecture now, so that no mistake shows up in front of the audience. */
+/* Checks every act of a lecture now, so that no mistake shows up in front of the audience.
+ * Prints the mistakes, and returns the worst exit code. */
 static int check_acts(struct next_run *self) {
     int code = EXIT_HOLDS;
     for (int i = 0; i < self->given->source_count; i++) {
@@ -214,6 +234,8 @@ static int check_acts(struct next_run *self) {
     return code;
 }
 
+/* Prepares the first run from the command line.  The word `course` opens the first lesson that
+ * is not done yet.  Returns an exit code, and prints errors on stderr. */
 int next_first(struct next_run *self, const struct tui_options *given) {
     struct statement_error error;
     struct err_info info;
@@ -258,7 +280,9 @@ static const char *number_output(const struct next_run *self, const char *name, 
     return path.data;
 }
 
-/* Tries everything that can fail, then ends the run that is shown; or restores *before. */
+/* Tries everything about the chosen run that can fail, and only then ends the run that is shown
+ * and returns true.  On a failure it restores d->next to *before, answers why, and returns
+ * false. */
 static bool begin(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
     struct err_info why;
@@ -278,20 +302,27 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
 
-    if (good)
-        return next->begins = d->over = true;
+    if (good) {
+        next->begins = true;
+        d->over = true;
+        return true;
+    }
 
     free(next->scenario);
     *next = *before;
     return answer_refuse(d, "%s", why.text);
 }
 
+/* Returns whether this run may be replaced by another, and answers why if not.  It may not when
+ * a trace is replayed, or under --readonly. */
 static bool may_begin(struct dashboard *d) {
     if (d->next->given->recorded)
         return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
     return !d->readonly || dashboard_may_act(d);
 }
 
+/* Replaces the run by the scenario `name`.  Returns false, with the reason in the answer, if
+ * not. */
 bool next_open(struct dashboard *d, const char *name) {
     if (!may_begin(d) || !library_check_name(d, name))
         return false;
@@ -300,6 +331,8 @@ bool next_open(struct dashboard *d, const char *name) {
     return begin(d, &before);
 }
 
+/* Replaces the run by the scenario of index `act` on the command line.  Returns false, with the
+ * reason in the answer, if it cannot begin. */
 bool next_act(struct dashboard *d, int act) {
     const struct next_run before = *d->next;
     struct statement_error unused; /* next_first() has checked it */
@@ -307,6 +340,9 @@ bool next_act(struct dashboard *d, int act) {
     return begin(d, &before);
 }
 
+/* Restarts the run with the same seed and second world, and with the settings `over` (NULL:
+ * none) over its own.  A scenario that `:play` is playing becomes the new run's.  Returns false,
+ * with the reason in the answer, if it cannot begin. */
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
     const bool plays = d->branch->played.scenario != NULL && dashboard_scenario_step(d, NULL);
@@ -320,12 +356,15 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     const bool other_nodes = over != NULL && settings_have(over, SETTING_PROGRAM);
     settings->seed = d->session->header.seed;
     settings->given |= 1u << SETTING_SEED;
+
+    /* The settings of a real system do not apply to the built-in election or to the gallery. */
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS;
     if (over != NULL)
         settings_override(settings, over);
 
+    /* Scenarios that are opened from the library later run this program, too. */
     if (other_nodes) {
         next->chosen.programs = settings->programs;
         next->chosen.given &= ~SETTINGS_OF_NODES;

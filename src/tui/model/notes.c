@@ -1,4 +1,6 @@
-/* The speaker's notes of each page of a scenario. */
+/* The speaker's notes: the `speaker` lines of a scenario.  Each belongs to the page of text (a
+ * group of `say` lines) above it, and is written to a file or terminal that the audience does
+ * not see. */
 #include "tui/model/notes.h"
 
 #include <errno.h>
@@ -21,33 +23,42 @@
 static int notes_fd = -1;
 
 /* The first lines of pages in the scenario that plays; its `count` where there is no such page. */
-struct pages {
+struct note_pages {
     const struct scenario *scenario; /* NULL: none plays */
     int first, current, next;
 };
 
+/* Returns the first line from `line` on that begins a page (`say`), or scenario->count if none
+ * does. */
 static int page_from(const struct scenario *scenario, int line) {
     while (line < scenario->count && scenario->line[line].statement.kind != STATEMENT_SAY)
         line++;
     return line;
 }
 
-static struct pages find_pages(const struct dashboard *d) {
+/* Finds the first, the current and the next page of the scenario that plays.  Before any page is
+ * shown, the first counts as the current one. */
+static struct note_pages find_pages(const struct dashboard *d) {
     const struct player *player = &d->session->player;
-    const struct scenario *it = dashboard_scenario(d);
-    struct pages at = { .scenario = it };
-    if (it == NULL)
+    const struct scenario *scenario = dashboard_scenario(d);
+    struct note_pages at = { .scenario = scenario };
+    if (scenario == NULL)
         return at;
 
-    at.first = page_from(it, 0);
-    at.next = at.current = player->page_lines > 0 ? player->page : at.first;
-    if (at.current < it->count)
-        at.next = page_from(it, at.current + scenario_page_lines(it->line, it->count, at.current));
+    at.first = page_from(scenario, 0);
+    at.current = player->page_lines > 0 ? player->page : at.first;
+    at.next = at.current;
+    if (at.current < scenario->count)
+        at.next =
+            page_from(scenario, at.current + scenario_page_lines(scenario->line, scenario->count,
+                                                                 at.current));
     return at;
 }
 
+/* Appends the notes of the current page, one on each line: those between it and the next page,
+ * and on the first page also those above it. */
 void notes_describe(const struct dashboard *d, struct text *out) {
-    const struct pages at = find_pages(d);
+    const struct note_pages at = find_pages(d);
     for (int i = 0; at.scenario != NULL && i < at.scenario->note_count; i++) {
         const struct speaker_note *note = &at.scenario->note[i];
         if ((at.current == at.first || note->below > at.current) && note->below <= at.next)
@@ -55,6 +66,8 @@ void notes_describe(const struct dashboard *d, struct text *out) {
     }
 }
 
+/* Opens the file of --notes, if one is given.  It refuses the dashboard's own terminal, where
+ * the audience would read the notes.  Returns an exit code, and prints errors on stderr. */
 int notes_open(const struct tui_options *options) {
     const char *path = options->notes;
     struct err_info info;
@@ -73,6 +86,7 @@ int notes_open(const struct tui_options *options) {
         return setup_fail(output_refuse(path, ERR_WRITE, reason, &info), &info);
     }
 
+    /* It is our terminal if it is the device of stdout, or our controlling terminal (/dev/tty). */
     if (isatty(notes_fd) && fstat(notes_fd, &its) == 0 && fstat(STDOUT_FILENO, &ours) == 0)
         visible =
             ours.st_rdev == its.st_rdev || (tcgetpgrp(notes_fd) >= 0 && isatty(STDOUT_FILENO));
@@ -83,11 +97,14 @@ int notes_open(const struct tui_options *options) {
                         "in another terminal");
 }
 
+/* Writes the notes of the current page to the file of --notes, once for each page, with the
+ * first line of the next page.  `place` begins the heading ("act 2 of 3", or ""); `shown` is
+ * NULL if no page is on the screen.  What the file does not take at once is lost. */
 void notes_write(struct dashboard *d, const char *place, const struct player_page *shown) {
     if (notes_fd < 0)
         return;
 
-    const struct pages at = find_pages(d);
+    const struct note_pages at = find_pages(d);
     if (at.scenario == NULL)
         return;
 

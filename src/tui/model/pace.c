@@ -1,4 +1,9 @@
-/* Automatic speed: slow while an election is under way, and from just before the next one. */
+/* Automatic speed: slow while an election is under way, and from just before the next one.
+ *
+ * Speeds are permille of real time.  A hop is the time that a message takes from one node to the
+ * next, and a flight is a message on its way.  A follower promises its leader not to vote for a
+ * while; when that promise has run out, it begins a pre-vote.  A release ends promises early.
+ * state->disturbed_us is the time of the last command, start of a node, or loss of a leader. */
 #include "tui/model/pace.h"
 
 #include <sys/stat.h>
@@ -11,11 +16,12 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 
-enum { NORMAL = 1000, HURRIED = 2000 };
+enum { NORMAL = 1000, HURRIED = 2000 }; /* permille of real time */
 
-/* Is a candidacy that begins at begin_us worth slowing down for?  Not while its voters have a
- * leader, and not once the ring has failed for longer than the protocol needs.  A hopeless one,
- * without a quorum in reach, is shown once, until its token is lost. */
+/* Returns whether a pre-vote that `node` begins at begin_us is worth slowing down for.  It is
+ * not while the nodes that it reaches have a leader, nor once the last disturbance is longer ago
+ * than a recovery may take.  A hopeless one, without a quorum in reach, is shown only the first
+ * time, until its message is lost. */
 static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
                              int64_t now_us) {
     const struct timers *timers = &state->elect.timers;
@@ -24,7 +30,7 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
     if (!set_is_empty(set_and(leaders, reached)))
         return false;
 
-    /* A node that joins the active list may complete the quorum. */
+    /* A node that joins the membership may complete the quorum. */
     if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
         return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
 
@@ -33,7 +39,8 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
            begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
 }
 
-/* Is there a candidate, or a token of an election?  The last votes for a new leader count, too. */
+/* Returns whether an election worth showing is under way: there is a candidate or pre-candidate,
+ * or a pre-vote, a release or a new leader's first heartbeat is in flight. */
 static bool is_election(const struct state *state, int64_t now_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const enum node_status status = state_status(state, i, now_us);
@@ -61,8 +68,9 @@ static bool is_election(const struct state *state, int64_t now_us) {
     return false;
 }
 
-/* When the next node becomes a candidate, judging by its promises.  One whose time came while it
- * was stalled or dead does so at once; one that has let its time pass has other reasons. */
+/* Returns when the next follower will begin a pre-vote worth showing, judging by its promises;
+ * TIME_NEVER if none will.  One whose time came while it was stalled or down does so at once.
+ * One that has let its time pass by more than a hop has other reasons, and is left out. */
 static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -80,9 +88,9 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     return next_us;
 }
 
-/* Programs do not reveal when an election is due.  So time is fairly slow while a node reaches no
- * leader (but not for ever), and slow during a candidate's messages and a new leader's first ones.
- */
+/* Returns the speed for nodes that are other programs, which do not reveal when an election is
+ * due.  It is `slow` while a candidate's messages or a new leader's first ones are in flight,
+ * WAITING_FACTOR times that while a node reaches no leader (but not for ever), and else normal. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
     enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, CUT_OFF_US = 600000 };
     const struct availability now = state_availability(state, now_us);
@@ -108,6 +116,9 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
 }
 
+/* Returns the speed that suits this state, and when it will change: slow from one hop before an
+ * election until its end, and else normal.  When slow, a hop takes shown_us of real time.  If
+ * `hurries` is set, a long wait without a leader or a message passes at double speed. */
 struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;

@@ -15,7 +15,7 @@
 enum { PLAY_TURN_MAX_US = 250000 };
 
 /* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
-static void folds_skip(struct dashboard *d) {
+static void skip_fold(struct dashboard *d) {
     struct playhead *head = d->playhead;
     const struct fold *fold = folds_before(&head->folds, head->t_us, false);
     if (fold == NULL || head->t_us >= fold->to_us)
@@ -26,6 +26,8 @@ static void folds_skip(struct dashboard *d) {
     playhead_to(head, fold->to_us);
 }
 
+/* Moves the playhead on by `us` of cluster time.  At the newest event it returns to the present;
+ * in a trace it stops there, unless more is still being read. */
 static void advance_playhead(struct dashboard *d, int64_t us) {
     struct playhead *head = d->playhead;
     const int64_t to_us = head->t_us + us;
@@ -34,9 +36,11 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
 
     head->playing = to_us < head->last_us || d->reading;
     playhead_to(head, to_us);
-    folds_skip(d);
+    skip_fold(d);
 }
 
+/* While the past plays, moves the playhead by the real time since the last call, times the
+ * speed.  It goes in small steps where the speed may change or the breakpoint may be hit. */
 void playback_advance(struct dashboard *d) {
     int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
     d->played_us = d->real_us;

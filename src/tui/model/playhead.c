@@ -1,3 +1,10 @@
+/* The playhead is a position in the history of a run: a time, and the number of events that have
+ * been applied (`folded`).  The screen shows either that past, or the present.
+ *
+ * A mark is an event that the timeline shows, such as a kill or a new leader.  Marks are
+ * collected in bins of equal length of shown time, which is the run's time with the long quiet
+ * periods of logs compressed (folds).  The history drops its oldest events when its memory is
+ * used up; history.first is the oldest that is left. */
 #include "tui/model/playhead.h"
 
 #include <stdlib.h>
@@ -20,7 +27,8 @@
 #include "tui/model/folds.h"
 #include "view/view.h"
 
-/* An event of logs has the mark of its glyph. */
+/* Returns the mark for an event of log files: the one that has the event's glyph, or else
+ * MARK_OTHER.  It is MARK_COUNT if the event is too unimportant for the timeline. */
 static enum mark logs_mark_of(const struct event *event) {
     static const char *const glyphs[MARK_OTHER] = {
         [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
@@ -35,7 +43,7 @@ static enum mark logs_mark_of(const struct event *event) {
     return kind;
 }
 
-/* MARK_COUNT: it leaves none. */
+/* Returns the mark that the event leaves on the timeline, or MARK_COUNT if it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
     switch (event->kind) {
@@ -74,11 +82,14 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
     return t_us <= 0 ? 0 : time_min((t_us - 1) / self->bin_us + 1, MARKS_BINS);
 }
 
+/* Returns the most important mark in the bins that begin in [from_us, to_us) of shown time, or
+ * MARK_COUNT if there is none. */
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
-    unsigned found = 1u << MARK_COUNT;
+    unsigned found = 1u << MARK_COUNT; /* this bit ends the search below */
     const int64_t end = bin_from(self, to_us);
     for (int64_t bin = bin_from(self, from_us); bin < end; bin++)
         found |= self->kinds[bin];
+
     enum mark kind = 0;
     while ((found >> kind & 1u) == 0)
         kind++;
@@ -86,6 +97,8 @@ enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t 
     return kind;
 }
 
+/* Starts an empty history.  If `recorded` is set, the events come from a trace, which has no
+ * present.  Returns false if there is no memory. */
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
     *self = (struct playhead){ .header = header,
                                .marks.bin_us = MARKS_BIN_US,
@@ -101,14 +114,18 @@ void playhead_close(struct playhead *self) {
     self->folds = (struct folds){ 0 };
 }
 
+/* Appends an event to the history, and its mark to the timeline. */
 void playhead_add(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
     if (self->bad == SIZE_MAX && kind == MARK_VIOLATION)
         self->bad = self->history.count;
     history_add(&self->history, event);
     self->last_us = event->t_us;
+
+    /* If the history has dropped the moment that is shown, go to the oldest that is left. */
     if (self->past && self->folded < self->history.first)
         playhead_to(self, 0);
+
     if (subject_info[self->header->subject].has_wall_clock)
         folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
     if (kind == MARK_COUNT)
@@ -116,6 +133,8 @@ void playhead_add(struct playhead *self, const struct event *event) {
 
     struct marks *marks = &self->marks;
     const int64_t shown_us = folds_shown_us(&self->folds, event->t_us);
+
+    /* While the mark lies beyond the last bin, merge the bins in pairs. */
     for (; shown_us / marks->bin_us >= MARKS_BINS; marks->bin_us *= 2) {
         for (size_t i = 0; i < MARKS_BINS / 2; i++)
             marks->kinds[i] = marks->kinds[2 * i] | marks->kinds[2 * i + 1];
@@ -134,12 +153,16 @@ void playhead_follow(struct playhead *self, struct session *session) {
     session->to = &self->sink;
 }
 
+/* Goes to the past at t_us, or as near to it as the history reaches, after all events of that
+ * time. */
 void playhead_to(struct playhead *self, int64_t t_us) {
     self->past = true;
     self->t_us = time_min(time_max(t_us, history_from_us(&self->history)), self->last_us);
     self->folded = history_until(&self->history, self->t_us);
 }
 
+/* Goes to the event whose mark the timeline shows for [from_us, to_us) of shown time, or to
+ * from_us if it shows none.  A click on the timeline does this. */
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
     const enum mark kind = playhead_find_mark(marks, from_us, to_us);
@@ -161,7 +184,8 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     }
 }
 
-/* A stop or a stall is skipped: the command that caused it is a mark, too. */
+/* Returns whether a jump from mark to mark stops at this event.  A stop or a stall is skipped,
+ * because the command that caused it is a mark, too. */
 static bool is_target(const struct event *event) {
     return mark_of(event) != MARK_COUNT && event->kind != EVENT_STOP && event->kind != EVENT_STALL;
 }
@@ -175,6 +199,9 @@ static bool belongs_to(const struct event *next, const struct event *event) {
            next->node == event->node && next->t_us == event->t_us;
 }
 
+/* Goes just behind the next (`forward`) or previous event or mark, as `to` says, and holds
+ * there.  It starts from the playhead, or from present_us if the present is shown.  Returns
+ * false, and does not move, if there is no such event. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
     const bool logs = subject_info[self->header->subject].has_log_events;
@@ -192,7 +219,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
         at = history_find(history, wanted, at, forward, &event);
         if (at == history->count)
             return false;
-        if (event.kind == EVENT_VIOLATION && logs)
+        if (event.kind == EVENT_VIOLATION && logs) /* it is shown with its line of the log */
             continue;
         if (by_instant && !forward && self->past && event.t_us == self->t_us)
             continue;
@@ -200,6 +227,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
             break;
     }
 
+    /* Go on to the last mark of the same instant. */
     for (size_t i = at + 1; by_instant && i < history->count; i++) {
         if (history_get(history, i, &next)->t_us != event.t_us)
             break;
@@ -213,11 +241,14 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     self->playing = false;
     self->t_us = event.t_us;
     self->mark = at;
-    self->folded = self->mark_end = at + 1 + with_next;
+    self->mark_end = at + 1 + with_next;
+    self->folded = self->mark_end;
     return true;
 }
 
-/* Where the step of event `at` begins: at a delivery, a command, or a node's first event. */
+/* Returns the number of the first event of the step that event `at` belongs to.  A step is what
+ * one node does in one instant; it begins with a command, a delivery, or the node's first event.
+ * The acknowledgement of a hop (HOPACK) neither begins nor interrupts a step. */
 static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
@@ -239,6 +270,9 @@ static size_t start_of_step(const struct history *history, size_t at) {
     return at;
 }
 
+/* Goes to just before the step that caused the first violation.  For a livelock that the model
+ * checker has found, it goes to where the endless cycle begins.  Returns false if there is no
+ * violation, or the history has nothing before that place. */
 bool playhead_before_violation(struct playhead *self) {
     const struct history *history = &self->history;
     struct event event;
@@ -275,18 +309,21 @@ bool playhead_before_violation(struct playhead *self) {
     return true;
 }
 
+/* Returns to the present.  The result is false for a trace, which has none. */
 bool playhead_now(struct playhead *self) {
     if (!self->recorded)
         self->past = self->playing = false;
     return !self->recorded;
 }
 
+/* Returns the cluster as it was at the playhead.  The view is valid until the next call. */
 const struct view *playhead_view(const struct playhead *self) {
     static struct moment moment;
     REQUIRE(self->past);
     return history_view(&self->history, &moment, self->folded);
 }
 
+/* Returns `words`, which say that there is nothing earlier, unless earlier events were dropped. */
 const char *playhead_none_before(const struct playhead *self, const char *words) {
     return self->history.first == 0 ? words
                                     : "what happened before is forgotten; --memory keeps more";

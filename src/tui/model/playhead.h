@@ -1,8 +1,7 @@
-/* tui/model/playhead.h - a position in the history of a run, and the marks of the timeline.
+/* A position in the history of a run, and the marks of the timeline.
  *
- * Away from the present, the screen shows the events up to the playhead while the cluster runs on.
- * A recording has no present.
- */
+ * Away from the present, the screen shows the events up to the playhead while the cluster runs
+ * on.  A trace that is replayed has no present. */
 #pragma once
 
 #include <stdbool.h>
@@ -21,7 +20,7 @@ enum mark {
     MARK_VIOLATION, /* or a failed expectation */
     MARK_KILL,
     MARK_CUT,    /* cut, partition, isolate */
-    MARK_LEADER, /* a quorum has signed */
+    MARK_LEADER, /* a quorum has voted */
     MARK_LAPSE,  /* a leader's lease ended */
     MARK_STALL,
     MARK_OTHER, /* any other command */
@@ -60,10 +59,13 @@ enum jump {
     JUMP_MARK,  /* what the timeline marks */
 };
 
-/* False: no memory. */
+/* Starts an empty history; `recorded` says that it is that of a trace.  The header is borrowed.
+ * Returns false if there is no memory. */
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded);
+/* Frees the history and the folds. */
 void playhead_close(struct playhead *self);
-/* If the history drops the moment that is shown, it moves to the oldest one. */
+/* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
+ * oldest one that is left. */
 void playhead_add(struct playhead *self, const struct event *event);
 /* Adds the session's events from now on.  Call it again whenever *self has moved. */
 void playhead_follow(struct playhead *self, struct session *session);
@@ -79,7 +81,8 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 bool playhead_before_violation(struct playhead *self);
 /* Returns to the present.  False: a recording has none. */
 bool playhead_now(struct playhead *self);
-/* Requires: past.  Valid until the next call. */
+/* Returns the cluster as it was at the playhead, which must be in the past.  The view is valid
+ * until the next call. */
 const struct view *playhead_view(const struct playhead *self);
 /* `words` (that there is nothing earlier), unless something earlier was dropped. */
 const char *playhead_none_before(const struct playhead *self, const char *words);

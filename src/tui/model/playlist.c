@@ -1,4 +1,6 @@
-/* Scenarios in a row: a lecture, or the course. */
+/* Scenarios in a row: the acts of a lecture, which are several scenarios on the command line, or
+ * else the lessons of the built-in course.  A scenario shows pages of text, which Enter turns.
+ * A detour is a branch on which the reader has left the lesson's track. */
 #include "tui/model/playlist.h"
 
 #include "base/text.h"
@@ -15,6 +17,7 @@
 
 /* ---- where we are ----------------------------------------------------------------------- */
 
+/* Returns where the run that is shown stands in its playlist.  The count is 0 if it is in none. */
 struct playlist_place playlist_place(const struct dashboard *d) {
     struct playlist_place place = { .word = "lesson" };
     const struct next_run *next = d->next;
@@ -36,6 +39,7 @@ struct playlist_place playlist_place(const struct dashboard *d) {
     return place;
 }
 
+/* Appends "act 2 of 3" or "lesson 2 of 9", or nothing if there is no playlist. */
 void playlist_describe_place(const struct dashboard *d, struct text *out) {
     const struct playlist_place place = playlist_place(d);
     if (place.count == 0)
@@ -46,7 +50,8 @@ void playlist_describe_place(const struct dashboard *d, struct text *out) {
 
 /* ---- the last page ---------------------------------------------------------------------- */
 
-/* Are all its lines done, though a page may still be shown?  Not if it was stopped. */
+/* Returns whether the player has done all lines of its scenario, though the last page may still
+ * wait to be turned.  A scenario that was stopped, or is on a detour, is not through. */
 static bool is_through(const struct player *player) {
     const int left = player->count - player->index;
     if (player->count == 0 || player->detour)
@@ -55,6 +60,8 @@ static bool is_through(const struct player *player) {
                          player_waits_for_turning(player));
 }
 
+/* Returns whether the screen shows the last page of the playlist's current scenario, and shows
+ * it as the lesson expects.  A scenario that `:play` has started is not part of the playlist. */
 static bool is_on_last_page(const struct dashboard *d) {
     struct text ignored = text_local(ANSWER_BYTES);
     return playlist_place(d).count > 0 && d->branch->played.scenario == NULL &&
@@ -62,12 +69,15 @@ static bool is_on_last_page(const struct dashboard *d) {
            !lesson_off_track(d, &ignored);
 }
 
+/* Returns whether Enter would begin the next scenario: there is one, and nothing is playing.  In
+ * the course the current lesson must be finished, too. */
 bool playlist_waits(const struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
     return place.at + 1 < place.count && (place.lecture || d->finished) &&
            !dashboard_scenario_step(d, NULL);
 }
 
+/* Appends the words for the end of the lecture, or else for the end of the course. */
 static void describe_end(bool lecture, struct text *out) {
     const int missing = progress_next_lesson();
     if (lecture)
@@ -78,6 +88,7 @@ static void describe_end(bool lecture, struct text *out) {
         text_addf(out, "the last lesson; %s is not done yet", builtins[missing].name);
 }
 
+/* On the last page of a scenario, appends what Enter does there and returns true. */
 bool playlist_describe_last_page(const struct dashboard *d, struct text *out) {
     const struct playlist_place place = playlist_place(d);
     if (!is_on_last_page(d))
@@ -97,6 +108,8 @@ bool playlist_describe_last_page(const struct dashboard *d, struct text *out) {
 
 /* ---- moving on -------------------------------------------------------------------------- */
 
+/* Replaces the run by the act or lesson of index `at`, which may be one beyond the last.
+ * Returns false, with the reason in the answer, if it cannot. */
 bool playlist_begin_at(struct dashboard *d, int at) {
     const struct playlist_place place = playlist_place(d);
     if (place.count == 0)
@@ -106,6 +119,8 @@ bool playlist_begin_at(struct dashboard *d, int at) {
     return place.lecture ? next_act(d, at) : next_open(d, builtins[at].name);
 }
 
+/* Handles Enter on the last page of a scenario.  Returns true if the next scenario begins;
+ * otherwise the caller handles the key as usual. */
 bool playlist_enter(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
     if (!is_on_last_page(d))
@@ -121,6 +136,8 @@ bool playlist_enter(struct dashboard *d) {
     return false; /* the page is still to be turned */
 }
 
+/* Writes the speaker's notes of the current page, and notes a scenario as done once its last
+ * page is reached.  It does not count as progress if only a link has played it. */
 void playlist_follow(struct dashboard *d) {
     const struct player *player = &d->session->player;
     struct player_page page;

@@ -24,8 +24,8 @@ enum { SCENARIOS_MAX = 96 };
 static struct small_file progress;
 static bool done[SCENARIOS_MAX]; /* by index in builtins */
 
-/* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others, unless
- * that is NULL.  Returns as small_file_read(). */
+/* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others,
+ * unless that is NULL.  Returns NULL, or why the file cannot be read. */
 static const char *read_progress(struct text *others) {
     const char *wrong = small_file_read(&progress);
     for (const char *at = progress.bytes; at < progress.end;) {
@@ -47,6 +47,8 @@ static const char *read_progress(struct text *others) {
     return wrong;
 }
 
+/* Finds the file and reads it.  A script of keys uses no file unless --progress names one,
+ * because what it sees must not depend on who runs it. */
 void progress_read(const struct tui_options *options) {
     const char *given = options->progress;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
@@ -62,6 +64,7 @@ bool progress_has(const struct builtin *scenario) {
     return done[scenario - builtins];
 }
 
+/* Returns the index of the first lesson of the course that is not done, or -1 if all are. */
 int progress_next_lesson(void) {
     for (int i = 0; i < course_count; i++) {
         if (!progress_has(&builtins[i]))
@@ -70,8 +73,8 @@ int progress_next_lesson(void) {
     return -1;
 }
 
-/* how: O_APPEND or O_EXCL.  Creates the folders on the way, private as XDG asks.  Returns NULL, or
- * why it failed. */
+/* Writes the text to the file at `path`; `how` is O_APPEND or O_EXCL.  It creates the folders on
+ * the way, private as XDG asks.  Returns NULL, or why it failed. */
 static const char *write_progress(char *path, int how, const struct text *text) {
     for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         *slash = '\0';
@@ -88,7 +91,8 @@ static const char *write_progress(char *path, int how, const struct text *text) 
     return close(fd) == 0 && whole ? NULL : strerror(errno);
 }
 
-/* Appends, because another dashboard may be writing the file as well. */
+/* Notes a scenario as done.  Its name is appended to the file, because another dashboard may be
+ * writing that as well.  A failure to write is not reported. */
 void progress_add(const struct builtin *scenario) {
     if (progress_has(scenario))
         return;
@@ -104,13 +108,15 @@ void progress_add(const struct builtin *scenario) {
     write_progress(progress.path, O_APPEND, &line);
 }
 
+/* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
 void progress_forget(struct dashboard *d) {
     static char bytes[FILE_BYTES_MAX + 2];
     struct text kept = text_in(bytes, sizeof bytes);
     const char *wrong = read_progress(&kept);
     memset(done, 0, sizeof done);
-    if (progress.bytes + kept.length <
-        progress.end) { /* in one step, so that a failure loses no line */
+
+    /* If lines were left out, replace the file in one step, so that a failure loses no line. */
+    if (progress.bytes + kept.length < progress.end) {
         char fresh[PATH_MAX + 24];
         (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
         wrong = write_progress(fresh, O_EXCL, &kept);

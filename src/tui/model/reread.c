@@ -17,14 +17,14 @@
 #include "tui/model/playhead.h"
 
 /* The history that is being replaced. */
-struct old {
+struct old_history {
     struct playhead playhead;
     struct logs_header logs;
 };
 
 /* Maps a position (a count of events) from the old history to the new one.  It keeps its time in
  * the logs, and the number of events of that same moment that follow it. */
-static size_t find_count(const struct dashboard *d, const struct old *old, size_t count) {
+static size_t find_count(const struct dashboard *d, const struct old_history *old, size_t count) {
     static struct event event;
     const struct history *was = &old->playhead.history, *is = &d->playhead->history;
     if (!history_has(was, count - 1))
@@ -37,21 +37,26 @@ static size_t find_count(const struct dashboard *d, const struct old *old, size_
     return until > before + later ? until - later : until;
 }
 
-/* False: there is no such event any more. */
-static bool find_event(const struct dashboard *d, const struct old *old, size_t *number) {
+/* Changes *number from an event's number in the old history to its number in the new one.
+ * Returns false if there is no such event any more. */
+static bool find_event(const struct dashboard *d, const struct old_history *old, size_t *number) {
     *number = find_count(d, old, *number + 1) - 1;
     return history_has(&d->playhead->history, *number);
 }
 
-static void restore_view(struct dashboard *d, const struct old *old) {
+/* Makes the screen show in the new history what it showed in the old one: the same member, which
+ * is found by its name, the same picked events, and the same moment. */
+static void restore_view(struct dashboard *d, const struct old_history *old) {
     const struct playhead *was = &old->playhead;
     struct playhead *is = d->playhead;
     const int64_t shift_us = old->logs.began_us - d->session->header.logs.began_us;
     const struct trace_header *header = &d->session->header;
+
     uint8_t named = 0;
     while (named < header->elect.nodes && d->selected < NODES_MAX &&
            !text_equal(header->logs.name[named], old->logs.name[d->selected]))
         named++;
+
     if (named < header->elect.nodes && d->selected < NODES_MAX)
         d->selected = named;
     else if (d->selected >= header->elect.nodes)
@@ -59,6 +64,7 @@ static void restore_view(struct dashboard *d, const struct old *old) {
 
     (void)find_event(d, old, &d->picked_in_lanes);
     (void)find_event(d, old, &d->picked_in_why);
+
     if (!was->past)
         return;
 
@@ -80,8 +86,10 @@ static void reach_present(struct dashboard *d) {
     folds_reach(&d->playhead->folds, now_us, false);
 }
 
+/* If the logs have new lines, builds a new history from all their events and carries the
+ * screen's position over.  Otherwise it only extends the timeline to the present. */
 void reread_logs(struct dashboard *d) {
-    static struct old old;
+    static struct old_history old;
     static struct event event;
     struct session *session = d->session;
     old.logs = session->header.logs;

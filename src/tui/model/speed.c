@@ -1,4 +1,9 @@
-/* The speed of the cluster's clock and of the playback. */
+/* The speed of the cluster's clock and, in the past, of the playback.
+ *
+ * Speeds are permille of real time, and a speed of 0 means automatic: slow during an election.
+ * A pace is a speed together with its next planned change.  A hop is the time that a message
+ * takes from one node to the next.  The second world is another run that is shown beside the
+ * first. */
 #include "tui/model/speed.h"
 
 #include <sys/stat.h>
@@ -31,12 +36,17 @@ static uint32_t lesson_permille(const struct dashboard *d) {
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
+/* Returns the automatic speed for this state.  Hops take longer on a projector, and on a page of
+ * a lesson that asks for slow motion.  `hurries` allows double speed while nothing happens. */
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
                                   int64_t now_us, bool hurries) {
     const bool slowly = d->projector || lesson_permille(d) < 1000;
     return pace_of(state, now_us, hurries, slowly ? PACE_PROJECTOR_HOP_US : PACE_HOP_US);
 }
 
+/* Returns the speed at which the cluster's clock should run: real time for a real system, else
+ * the speed that the user has set, else the automatic one, as far as the lesson allows it.
+ * Nodes with clocks of their own get no automatic speed. */
 static struct pace wanted_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d))
@@ -70,8 +80,8 @@ void speed_apply(struct dashboard *d) {
     engine_speed(&d->session->engine, d->pace.permille, d->pace.change_us, d->pace.then);
 }
 
-/* Setting the speed wakes every node's thread, so a planned change that has moved to a later time
- * is corrected only when it is near. */
+/* Gives the engine the wanted speed if that has changed.  Setting the speed wakes every node's
+ * thread, so a planned change that has moved to a later time is corrected only when it is near. */
 void speed_update(struct dashboard *d) {
     struct pace *set = &d->pace;
     if (set->change_us <= d->present_us)
@@ -84,6 +94,8 @@ void speed_update(struct dashboard *d) {
         speed_apply(d);
 }
 
+/* Sets the speed of the clock, or in the past that of the playback; 0 means automatic.  A
+ * refusal goes into the answer. */
 void speed_set(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->past && !dashboard_may_act(d))
         return; /* even --readonly may play the past */
@@ -104,6 +116,7 @@ void speed_set(struct dashboard *d, uint32_t permille) {
         answer_with(d, "the clock follows the story: slow while a leader is elected");
 }
 
+/* Returns the speed at which the time on the screen passes, in the present or in the past. */
 uint32_t speed_now(const struct dashboard *d) {
     if (!d->playhead->past)
         return d->pace.permille;
@@ -113,6 +126,7 @@ uint32_t speed_now(const struct dashboard *d) {
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
 }
 
+/* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it has any. */
 void speed_describe(const struct dashboard *d, struct text *out) {
     uint32_t permille = speed_now(d);
     if (permille != 1000)
@@ -124,6 +138,7 @@ void speed_describe(const struct dashboard *d, struct text *out) {
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
 
+/* Stops or starts the clocks of both worlds. */
 void speed_set_paused(struct dashboard *d, bool paused) {
     if (session_follows(d->session)) { /* logs cannot be paused, but the picture can */
         past_go_to(d, d->present_us);
@@ -136,8 +151,9 @@ void speed_set_paused(struct dashboard *d, bool paused) {
         engine_pause(&worlds_second(d)->session.engine, paused);
 }
 
-/* One hop, unless nothing would be seen in it: without a leader, a step ends shortly before the
- * next candidacy, and in a lesson half a hop after the next heartbeat. */
+/* Returns the cluster time that one step of the paused clock lets pass.  That is one hop, unless
+ * nothing would be seen in it: without a leader a step ends shortly before the next pre-vote,
+ * and in a lesson that holds the clock it ends half a hop after the next heartbeat. */
 int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;
@@ -149,7 +165,8 @@ int64_t speed_step_us(const struct dashboard *d) {
     if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
         return hop_us;
 
-    for (int i = 0; i < state->flight_count; i++) { /* a token that is almost home does not count */
+    /* A message in flight is worth a step, unless it reaches the leader within this hop. */
+    for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
         if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us)
             continue;

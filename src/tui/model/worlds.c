@@ -1,4 +1,6 @@
-/* Two worlds side by side: opening, hiding and closing the second run. */
+/* Two worlds side by side: opening, hiding and closing the second run.  The second world gets
+ * the same commands as the first, but has some other settings (`over`), such as another quorum
+ * or program. */
 #include "tui/model/worlds.h"
 
 #include "base/error.h"
@@ -21,15 +23,19 @@ struct second_run *worlds_second(const struct dashboard *d) {
 
 void worlds_close(struct dashboard *d) {
     second_run_close(worlds_second(d));
-    d->second = hidden = NULL;
+    d->second = NULL;
+    hidden = NULL;
 }
 
-/* A real system cannot repeat what has happened already. */
+/* Returns whether it is too late to start a second world.  A real system cannot repeat what has
+ * happened, so it must be running, and no command may have been given yet. */
 static bool is_too_late(const struct dashboard *d) {
     return subject_info[d->session->header.subject].runs_in_real_time &&
            (!d->live || d->branch->paused || d->branch->command_log->count > 0);
 }
 
+/* Replaces the second world by a run with the settings `over` on top of the first's.  Returns
+ * false, with the reason in the answer, if that cannot be opened. */
 bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct err_info why;
     if (is_too_late(d))
@@ -50,6 +56,8 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     return true;
 }
 
+/* Opens a second world, and remembers its settings for the key `W`.  They are also remembered if
+ * it is only too late, so that they apply after a restart.  Returns whether it was opened. */
 bool worlds_choose(struct dashboard *d, const struct settings *over) {
     const bool opened = worlds_open(d, over);
     if (opened || is_too_late(d))
@@ -57,7 +65,8 @@ bool worlds_choose(struct dashboard *d, const struct settings *over) {
     return opened;
 }
 
-/* After a restart with the second world's quorum or program, both would be the same. */
+/* Returns whether a second world with the settings `over` would be the same as the first.  That
+ * happens after a restart with the second world's quorum or program. */
 static bool equals_first(const struct dashboard *d, const struct settings *over) {
     const struct trace_header *first = &d->session->header;
     if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time)
@@ -69,12 +78,14 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
            over->quorum == first->elect.policy;
 }
 
+/* Carries out the key `W`: closes or hides the second world, or else opens the one chosen last,
+ * or a default.  Returns false if the user has to choose one first, as for a real system. */
 bool worlds_toggle(struct dashboard *d) {
     const struct trace_header *first = &d->session->header;
     const struct subject_info *subject = &subject_info[first->subject];
     struct second_run *shown = d->second;
     if (subject->runs_in_real_time && worlds_second(d) != NULL) {
-        /* Hide it: it could not be restarted. */
+        /* Hide or show it, for a real cluster could not be restarted. */
         d->second = hidden;
         hidden = shown;
         if (shown != NULL)
@@ -96,6 +107,8 @@ bool worlds_toggle(struct dashboard *d) {
     return true;
 }
 
+/* Returns the i-th name that a world can run: the built-in election, then the programs of the
+ * gallery, then the real systems.  It is NULL after the last. */
 const char *worlds_name(int i) {
     const int programs = gallery_count - GALLERY_HIDDEN;
     if (i == 0)

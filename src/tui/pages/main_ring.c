@@ -175,7 +175,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     else if (out->dead)
         out->style = STYLE_BAD;
     else if (!self->programs)
-        out->style = look_of_token[flight->message].style;
+        out->style = look_of_message[flight->message].style;
     else
         out->style = look_of_status[self->status[flight->from]].style;
 
@@ -286,7 +286,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
 
     const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
     const uint8_t votes = set_count(flight->votes);
-    const char *glyph = self->programs ? "•" : look_of_token[flight->message].glyph;
+    const char *glyph = self->programs ? "•" : look_of_message[flight->message].glyph;
     if (heartbeat)
         glyph = "♥";
     if (message.dead)

@@ -271,7 +271,7 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
     struct stroke stroke = { arrow, lane_col(canvas, from), lane_col(canvas, to),
                              .step = to >= from ? 1 : -1 };
     stroke.until_us = arrow->fate == FATE_UNDER_WAY ? canvas->d->now_us : arrow->end_us;
-    stroke.look = look_of_token[sent->message];
+    stroke.look = look_of_message[sent->message];
     if (sent->word[0] == '\0')
         return stroke;
 

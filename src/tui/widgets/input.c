@@ -12,6 +12,7 @@ static struct line *line;
 
 static void (*on_change)(struct dashboard *d);
 
+/* Opens the dialog `page` to edit the line `edited`.  `changed` is called after every edit. */
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d)) {
     line = edited;
@@ -20,6 +21,8 @@ void input_open(struct dashboard *d, const struct page *page, struct line *edite
     page_open(d, page);
 }
 
+/* Inserts a printable character at the cursor, and ignores other codes.  Returns false if no
+ * line is being edited. */
 bool input_type(struct dashboard *d, int code) {
     if (page_on_top(d)->kind != PAGE_INPUT)
         return false;
@@ -31,6 +34,7 @@ bool input_type(struct dashboard *d, int code) {
     return true;
 }
 
+/* Carries out the editing key d->key.  The control keys are those of a shell (readline). */
 static void edit(struct dashboard *d) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;

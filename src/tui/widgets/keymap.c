@@ -1,4 +1,7 @@
-/* Which keys a page has, and which of them are useful now. */
+/* Which keys a page has, and which of them are useful now.
+ *
+ * A struct key is a row of a table: it names one or more keys and their function.  A code is one
+ * key as the terminal sends it.  The footer is the last line of the screen, which offers keys. */
 #include "tui/widgets/keymap.h"
 
 #include <sys/stat.h>
@@ -36,6 +39,7 @@ static const struct key dialog_keys[] = {
 
 /* ---- the keys of a page ---------------------------------------------------------------------- */
 
+/* Returns whether `code` is one of the keys that this row stands for. */
 static bool has_code(const struct key *key, int code) {
     int codes[KEY_CODES_MAX];
     for (int i = key_codes(key, codes); i-- > 0;) {
@@ -45,8 +49,9 @@ static bool has_code(const struct key *key, int code) {
     return false;
 }
 
-/* The keys of a page in the order of precedence.  shared: with the keys that the pages of the set
- * share. */
+/* Stores the keys of a page in the order of precedence, and returns their number.  If `shared`
+ * is set, the keys that the pages of the set share are included.  While text is typed, keys of
+ * one character are left out, because they are text. */
 static int collect(const struct page_set *set, const struct page *page, bool shared,
                    const struct key *out[KEYS_MAX]) {
     const bool logs = set->is_for_logs;
@@ -71,6 +76,7 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
         }
     }
 
+    /* On a full page, the keys that open the other pages work, too. */
     for (int i = 0; full && !logs && set->pages[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
         if (set->pages[i]->key.help != NULL)
@@ -80,6 +86,8 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
     return count;
 }
 
+/* Stores all keys of a page, sorted by rank for the footer and the help, and returns their
+ * number. */
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
     const int count = collect(set, page, true, out);
@@ -94,7 +102,8 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
     return count;
 }
 
-/* Shared keys are listed once, for the first page. */
+/* Stores the keys that the help lists for a page, and returns their number.  Shared keys are
+ * listed only once, for the first page. */
 int keymap_in_help(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
     const int all =
@@ -109,6 +118,8 @@ int keymap_in_help(const struct page_set *set, const struct page *page,
     return count;
 }
 
+/* Returns the row that `code` presses on this page, or NULL.  If `shared` is set, the keys that
+ * pages share count, too. */
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
                                  int code) {
     const struct key *keys[KEYS_MAX];
@@ -121,6 +132,8 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
     return NULL;
 }
 
+/* Returns the row that `code` presses on the topmost page, or NULL.  The key that opens a sheet
+ * also closes it. */
 const struct key *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
     const struct key *key = keymap_find_on(d, page, true, code);
@@ -128,6 +141,7 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
+/* Returns whether a condition for showing a key in the footer holds now. */
 static bool holds(const struct dashboard *d, enum key_when when) {
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
@@ -187,20 +201,23 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     UNREACHABLE();
 }
 
+/* Returns a code that presses this row on the topmost page, or CODE_NONE if the footer should
+ * not offer it now: its condition is false, it would be refused, or other rows hide all its
+ * codes. */
 int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
     if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
         return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
-        /* in the past, the shared faults leave the footer to the keys of time */
+        /* In the past, the shared keys for faults leave the footer to the keys of time. */
         if (dashboard_why_not_act(d) != NULL || (d->playhead->past && key->rank != 0))
             return CODE_NONE;
     }
 
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
-        /* a page's own key hides others with its code, unless it is only one of its words */
+        /* A page's own row hides others with its code, unless that row is conditional. */
         const struct key *own = keymap_find_on(d, page, false, codes[i]);
         if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
             return codes[i];

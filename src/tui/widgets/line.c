@@ -14,6 +14,8 @@ void line_set(struct line *self, const char *text) {
     self->length = self->cursor = (int)strlen(self->text);
 }
 
+/* Replaces the characters from `from` up to the cursor by `length` bytes of `text`, and puts the
+ * cursor behind them.  It does nothing if the line would get too long. */
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
     if (end + behind >= TYPED_BYTES)
@@ -25,9 +27,12 @@ void line_replace(struct line *self, int from, const char *text, size_t length) 
     self->length = end + behind;
 }
 
+/* Draws the line behind a prompt glyph, scrolled so that the cursor is visible.  The characters
+ * from index error_at on are drawn as an error.  Returns the index of the first one that is
+ * shown. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells) {
-    const int room = rect.cols - 4, first = self->cursor > room ? self->cursor - room : 0;
+    const int space = rect.cols - 4, first = self->cursor > space ? self->cursor - space : 0;
     draw_erase(cells, rect);
     cells_put(cells, rect, 0, 1, (unsigned char)glyph, STYLE_KEY);
 
