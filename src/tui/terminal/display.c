@@ -64,7 +64,8 @@ static struct {
 
 /* ---- drawing ---- */
 
-/* Each style has a colour pair of its own, so no change of theme can use them up. */
+/* Translates a style of this theme into the attributes and the colour pair of curses.  Each
+ * style has a pair of its own, so no change of theme can use them up. */
 static void define_style(enum style style, enum theme theme) {
     const struct theme_look look = theme_look(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
@@ -107,6 +108,7 @@ static void start_afresh(const struct cells *cells, enum theme theme) {
     }
 }
 
+/* Hands one cell, with its combining marks and its style, to curses. */
 static void draw_cell(const struct cell *cell, int row, int col) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return; /* curses has filled it with the left half */
@@ -172,6 +174,7 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
         anchor_cursor(row);
 }
 
+/* Draws the changed cells that belong to the pass, and lets curses write them to the queue. */
 static void draw_pass(const struct cells *cells, enum pass pass) {
     /* With --size there may be more cells than the terminal has. */
     const int rows = clamp(cells->rows, 1, LINES);
@@ -182,6 +185,8 @@ static void draw_pass(const struct cells *cells, enum pass pass) {
     refresh();
 }
 
+/* Shows a frame.  Returns false, and draws nothing, if the terminal has not yet taken the last
+ * one; the caller then tries again later. */
 bool display_draw(const struct cells *cells, enum theme theme) {
     if (!has_terminal)
         return true;
@@ -207,6 +212,8 @@ void display_redraw(void) {
     last_frame.is_valid = false;
 }
 
+/* Stores the size at which pages are to be drawn: the terminal's, as far as the grid of cells
+ * allows, or 80x24 without a terminal.  If it has changed, the next frame is drawn in full. */
 void display_size(int *rows, int *cols) {
     if (!has_terminal) {
         *rows = 24;
@@ -229,6 +236,8 @@ void display_size(int *rows, int *cols) {
 
 /* ---- opening and closing ---- */
 
+/* Starts curses on the output queue, and takes the terminal.  On an error *info says why, and
+ * the caller closes what was opened. */
 static enum err open_terminal(struct err_info *info) {
     enum err err = output_queue_open(info);
     if (err == ERR_NONE)
@@ -251,6 +260,8 @@ static enum err open_terminal(struct err_info *info) {
     return ERR_NONE;
 }
 
+/* Catches signals and, if `terminal` is set, takes the terminal.  On an error *info says why,
+ * and nothing stays open. */
 enum err display_open(bool terminal, struct err_info *info) {
     enum err err = signal_pipe_open(info); /* first, so that curses installs no handlers */
     if (err == ERR_NONE && terminal)
@@ -274,6 +285,8 @@ void display_suspend(void) {
     signal_pipe_stop_process();
 }
 
+/* Takes the terminal, at the start or after the process was stopped, and has the next frame
+ * drawn in full. */
 void display_resume(void) {
     if (!has_terminal)
         return;
@@ -297,6 +310,7 @@ bool display_has_terminal(void) {
     return has_terminal;
 }
 
+/* Returns whether glyphs beyond ASCII can be shown: both curses and the terminal must use UTF-8. */
 bool display_is_unicode(void) {
     if (!has_terminal)
         return true;
@@ -307,6 +321,9 @@ bool display_is_unicode(void) {
 
 /* ---- waiting for keys and signals ---- */
 
+/* Waits up to `ms` milliseconds (-1: for ever) for a key, a signal, or the terminal to take
+ * queued output.  Returns whether keys may be waiting.  If real time is simulated, as for a
+ * script without a terminal, it advances that clock instead of sleeping. */
 bool display_wait(int ms) {
     if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))
         ms = WAIT_MS_MAX;

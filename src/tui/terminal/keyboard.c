@@ -25,6 +25,7 @@ enum {
 static int poll_events; /* what poll() said of stdin */
 static int empty_reads;
 
+/* Makes curses report keys, clicks, the wheel and pastes at once and without blocking. */
 void keyboard_open(void) {
     if (getenv("ESCDELAY") == NULL)
         set_escdelay(ESCAPE_DELAY_MS);
@@ -54,6 +55,8 @@ void keyboard_note_poll(int revents) {
     poll_events = revents;
 }
 
+/* Fetches the mouse event that curses has announced: a left click or a turn of the wheel, with
+ * its position.  Anything else is CODE_OTHER. */
 static struct term_key mouse_key(void) {
     MEVENT event;
     if (getmouse(&event) != OK)
@@ -70,6 +73,7 @@ static struct term_key mouse_key(void) {
     return key;
 }
 
+/* Returns our code for a key of curses.  ASCII stays as it is; an unknown key is CODE_OTHER. */
 static int code_of(int key) {
     switch (key) {
 #define X(symbol, name, curses)                                                                    \
@@ -91,6 +95,8 @@ static int code_of(int key) {
     }
 }
 
+/* Returns the next key without blocking: CODE_NONE if none is waiting, and CODE_LOST if the
+ * terminal is gone. */
 struct term_key keyboard_read(void) {
     const int key = getch();
     if (key != ERR) {

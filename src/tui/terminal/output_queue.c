@@ -22,7 +22,8 @@ static FILE *file;
 static off_t sent_bytes;
 static bool is_waiting;
 
-/* NULL and errno if it fails.  The programs that we start do not inherit the file. */
+/* Opens a file without a name, in memory where the system can.  The programs that we start do
+ * not inherit it.  Returns NULL, with errno set, if that fails. */
 static FILE *open_memory_file(void) {
 #ifdef __linux__
     const int fd = memfd_create("frames", MFD_CLOEXEC);
@@ -39,6 +40,7 @@ static FILE *open_memory_file(void) {
     return stream;
 }
 
+/* Creates the empty queue.  On an error *info says why. */
 enum err output_queue_open(struct err_info *info) {
     /* `ulimit -f` holds for files in memory, too, and curses reports no failed write. */
     struct rlimit limit;
@@ -73,6 +75,7 @@ void output_queue_add(const char *bytes) {
         is_waiting = true;
 }
 
+/* Discards all that is queued.  If the file cannot be truncated, the reader skips to its end. */
 void output_queue_clear(void) {
     const int fd = fileno(file);
     if (ftruncate(fd, 0) == 0)
@@ -82,6 +85,8 @@ void output_queue_clear(void) {
     is_waiting = false;
 }
 
+/* Moves all that is queued into `string` instead of sending it.  Returns false, and leaves ""
+ * there, if it does not fit into `size` bytes. */
 bool output_queue_take(char *string, size_t size) {
     const ssize_t count = pread(fileno(file), string, size, sent_bytes);
     const bool fits = count >= 0 && (size_t)count < size;
@@ -91,6 +96,8 @@ bool output_queue_take(char *string, size_t size) {
     return fits;
 }
 
+/* Writes to the terminal `fd` as much of the queue as that takes at once.  If the write fails
+ * for good, the queue is discarded. */
 void output_queue_send(int fd) {
     static char chunk[CHUNK_BYTES];
     const ssize_t count = pread(fileno(file), chunk, sizeof chunk, sent_bytes);

@@ -5,11 +5,14 @@
 
 #include "base/text.h"
 
+/* Stands in for wcwidth().  A printable character that the locale does not know takes one
+ * column. */
 int __wrap_wcwidth(wchar_t character) {
     const int columns = __real_wcwidth(character);
     return columns < 0 && character >= 0xa0 ? 1 : columns;
 }
 
+/* Stands in for wcrtomb(): stores the character as UTF-8, and returns the number of bytes. */
 size_t __wrap_wcrtomb(char *bytes, wchar_t character, mbstate_t *state) {
     (void)state;
     struct text utf8 = text_local(8);

@@ -30,6 +30,7 @@ static SCREEN *screen;
 
 static struct text expansion; /* tputs() passes its callback nothing but the byte */
 
+/* Collects the bytes that tputs() puts out. */
 static int add_to_expansion(int byte) {
     if (byte != '\0')
         text_add_char(&expansion, (char)byte); /* NULs are padding */
@@ -47,7 +48,9 @@ static void queue_capability(const char *capability) {
     output_queue_add(bytes);
 }
 
-/* On a system without any terminfo, such as an empty container, assume an xterm. */
+/* Starts curses for $TERM, writing to the output queue; NULL if it does not know that terminal.
+ * On a system without any terminfo, such as an empty container, it uses our built-in xterm
+ * entry. */
 static SCREEN *new_screen(void) {
     SCREEN *const known = newterm(NULL, output_queue_file(), stdin);
     if (known != NULL)
@@ -66,8 +69,9 @@ static SCREEN *new_screen(void) {
     return xterm;
 }
 
-/* Lets curses enter and leave the screen once, and keeps what it writes.  False: that is too long.
- * It comes before the colours are started, or entering again would reset the user's palette. */
+/* Lets curses enter and leave the screen once, and keeps the bytes that it writes for each, so
+ * that a signal handler can give the terminal back.  Returns false if they are too long.  This
+ * comes before the colours are started, or entering again would reset the user's palette. */
 static bool record_sequences(struct terminfo_sequences *sequences) {
     const bool follows_ecma_48 = text_starts(cursor_address, "\033[");
 
@@ -94,6 +98,8 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     return true;
 }
 
+/* Starts curses, and stores the sequences that enter and leave the screen.  It fails, with
+ * advice in *info, if $TERM is missing or unknown, or cannot move the cursor. */
 enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
     const char *name = getenv("TERM");
     if (name == NULL || name[0] == '\0') {
@@ -125,6 +131,8 @@ void terminfo_close(void) {
     screen = NULL;
 }
 
+/* Starts the colours of curses, and returns how many can be used.  There are none under
+ * NO_COLOR, or if the terminal cannot define `pairs` colour pairs. */
 enum depth terminfo_start_colours(int pairs) {
     const char *no_color = getenv("NO_COLOR");
     if (no_color != NULL && no_color[0] != '\0')
@@ -140,10 +148,12 @@ enum depth terminfo_start_colours(int pairs) {
     return COLORS == 256 ? DEPTH_256 : DEPTH_8;
 }
 
+/* Returns whether writing the last column moves the cursor to the next row at once. */
 bool terminfo_wraps_at_once(void) {
     return auto_right_margin && !eat_newline_glitch;
 }
 
+/* Queues what switches all attributes off, and makes all `rows` the scrolling region. */
 void terminfo_queue_reset(int rows) {
     queue_capability(exit_attribute_mode);
     if (change_scroll_region != NULL)

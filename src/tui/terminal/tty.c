@@ -26,9 +26,10 @@ static volatile sig_atomic_t is_taken;
 
 /* ---- opening and closing ---- */
 
-/* O_NONBLOCK belongs to an open file, and stdout's is shared with the shell, so we need our own.
- * After su the terminal may only be open to us as /dev/tty.  If that fails as well, writes may
- * block until a signal comes. */
+/* Returns a new descriptor for the terminal of stdout, opened with these flags.  O_NONBLOCK
+ * belongs to an open file, and stdout's is shared with the shell, so we need our own.  After su
+ * the terminal may only be open to us as /dev/tty.  If that fails as well, stdout is duplicated,
+ * and writes may block until a signal comes. */
 static int reopen_stdout(int flags) {
     char path[256];
     flags |= O_NOCTTY | O_CLOEXEC;
@@ -39,6 +40,8 @@ static int reopen_stdout(int flags) {
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
 }
 
+/* Remembers the terminal's modes and the sequence (borrowed) that will give its screen back, and
+ * opens it for output.  Returns false if stdin is not a terminal. */
 bool tty_open(const char *leave_sequence) {
     if (tcgetattr(STDIN_FILENO, &saved_modes) != 0)
         return false;
@@ -53,6 +56,7 @@ void tty_close(void) {
     sys_close(&output_fd);
 }
 
+/* Makes the terminal stdin again if that is a pipe or a file, so that keys can be read. */
 void tty_reopen_stdin(void) {
     const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
     if (fd < 0)
@@ -69,6 +73,7 @@ static void set_modes(const struct termios *modes) {
         continue;
 }
 
+/* Puts the terminal into a mode in which keys arrive one by one and are not echoed. */
 void tty_take(void) {
     struct termios raw = saved_modes;
     raw.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r; Ctrl-S does not stop the screen */
@@ -86,8 +91,9 @@ bool tty_is_taken(void) {
     return is_taken;
 }
 
-/* Its first escape character ends any sequence that was begun.  If the terminal is stalled, the
- * output that it has not taken is discarded to make space. */
+/* Writes the sequence that gives the screen back; its first escape character ends any sequence
+ * that was begun.  If the terminal is stalled, the output that it has not taken is discarded
+ * once to make space. */
 static void write_leave_sequence(void) {
     struct pollfd wait = { .fd = output_fd, .events = POLLOUT };
     bool discarded = false;
@@ -110,7 +116,8 @@ static void write_leave_sequence(void) {
     }
 }
 
-/* Async-signal-safe, and returns within about two seconds. */
+/* Gives the terminal back as it was, if it is taken.  This is async-signal-safe, and returns
+ * within about two seconds. */
 void tty_restore(void) {
     if (!is_taken)
         return;
@@ -136,6 +143,7 @@ int tty_output_fd(void) {
     return output_fd;
 }
 
+/* Stores the terminal's size.  *rows and *cols are left alone if it does not tell one. */
 void tty_size(int *rows, int *cols) {
     struct winsize size;
     if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0)
@@ -145,6 +153,8 @@ void tty_size(int *rows, int *cols) {
     *cols = size.ws_col;
 }
 
+/* Returns whether the user's locale uses UTF-8.  If that locale is not installed, its name
+ * decides. */
 bool tty_is_unicode(void) {
     const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
     if (locale != (locale_t)0) {
