@@ -274,13 +274,13 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                              NULL,
                              "with its lease over it must not act: lease exclusivity (S2), fencing "
                              "(S8)",
-                             "src/election/elect.c" },
+                             "src/election/leader_write.c" },
     [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
                       "the greatest it has seen",
                       NULL,
                       "without the fence, a leader that stalled between test and write would "
                       "overwrite its successor's work",
-                      "ringleader list properties: fencing (S8); src/election/elect.c" },
+                      "ringleader list properties: fencing (S8); src/election/leader_write.c" },
     [EVENT_MEMBERSHIP] = { "the active list: who counts under quorum active. A killed node leaves "
                            "it, a "
                            "revived one joins it",
@@ -288,7 +288,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                            "were it always to change at once, a quorum of the old list and one of "
                            "the "
                            "new could have no node in common (--break hold-off)",
-                           "README: Quorum policies; src/election/quorum.c" },
+                           "README: Quorum policies; src/election/active.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
                                      "`ringleader check` finds no such case",
