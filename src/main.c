@@ -1,6 +1,6 @@
 /* ringleader - a leader election you can watch, break and prove, in a terminal.
  *
- * Sets up the process and runs one command; see commands.h.
+ * Sets up the process and runs one command; see commands/subcommands.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -24,7 +24,8 @@
 #include "systems/member.h"
 #include "tui/tui_main.h"
 
-/* An assertion failed: restore the terminal, say so.  Async-signal-safe. */
+/* Is called when an assertion has failed: restores the terminal, and prints `text` and how to
+ * report the bug.  It is async-signal-safe. */
 static void on_require_failed(const char *text) {
     static const char advice[] =
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
@@ -36,10 +37,13 @@ static void on_require_failed(const char *text) {
         return;
 }
 
+/* Sets up the process, parses the command line and runs the command.  The program is also
+ * started by itself, as the supervisor of a real system's member, and by shells for completions. */
 int main(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
+
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
 
@@ -54,6 +58,7 @@ int main(int argc, char **argv) {
     /* All our text is UTF-8, and its width must not depend on the user's locale. */
     if (setlocale(LC_CTYPE, "C.UTF-8") == NULL)
         setlocale(LC_CTYPE, "");
+
     if (getenv("COMP_LINE") != NULL) { /* a shell asks for completions */
         return (int)completion_answer(getenv("COMP_LINE"));
     }
@@ -64,6 +69,7 @@ int main(int argc, char **argv) {
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
+
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
         return setup_fail(err, &info);

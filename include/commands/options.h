@@ -82,8 +82,8 @@ uint64_t options_bytes(const struct options *self, const char *name, uint64_t ot
 uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
 uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
 
-/* --at, --from or --to as a time of this recording, at least 0; *us stays if it is not given.
- * ERR_USAGE: it is a time of day, and the recording is not made of logs. */
+/* --at, --from or --to as a time of this trace, at least 0; *us stays if it is not given.
+ * ERR_USAGE: it is a time of day, and the trace is not made of logs. */
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info);
 /* Was --format json given? */
@@ -98,7 +98,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self);
 /* From --logs and --force. */
 struct log_folder options_log_folder(const struct options *self);
 /* From the operands, --follow, --rules, --system, --group and --timeout. */
-struct trace_source_options options_recording_source(const struct options *self);
+struct trace_source_options options_trace_source(const struct options *self);
 /* From --jobs, --keep-going, --quiet, --out and --force. */
 struct sweep_options options_sweep(const struct options *self);
 /* From the operands and options of `tui`, `replay` or `snapshot`. */

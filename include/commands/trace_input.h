@@ -10,10 +10,10 @@
 #include "trace/event.h"
 
 struct trace_input {
-    struct trace_source recording; /* its `header` describes the run */
-    struct event event;            /* the current one; its `kind` is from 0 to EVENT_COUNT - 1 */
-    struct history history;        /* what trace_input_keep_next() has read */
-    enum err err;                  /* the first error; a command may set one, too */
+    struct trace_source source; /* its `header` describes the run */
+    struct event event;         /* the current one; its `kind` is from 0 to EVENT_COUNT - 1 */
+    struct history history;     /* what trace_input_keep_next() has read */
+    enum err err;               /* the first error; a command may set one, too */
     struct err_info info;
 };
 

@@ -1,3 +1,6 @@
+/* Turns the options of `check` into a request for the model checker.  The nodes run either the
+ * built-in election or the user's programs.  S1, S3 ... are safety properties; L1 is the
+ * liveness property that a leader emerges once faults stop. */
 #include "commands/check_request.h"
 
 #include <string.h>
@@ -15,15 +18,19 @@
 enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
 enum { BASE_BYTES = 6 << 20 }; /* resident beside the search */
 
+/* Returns the value of an option that is a small number, or `otherwise` if it was not given. */
 static uint8_t number(const struct options *options, const char *name, uint8_t otherwise) {
     return (uint8_t)options_number(options, name, otherwise);
 }
 
-/* Sets self->limits and self->config. */
+/* Sets the resources that the search may use (self->limits) and the model that it explores
+ * (self->config).  An option that was not given gets its default. */
 static void read_search(struct check_request *self, const struct options *options) {
     const bool programs = self->programs;
     const bool reduce = !options_has(options, "no-reduction");
     uint64_t bytes = options_bytes(options, "memory", (uint64_t)DEFAULT_MEMORY_GIB << 30);
+
+    /* --memory is about the whole process, so the search gets what the rest leaves. */
     bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
 
     self->limits = (struct search_limits){
@@ -60,14 +67,18 @@ static void read_search(struct check_request *self, const struct options *option
     self->config.bound[BOUND_##symbol] = number(options, name, count);
     BOUNDS(X)
 #undef X
+
+    /* Programs meet one duplicated message unless the user says otherwise. */
     if (programs)
         self->config.bound[BOUND_DUPLICATES] = number(options, "duplicates", 1);
+
     self->config.liveness =
         options_has(options, "liveness") ||
         (options_has(options, "property") && (self->config.properties >> PROPERTY_L1 & 1) != 0);
 }
 
-/* ERR_USAGE: an option or a property is only about the built-in election. */
+/* Returns ERR_USAGE, with a message in *info, if an option or a property was given that makes
+ * sense only for the built-in election.  The nodes are known to be programs. */
 static enum err refuse_for_programs(const struct options *options, struct err_info *info) {
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states "
@@ -93,6 +104,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     return ERR_NONE;
 }
 
+/* Reads the options, and refuses those that do not apply if the nodes are programs. */
 enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info) {
     *self = (struct check_request){

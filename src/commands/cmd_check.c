@@ -1,4 +1,5 @@
-/* `check`: explores every behaviour of a small ring, of the built-in election or of programs. */
+/* `check`: the model checker.  It explores every behaviour of a small cluster, whose nodes run
+ * the built-in election or the user's programs. */
 #include <stdio.h>
 
 #include "base/error.h"
@@ -63,6 +64,9 @@ static const struct option_row check_options[] = {
     { 0 },
 };
 
+/* Runs the search and reports it.  Returns EXIT_VIOLATED after a counterexample, EXIT_HOLDS if
+ * the search was complete and could judge all that was asked, EXIT_INCONCLUSIVE if not, or the
+ * exit code of an error. */
 static int check_main(const struct options *options) {
     static struct check check; /* large */
     struct check_request request;

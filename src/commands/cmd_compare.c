@@ -1,4 +1,7 @@
-/* `compare`: plays a scenario in several worlds, each with other settings, and prints a table. */
+/* `compare`: plays a scenario in several worlds and prints their figures side by side.  A world
+ * is one choice of settings, given by --with; by default there is one for each quorum policy.
+ * Each world is played once for each seed.  A run "holds" if it meets the scenario's
+ * expectations and violates no property. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -42,7 +45,8 @@ static const struct option_row compare_options[] = {
 
 enum { SEEDS_MAX = 10000 };
 
-/* In the order of the CSV, where the verdict comes before UNABLE. */
+/* What is measured in a run.  The order is that of the CSV, where the verdict comes before
+ * UNABLE. */
 enum figure {
     LEADER,
     LEADERLESS,
@@ -52,7 +56,7 @@ enum figure {
     REFUSED,
     OUTAGE,
     NO_WRITES,
-    GONE,
+    LOST_WRITES,
     UNABLE,
     HARM,
     FIGURE_COUNT
@@ -75,7 +79,7 @@ static const struct {
     [REFUSED] = { "writes_refused", { "writes", "refused" }, 9, IN_TABLE_WITHOUT_CLIENTS },
     [OUTAGE] = { "outage_us", { "longest", "outage" }, 9, ALWAYS },
     [NO_WRITES] = { "write_outage_us", { "no", "writes" }, 9, ONLY_WITH_CLIENTS },
-    [GONE] = { "writes_lost", { "writes", "gone" }, 8, ONLY_WITH_CLIENTS },
+    [LOST_WRITES] = { "writes_lost", { "writes", "gone" }, 8, ONLY_WITH_CLIENTS },
     [UNABLE] = { "unable_us", { "nobody", "could act" }, 11, ALWAYS },
     [HARM] = { "harm_us", { "two did", "harm" }, 9, ALWAYS },
 };
@@ -103,6 +107,9 @@ struct comparison {
 
 /* ---- playing --------------------------------------------------------------------------------- */
 
+/* Plays the scenario once, in the world of `header` and with run->seed, and fills in the rest of
+ * *run.  Returns EXIT_HOLDS if it could be played, whatever its verdict, and otherwise the exit
+ * code of the error or signal. */
 static int play(const struct options *options, const struct scenario *scenario,
                 struct trace_header header, struct trial_result *run) {
     static struct session session; /* large, both */
@@ -113,8 +120,10 @@ static int play(const struct options *options, const struct scenario *scenario,
     const struct session_options opening = { .header = &header,
                                              .scenario = scenario,
                                              .for_us = options_us(options, "for", 0) };
+
     header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
+
     if (session_open(&session, &opening) != ERR_NONE)
         return setup_fail(session.err, &session.info);
 
@@ -123,6 +132,8 @@ static int play(const struct options *options, const struct scenario *scenario,
             continue;
         if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER)
             figure[LEADER] = event.t_us;
+
+        /* Only the first failure is named. */
         if (run->wrong[0] != '\0')
             continue;
         if (event.kind == EVENT_EXPECT && !event.met)
@@ -147,8 +158,9 @@ static int play(const struct options *options, const struct scenario *scenario,
     figure[ELECTIONS] = (int64_t)state->elections;
     figure[REFUSED] = (int64_t)state->refused;
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
-    figure[GONE] = (int64_t)state->writes.lost;
+    figure[LOST_WRITES] = (int64_t)state->writes.lost;
 
+    /* Unless the clients have read their writes back, nobody knows whether any was lost. */
     const bool unread = state->has_clients && !writes_read_back(&state->writes);
     if (unread && run->wrong[0] == '\0')
         text_copy(run->wrong, sizeof run->wrong, "reading back");
@@ -158,17 +170,21 @@ static int play(const struct options *options, const struct scenario *scenario,
 
 /* ---- for people: a row per world ------------------------------------------------------------- */
 
+/* Orders two int64_t for qsort(), the smaller first. */
 static int by_value(const void *a, const void *b) {
     const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
     return (x > y) - (x < y);
 }
 
+/* Returns whether the table has a column for this figure.  There is not space for all, so the
+ * figures of the clients' writes displace others if any world has clients. */
 static bool is_in_table(const struct comparison *self, enum figure figure) {
     const enum shown shown = figures[figure].shown;
     return shown == ALWAYS ||
            shown == (self->clients ? ONLY_WITH_CLIENTS : IN_TABLE_WITHOUT_CLIENTS);
 }
 
+/* Prints the rest of a world's row: the median of each figure over its runs, and the verdict. */
 static void print_medians(const struct comparison *self, const struct variant *world) {
     static int64_t values[SEEDS_MAX];
     const int count = self->run_count;
@@ -198,12 +214,13 @@ static void print_medians(const struct comparison *self, const struct variant *w
         print(stdout, "  %s fails\n", world->runs[0].wrong);
 }
 
+/* Prints the table for people: a title, two lines of headings, and a row for each world. */
 static void print_table(const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
-    int left = 0;
+    int label_width = 0;
     for (const struct variant *world = first; world < end; world++) {
-        if (text_columns(world->label) > left)
-            left = text_columns(world->label);
+        if (text_columns(world->label) > label_width)
+            label_width = text_columns(world->label);
     }
 
     print(stdout, "%s", first->header.scenario);
@@ -213,7 +230,7 @@ static void print_table(const struct comparison *self) {
     putchar('\n');
 
     for (int row = 0; row < 2; row++) {
-        print(stdout, "\n%*s", left, "");
+        print(stdout, "\n%*s", label_width, "");
         for (enum figure i = 0; i < FIGURE_COUNT; i++) {
             if (is_in_table(self, i))
                 print(stdout, "%*s", figures[i].width, figures[i].heading[row]);
@@ -222,14 +239,15 @@ static void print_table(const struct comparison *self) {
 
     puts("  verdict");
     for (const struct variant *world = first; world < end; world++) {
-        print(stdout, "%-*s", left, world->label);
+        print(stdout, "%-*s", label_width, world->label);
         print_medians(self, world);
     }
 }
 
 /* ---- for programs: a row per run.  The writer's text is the CSV. ----------------------------- */
 
-/* RFC 4180: in quotes if it has to be. */
+/* Writes a field of the CSV and the comma after it.  As RFC 4180 has it, a field with a comma or
+ * a quote is put in quotes, and its own quotes are doubled. */
 static void put_csv_field(struct writer *out, const char *string) {
     struct text field = text_local(400);
     for (const char *at = string; *at != '\0'; at++) {
@@ -241,6 +259,7 @@ static void put_csv_field(struct writer *out, const char *string) {
     writer_text(out, strpbrk(string, ",\"") != NULL ? "\"%s\"," : "%s,", field.data);
 }
 
+/* Writes one run of a world, as a line of the CSV or as an object of the JSON. */
 static void put_run(struct writer *out, const struct comparison *self, const struct variant *world,
                     const struct trial_result *run) {
     writer_begin(out, NULL, '{');
@@ -269,6 +288,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     writer_end(out);
 }
 
+/* Writes all runs of all worlds, as CSV with a line of headings or as one JSON object. */
 static void put_runs(struct writer *out, const struct comparison *self) {
     writer_text(out, "scenario,world,seed");
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
@@ -295,13 +315,17 @@ static void put_runs(struct writer *out, const struct comparison *self) {
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
+/* Sets the number of seeds, and each world's settings and label, from the options.  Returns
+ * EXIT_HOLDS, or EXIT_USAGE after printing what is wrong. */
 static int read_worlds(struct comparison *self, const struct options *options) {
 #define X(symbol, name, help) "quorum=" name,
     static const char *const policies[] = { QUORUM_POLICIES(X) };
 #undef X
+
     const struct option_range given =
         options_range(options, "seeds", (struct option_range){ 0, 0 });
     const uint64_t span = given.last - given.first;
+
     if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
         return setup_refuse("compare: --seed and --seeds: give one of them");
     if (span >= SEEDS_MAX)
@@ -310,25 +334,32 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     if (options->repeated_count == 0 && settings_have(&options->settings, SETTING_QUORUM))
         return setup_refuse("compare: --quorum with nothing to compare: the worlds are the three "
                             "policies; say --with SETTINGS");
+
     self->run_count = (int)span + 1;
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
+
     for (int i = 0; i < self->world_count; i++) {
         const char *text = options->repeated_count > 0 ? options->repeated[i] : policies[i];
         struct settings *settings = &self->world[i].settings;
         struct statement_error error;
+
         if (!settings_parse(settings, text_equal(text, "as-is") ? "" : text, &error))
             return setup_refuse("compare: --with `%.100s`: %s", text, error.message);
         if (options_has(options, "seeds") && settings_have(settings, SETTING_SEED))
             return setup_refuse(
                 "compare: --with `%.100s`: with --seeds it cannot have a seed of its own", text);
+
         text_copy(self->world[i].label, sizeof self->world[i].label,
                   settings_have(settings, SETTING_NAME) ? settings->name : text);
     }
+
     return EXIT_HOLDS;
 }
 
-/* The world's settings override the options, which override the scenario's.  If none of them names
- * an engine or a seed, the simulator and seed 1 give figures that can be compared. */
+/* Works out world->header, which configures its runs.  The world's settings override the
+ * options, which override the scenario's.  If none of them names an engine or a seed, the
+ * simulator (threads for a real system) and seed 1 give figures that can be compared.  Returns
+ * EXIT_HOLDS, or EXIT_USAGE after printing what is wrong. */
 static int make_header(const struct options *options, const struct scenario *scenario,
                        struct variant *world) {
     struct settings all = options->settings;
@@ -348,6 +379,8 @@ static int make_header(const struct options *options, const struct scenario *sce
     return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
 }
 
+/* Checks the settings of all worlds, plays every world with every seed, and prints the result.
+ * Returns the exit code; a run that does not hold affects it only with --strict. */
 static int compare_main(const struct options *options) {
     static struct comparison self; /* large */
     struct diagnostics wrong;

@@ -15,10 +15,11 @@ static const struct option_row exec_options[] = {
     { 0 },
 };
 
-/* The exit code is the command's. */
+/* Runs a command in the sandbox of the node that the first operand names by its letter.  It
+ * returns only after a usage error; otherwise the process exits with the command's exit code. */
 static int exec_main(const struct options *options) {
     const char *name = options->operands[0];
-    const uint8_t node = (uint8_t)((name[0] & ~32) - 'A');
+    const uint8_t node = (uint8_t)((name[0] & ~32) - 'A'); /* ~32 makes a letter upper case */
     struct err_info info;
     int status = 0;
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)

@@ -1,5 +1,9 @@
 /* `export`: a recorded run as a picture that another program draws.
  *
+ * The subject of a trace is what it records: the built-in election, programs, a real system, or
+ * log files.  An incident is a disturbance and what follows until the cluster has settled; its
+ * story is the list of its main steps.  The window is the span of time to show.
+ *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
  * and is escaped by the rules of the format. */
 #include <inttypes.h>
@@ -57,8 +61,9 @@ static struct window {
     bool given; /* by --from or --to */
 } window;
 
+/* Records in `input` the usage error that --from lies after the end of the trace. */
 static void refuse_late_window(void) {
-    const int64_t last_us = input->recording.t_us;
+    const int64_t last_us = input->source.t_us;
     struct text end = text_local(64);
     trace_source_add_time(header, last_us, &end);
     input->err = err_describe(&input->info, ERR_USAGE, "export: --from: the %s at %s",
@@ -66,14 +71,16 @@ static void refuse_late_window(void) {
                               subject->has_wall_clock ? end.data : short_time(last_us).data);
 }
 
-/* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
+/* Appends a node's label: "A", "A n1" for a program with names of its own, or the name of a
+ * member in logs. */
 static void add_node(uint8_t node, struct text *out) {
     text_add(out, subject->has_member_names ? names.of[node] : node_name(node));
     if (header->programs.names[0] != '\0')
         text_addf(out, " %s", header_name(header, node).data);
 }
 
-/* A program's message by its type, or "heartbeat of A". */
+/* Appends the label of an event's message: a program's message by its type, one of the built-in
+ * election as in "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
     if (subject->names_messages)
         text_addf(out, "%s", event->message_type);
@@ -112,11 +119,14 @@ struct chart {
     char buffer[CHART_BYTES_MAX];
 };
 
+/* Returns whether the event is a violation that was not expected, or an expectation that was not
+ * met. */
 static bool is_failure(const struct event *event) {
     return (event->kind == EVENT_VIOLATION && !event->expected) ||
            (event->kind == EVENT_EXPECT && !event->met);
 }
 
+/* Adds those steps of a story that are not before the window to the notes that will be drawn. */
 static void keep_notes(struct chart *self, const struct story *story) {
     for (int i = 0; i < story->count && self->note_count < NOTES_MAX; i++) {
         if (story->step[i].kind == STORY_VIOLATION)
@@ -126,7 +136,8 @@ static void keep_notes(struct chart *self, const struct story *story) {
     }
 }
 
-/* Makes the current incident the one to show, if it is of interest. */
+/* Makes the current incident the one to show, unless the best so far is of more interest.  Of
+ * equals the later one wins, except that the first with a failure is never replaced. */
 static void rate_incident(struct chart *self) {
     enum interest interest = self->failed ? INTEREST_FAILURE : INTEREST_ANY;
     for (int i = 0; i < self->current.count && !self->failed; i++) {
@@ -142,13 +153,16 @@ static void rate_incident(struct chart *self) {
     self->best = self->current;
 }
 
+/* Deals with an incident that is over.  A window that the user chose shows the notes of every
+ * incident in it. */
 static void end_incident(struct chart *self) {
     if (window.given)
         keep_notes(self, &self->current);
     rate_incident(self);
 }
 
-/* An event may end one incident and begin another. */
+/* Keeps self->current up to date with the story after this event, and rates each incident when
+ * it ends.  One event may end an incident and begin another. */
 static void track_incidents(struct chart *self, const struct event *event) {
     const struct story *story = &history_newest(&input->history)->story;
     const bool was_over = self->current.over;
@@ -165,7 +179,8 @@ static void track_incidents(struct chart *self, const struct event *event) {
         rate_incident(self); /* the failure showed later */
 }
 
-/* Many characters have a meaning in Mermaid or in HTML, so all but a few become numbers. */
+/* Appends `words` as text of the diagram.  Many characters have a meaning in Mermaid or in HTML,
+ * so all but a few are written as "#CODE;". */
 static void add_label(struct text *out, const char *words) {
     for (const char *at = words; *at != '\0'; at++) {
         const unsigned char c = (unsigned char)*at;
@@ -181,12 +196,14 @@ static void add_label(struct text *out, const char *words) {
     }
 }
 
-/* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
+/* Returns a node's identifier in the diagram's source: its letter, or "m1", "m2" ... in logs,
+ * where a letter could be the name of another member. */
 static struct short_text id_of(uint8_t node) {
     return subject->has_member_names ? short_format("m%d", node + 1)
                                      : short_format("%s", node_name(node));
 }
 
+/* Appends a line to the diagram.  If it does not fit, the chart is full and takes no more lines. */
 static void draw_line(struct chart *self, const struct text *line) {
     self->full |= self->out.length + line->length + self->reserve_bytes > self->out.bytes;
     if (self->full)
@@ -195,8 +212,9 @@ static void draw_line(struct chart *self, const struct text *line) {
     text_add(&self->out, "\n");
 }
 
-/* Between two notes the same arrow is drawn only once: a losing candidate tries again and again.
- *   remark  a second line for its label, or NULL */
+/* Draws a message from one node to another.  `shape` is Mermaid's arrow, such as "->>", and
+ * `remark` is a second line for the label, or NULL.  Between two notes the same arrow is drawn
+ * only once, because a losing candidate tries again and again. */
 static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint8_t to,
                        const char *label, const char *remark) {
     struct text line = text_local(LINE_BYTES);
@@ -207,6 +225,7 @@ static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint
         add_label(&line, remark);
     }
 
+    /* Look for this very line after the last note. */
     const char *at = strstr(self->out.data + self->after_note, line.data);
     while (at != NULL && at[line.length] != '\n')
         at = strstr(at + 1, line.data);
@@ -217,7 +236,8 @@ static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint
     draw_line(self, &line);
 }
 
-/* The time since the start; or the time of day, with the date unless that is the first day. */
+/* Appends the time of a note: the time since the start, or for logs the time of day, with the
+ * date unless that is the first day. */
 static void add_note_time(int64_t t_us, struct text *out) {
     if (!subject->has_wall_clock) {
         text_add(out, words_moment(t_us).data);
@@ -232,7 +252,8 @@ static void add_note_time(int64_t t_us, struct text *out) {
     logs_add_time(&header->logs, t_us, 0, out);
 }
 
-/* Over these nodes and those between them; over all if the set is empty. */
+/* Draws a note with a time and `words`.  It spans the nodes in `who` and those between them, or
+ * all nodes if the set is empty. */
 static void draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
     struct text line = text_local(LINE_BYTES);
     int first = 0, last = header->elect.nodes - 1;
@@ -252,7 +273,9 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     self->after_note = self->out.length;
 }
 
-/* The notes that come before event `number`.  A cause comes before a loss in the same instant. */
+/* Draws the waiting notes that come before the event with this number in the history, which
+ * happens at t_us.  is_loss says that the event drops a message: then a fault of the same
+ * instant is drawn first, so that the cause stands above its effect. */
 static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_loss) {
     for (; self->notes_drawn < self->note_count; self->notes_drawn++) {
         const struct story_step *step = &self->notes[self->notes_drawn];
@@ -266,7 +289,9 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
     }
 }
 
-/* A routine message tells its receiver nothing new.  Only the first one that is lost is drawn. */
+/* Returns whether the delivery or loss of a message deserves an arrow.  A routine message, such
+ * as a heartbeat of a leader that the receiver knows already, tells nothing new.  Of those only
+ * the first of a series of losses on a link is drawn, which self->unreached keeps track of. */
 static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
@@ -287,7 +312,8 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
     return lost && !was_lost;
 }
 
-/* Why the message that arrives in event `number` is dropped in the same step; NULL: it is not. */
+/* `event`, which has this number in the history, delivers a message.  If the receiver drops that
+ * message in the same instant, this returns the reason in words, and otherwise NULL. */
 static const char *later_drop(size_t number, const struct event *event) {
     static struct event next; /* large */
     for (size_t i = number + 1; i < input->history.count && i <= number + STEP_EVENTS; i++) {
@@ -300,6 +326,8 @@ static const char *later_drop(size_t number, const struct event *event) {
     return NULL;
 }
 
+/* Draws an arrow if the event with this number in the history delivers or loses a message that
+ * is news.  The arrow of a lost message ends in a cross, and that of a pre-vote is dotted. */
 static void draw_message(struct chart *self, size_t number, const struct event *event) {
     static struct moment moment; /* large */
     const struct view *view = history_view(&input->history, &moment, number);
@@ -310,6 +338,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
 
     struct text words = text_local(200);
     const bool names_messages = subject->names_messages;
+    /* The heartbeat of a node that does not lead yet is collecting votes. */
     if (!names_messages && event->message == MESSAGE_HEARTBEAT &&
         !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = state_flight(state, event->id);
@@ -330,6 +359,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     draw_arrow(self, event->from, shape, event->to, words.data, remark);
 }
 
+/* Draws an event of a run: a failure as a note across all nodes, a message as an arrow. */
 static void draw_run_event(struct chart *self, size_t number, const struct event *event) {
     if (!is_failure(event)) {
         draw_message(self, number, event);
@@ -342,7 +372,8 @@ static void draw_run_event(struct chart *self, size_t number, const struct event
         draw_note(self, SET_EMPTY, event->t_us, note.data);
 }
 
-/* A message is an arrow only if both of its ends are logged. */
+/* Draws an event of logs: an arrow if both ends of a message are logged, and a note if the event
+ * is important enough for the story. */
 static void draw_logged_event(struct chart *self, size_t number, const struct event *event) {
     (void)number;
     const bool is_line = event->kind == EVENT_LOG;
@@ -363,11 +394,13 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
         draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.data);
 }
 
+/* Appends the title for a run: its scenario, the version that recorded it, and its seed. */
 static void add_run_title(struct text *out) {
     text_addf(out, "%s%s%s, seed %" PRIu64, header->scenario,
               header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
 }
 
+/* Appends the title for logs: their system, first day and time zone. */
 static void add_logs_title(struct text *out) {
     text_addf(out, "logs of %s, ", header->logs.system);
     logs_add_date(&header->logs, 0, out);
@@ -383,6 +416,7 @@ struct chart_style {
     bool shows_one_incident; /* with its story as notes; otherwise all is shown */
 };
 
+/* Returns the functions that draw a Mermaid chart for the subject of this trace. */
 static const struct chart_style *chart_style(void) {
     static const struct chart_style run = { add_run_title, draw_run_event, true };
     static const struct chart_style logs = { add_logs_title, draw_logged_event, false };
@@ -396,6 +430,8 @@ static const struct chart_style *chart_style(void) {
     return styles[header->subject];
 }
 
+/* Writes the head of the diagram: its title, and a participant for each node.  A node whose
+ * label is more than its letter gets an alias. */
 static void draw_participants(struct text *out) {
     struct text title = text_local(200);
     chart_style()->add_title(&title);
@@ -416,7 +452,7 @@ static void draw_participants(struct text *out) {
     text_add(out, "\n");
 }
 
-/* In the form that --from takes. */
+/* Appends a time to the microsecond, in the form that --from takes. */
 static void add_exact_time(int64_t t_us, struct text *out) {
     if (!subject->has_wall_clock) {
         text_add(out, short_duration(t_us).data);
@@ -428,6 +464,8 @@ static void add_exact_time(int64_t t_us, struct text *out) {
     logs_add_time(&header->logs, t_us, 6, out);
 }
 
+/* Ends a chart that has run out of space with a last note, in the bytes reserved for that, and
+ * tells the user how to export the rest, which begins at rest_us. */
 static void end_full_chart(struct chart *self, int64_t rest_us) {
     struct text rest = text_local(32);
     add_exact_time(rest_us, &rest);
@@ -440,6 +478,8 @@ static void end_full_chart(struct chart *self, int64_t rest_us) {
           CHART_BYTES_MAX, ARROWS_MAX, rest.data);
 }
 
+/* Draws the events and notes of the window.  If the user gave none, the window becomes the span
+ * of the most interesting incident, if there is one. */
 static void draw_events(struct chart *self) {
     const struct story *story = &self->best;
     size_t number = window.from_us > 0 ? history_until(&input->history, window.from_us - 1) : 0;
@@ -464,6 +504,8 @@ static void draw_events(struct chart *self) {
         draw_notes(self, number, window.to_us, false);
 }
 
+/* Reads the whole trace, and prints the diagram as a Markdown code block.  An error is left in
+ * `input`. */
 static void export_mermaid(void) {
     static struct chart self; /* large */
     memset(&self, 0, sizeof self);
@@ -480,7 +522,7 @@ static void export_mermaid(void) {
         end_incident(&self);
     if (trace_input_failed(input))
         return;
-    if (window.from_us > input->recording.t_us) {
+    if (window.from_us > input->source.t_us) {
         refuse_late_window();
         return;
     }
@@ -530,7 +572,9 @@ struct timeline {
     } slice[NODES_MAX + 1][SLICE_DEPTH]; /* track 0 is the ring's; the outer slice first */
 };
 
-/* The caller ends it.  category: NULL for metadata, which has no time. */
+/* Begins the JSON object of a record on a track; the caller ends it.  `phase` is the format's
+ * type of record: "X" a slice, "i" an instant, "M" metadata.  `category` is NULL for metadata,
+ * which has no time. */
 static void begin_record(struct writer *out, const char *phase, int track, const char *category,
                          int64_t t_us) {
     writer_new_line(out);
@@ -545,7 +589,8 @@ static void begin_record(struct writer *out, const char *phase, int track, const
     writer_put(out, "ts", t_us);
 }
 
-/* name: NULL for the track's place in the order. */
+/* Writes the metadata record `what`.  It gives the track (or process) a name, or, if `name` is
+ * NULL, its place in the order of tracks. */
 static void put_metadata(struct writer *out, const char *what, int track, const char *name) {
     begin_record(out, "M", track, NULL, 0);
     writer_put(out, "name", what);
@@ -559,12 +604,14 @@ static void put_metadata(struct writer *out, const char *what, int track, const 
     writer_end(out);
 }
 
+/* Writes what identifies a run, as members of the open JSON object. */
 static void put_run_origin(struct writer *out) {
     writer_put(out, "scenario", header->scenario);
     writer_put(out, "engine", engine_name(header->engine));
     writer_seed(out, "seed", header->seed, NULL);
 }
 
+/* Writes what identifies logs, as members of the open JSON object. */
 static void put_logs_origin(struct writer *out) {
     const struct logs_header *logs = &header->logs;
     struct text began = text_local(64);
@@ -573,6 +620,7 @@ static void put_logs_origin(struct writer *out) {
     writer_put(out, "began", began.data);
 }
 
+/* Writes the head of the file, opens its list of records, and names and orders the tracks. */
 static void begin_timeline(struct timeline *self) {
     struct writer *out = &self->out;
     writer_begin(out, NULL, '{');
@@ -597,6 +645,7 @@ static void begin_timeline(struct timeline *self) {
     }
 }
 
+/* Returns the name of a slice for a node's status, which tells pre-candidates from candidates. */
 static const char *status_in_json(enum node_status status) {
     if (status == STATUS_PRE_CANDIDATE)
         return "pre-candidate";
@@ -605,6 +654,10 @@ static const char *status_in_json(enum node_status status) {
     return status_word(status);
 }
 
+/* Names the slices of node `id` at t_us.  out[0] gets its role, in the program's own word if it
+ * reports one.  out[1] gets what it holds within that role: a lease, a promised vote, or a
+ * leader to follow.  A leader whose lease has lapsed keeps its role and loses only the inner
+ * slice. */
 static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
                              struct text out[SLICE_DEPTH]) {
     const struct state *state = view->state;
@@ -630,6 +683,8 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
         text_addf(&out[1], "follows %s", node_name(node->follows));
 }
 
+/* Names the slices that a track of a run shows now: track 0 says who leads, and each other track
+ * shows one node. */
 static void name_run_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
     if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
@@ -640,6 +695,8 @@ static void name_run_slices(const struct timeline *self, int track, struct text 
     }
 }
 
+/* Names the slices that a track of logs shows now: track 0 sums up the situation, and each other
+ * track has a member's status and term, with a remark as the inner slice. */
 static void name_logs_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
     const struct view *view = &self->view;
     if (track == 0) {
@@ -658,7 +715,8 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     why_logs_remark(view, &names, member, &out[1]);
 }
 
-/* Moves on to t_us, and writes the slices that end there: all of them if it is the end. */
+/* Moves on to t_us.  Each slice whose name changes there is written out, and a new one begins.
+ * is_end says that the timeline ends, so that all open slices are written. */
 static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
     self->now_us = t_us;
     for (int track = 0; track <= self->view.nodes; track++) {
@@ -687,7 +745,8 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
     }
 }
 
-/* Nothing happens before until_us, but leases and promises run out. */
+/* Lets time pass up to, but not including, until_us.  There is no event before then, but leases
+ * and promises run out, and that changes slices. */
 static void pass_time(struct timeline *self, int64_t until_us) {
     if (self->begun) {
         update_slices(self, self->now_us, false); /* after all events of this instant */
@@ -696,13 +755,17 @@ static void pass_time(struct timeline *self, int64_t until_us) {
         update_slices(self, window.from_us, false);
     }
 
-    for (int64_t next_us;
-         self->begun && (next_us = state_next_change(&self->state, self->now_us)) < until_us;)
+    while (self->begun) {
+        const int64_t next_us = state_next_change(&self->state, self->now_us);
+        if (next_us >= until_us)
+            break;
         update_slices(self, next_us, false);
+    }
 }
 
-/* Begins the record of something without a duration, up to its "args"; the caller ends both.
- *   flow  "flow_out" or "flow_in" at the ends of an arrow, else NULL */
+/* Begins the record of something without a duration on the track of `node`, and opens its
+ * "args"; the caller ends both.  `flow` is "flow_out" or "flow_in" at the ends of a message's
+ * arrow, and otherwise NULL.  Arrows attach to slices, so their ends are slices of length 0. */
 static void begin_instant(struct timeline *self, const struct event *event, uint8_t node,
                           const char *name, const char *flow) {
     struct writer *out = &self->out;
@@ -724,6 +787,9 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
     writer_put(out, "seq", event->seq); /* for `why --seq` */
 }
 
+/* Writes an event of a run as an instant.  The sending of a message and its delivery or loss are
+ * the two ends of an arrow.  Acknowledgements of single hops and other routine events are left
+ * out, as is the membership unless the quorum depends on it. */
 static void put_run_instant(struct timeline *self, const struct event *event) {
     const struct elect_config *elect = &header->elect;
     const struct state_flight *flight = state_flight(&self->state, event->id);
@@ -761,7 +827,7 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
     writer_end(out);
 }
 
-/* From which line of which log an event comes. */
+/* Writes an event's time of day, and from which line of which log it comes. */
 static void put_source(struct writer *out, const struct event *event) {
     struct text time = text_local(64);
     logs_add_moment(&header->logs, event->t_us, &time);
@@ -774,6 +840,7 @@ static void put_source(struct writer *out, const struct event *event) {
     writer_put(out, "line", event->logged.text);
 }
 
+/* Writes an event of logs as an instant, unless it is routine. */
 static void put_logged_instant(struct timeline *self, const struct event *event) {
     if (history_kind(event) == HISTORY_ROUTINE)
         return;
@@ -788,6 +855,7 @@ static void put_logged_instant(struct timeline *self, const struct event *event)
     writer_end(&self->out);
 }
 
+/* Returns the functions that write a Perfetto timeline for the subject of this trace. */
 static const struct timeline_style *timeline_style(void) {
     static const struct timeline_style run = { "ring", put_run_origin, name_run_slices,
                                                put_run_instant };
@@ -803,6 +871,8 @@ static const struct timeline_style *timeline_style(void) {
     return styles[header->subject];
 }
 
+/* Reads the trace up to the end of the window, and writes the timeline to stdout as it goes.
+ * Events before the window only update the state.  An error is left in `input`. */
 static void export_perfetto(void) {
     static struct timeline self; /* large */
     const struct event *event = &input->event;
@@ -826,7 +896,7 @@ static void export_perfetto(void) {
         output_note(stdout);
     }
 
-    pass_time(&self, input->recording.t_us > window.to_us ? window.to_us + 1 : self.now_us);
+    pass_time(&self, input->source.t_us > window.to_us ? window.to_us + 1 : self.now_us);
     update_slices(&self, self.now_us + 1, true);
     fputc('\n', stdout);
     writer_end(&self.out);
@@ -837,6 +907,8 @@ static void export_perfetto(void) {
 
 /* ==== The command */
 
+/* Sets `window` from --from and --to.  Returns ERR_USAGE if a time is not valid for this trace,
+ * or if they are in the wrong order. */
 static enum err read_window(const struct options *options, struct err_info *info) {
     window = (struct window){ 0, TIME_NEVER,
                               options_has(options, "from") || options_has(options, "to") };
@@ -850,10 +922,11 @@ static enum err read_window(const struct options *options, struct err_info *info
                         options_text(options, "from"), options_text(options, "to"));
 }
 
+/* Opens the trace or logs, exports them in the chosen format, and returns the exit code. */
 static int export_main(const struct options *options) {
     const bool is_mermaid = options_word_index(options, "format", 0) == 0;
     input = trace_input_open(options);
-    header = &input->recording.header;
+    header = &input->source.header;
     if (!trace_input_failed(input))
         input->err = read_window(options, &input->info);
     if (trace_input_failed(input))

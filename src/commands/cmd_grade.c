@@ -1,8 +1,15 @@
 /* `grade`: points for a program, by an exercise.
  *
+ * An exercise is a scenario, perhaps in several steps, that gives points for those steps and for
+ * criteria such as "one leader in a term".  A mark is the result for one step or criterion.
+ *
  * Nothing is judged here.  Each criterion is a few command lines of `run`, `check` and `sweep`,
- * which are carried out by those commands' own code; the line that fails is shown to the student.
- */
+ * which are carried out by those commands' own code; the line that fails is shown to the
+ * student.
+ *
+ * The properties are S1 (one leader in a term), S3 (terms never go back), S6 (followers name a
+ * true leader), L1 (a leader emerges once faults stop) and N1 (the program keeps to the protocol
+ * for nodes). */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -175,8 +182,10 @@ struct grading {
 
 /* ---- one command line ------------------------------------------------------------------------ */
 
-/* Parses a line such as "check -n 3" with the graded program, and makes it out->command.  The
- * result is valid until the next call; NULL: the grading is over.  `operand` may be NULL. */
+/* Prepares a command line such as "check -n 3" for the graded program.  It clears *out, puts the
+ * line for a shell into out->command, and returns the parsed options, which are valid until the
+ * next call.  It returns NULL if the grading has been given up.  `operand` is the scenario to
+ * name in the line, or NULL. */
 static const struct options *begin_line(const struct grading *self, const char *words,
                                         const char *operand, struct finding *out) {
     static struct options options;
@@ -209,7 +218,9 @@ static const struct options *begin_line(const struct grading *self, const char *
     return &options;
 }
 
-/* What a clock or a signal has decided must not cost a point: it ends the grading instead. */
+/* Is called after each command line, whose result is `found`.  If a signal came, the time for
+ * grading is up, or a node did not answer in time, it ends the grading: what a clock or a signal
+ * has decided must not cost a point. */
 static void end_line(struct grading *self, const struct finding *found) {
     if (self->exit != EXIT_HOLDS)
         return;
@@ -223,7 +234,9 @@ static void end_line(struct grading *self, const struct finding *found) {
     }
 }
 
-/* Returns whether every expectation was met.  The caller ends the line. */
+/* Plays `scenario`, whose file is `source`, as the `run` line in `words` would, and puts the
+ * result into *out.  Returns whether every expectation was met, even if a property was violated.
+ * The caller calls end_line(). */
 static bool try_run(struct grading *self, const char *words, const struct scenario *scenario,
                     const char *source, struct finding *out) {
     static struct outcome outcome; /* large */
@@ -245,7 +258,8 @@ static bool try_run(struct grading *self, const char *words, const struct scenar
     return outcome.verdict.expectations_failed == 0;
 }
 
-/* Is a leader elected, and another when it is killed?  Two leaders at once do not matter here. */
+/* Tests whether a leader is elected, and another when it is killed, and puts the result into
+ * *out.  Two leaders at once do not matter here. */
 static void try_failover(struct grading *self, struct finding *out) {
     static const char *const lines[] = {
         "0s expect leader within 30s", /* as long as a sweep waits */
@@ -265,7 +279,8 @@ static void try_failover(struct grading *self, struct finding *out) {
     end_line(self, out);
 }
 
-/* The timing that the exercise sets holds in the sweep, too. */
+/* Runs a short sweep of random faults, with the timing that the exercise sets, and puts its
+ * first failure, if any, into *out. */
 static void try_sweep(struct grading *self, struct finding *out) {
     static struct sweep_totals sum; /* large */
     struct settings settings = self->scenario->header;
@@ -315,6 +330,8 @@ static enum err check_silently(const struct options *options, struct finding *ou
     return ERR_NONE;
 }
 
+/* Runs the `check` line in `words` and puts the result into *out.  If `check` refuses the
+ * program or runs out of its budget, that is a finding; any other error ends the grading. */
 static void try_check(struct grading *self, const char *words, struct finding *out) {
     struct err_info info = { "" };
     const struct options *options = begin_line(self, words, NULL, out);
@@ -332,11 +349,12 @@ static void try_check(struct grading *self, const char *words, struct finding *o
 
 /* ---- the marks ------------------------------------------------------------------------------- */
 
-/* One search for all its properties that are still open.  It ends at the first that is broken, and
- * then says nothing about the others. */
+/* Runs one search for all its properties that have no result yet, and stores the results in
+ * self->searched.  A search ends at the first property that is broken, and then says nothing
+ * about the others, which stay open. */
 static void search_once(struct grading *self, enum grade_search search) {
     static struct finding found; /* large */
-    struct finding *of = self->searched[search];
+    struct finding *results = self->searched[search];
     struct text words = text_local(200);
     uint32_t open = 0;
 
@@ -346,7 +364,7 @@ static void search_once(struct grading *self, enum grade_search search) {
         text_addf(&words, " --terms %d", self->first_term);
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        if ((searches[search].properties >> i & 1) == 0 || of[i].command[0] != '\0')
+        if ((searches[search].properties >> i & 1) == 0 || results[i].command[0] != '\0')
             continue;
         text_addf(&words, " --property %s", property_name(i));
         open |= 1u << i;
@@ -360,10 +378,13 @@ static void search_once(struct grading *self, enum grade_search search) {
 
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if ((open >> i & 1) != 0)
-            of[i] = found;
+            results[i] = found;
     }
 }
 
+/* Returns what a search finds about a property, and runs it first if that is not known yet.  If
+ * it finds nothing but stops at its limit of states, the answer is that of the narrower search
+ * that gets deeper. */
 static const struct finding *search_for(struct grading *self, enum grade_search search,
                                         enum property property) {
     const struct finding *found = &self->searched[search][property];
@@ -381,6 +402,9 @@ static const struct finding *search_for(struct grading *self, enum grade_search 
     return goes_deeper ? search_for(self, deeper, property) : found;
 }
 
+/* Sets *mark by what a search finds about the rule's property: it fails if that property is
+ * broken, and it is not judged if the program misbehaves, cannot be explored, or reports too
+ * little. */
 static void mark_by_check(struct grading *self, struct mark *mark, enum grade_search search,
                           const struct grading_rule *rule) {
     struct finding *found = &mark->finding;
@@ -404,7 +428,8 @@ static void mark_by_check(struct grading *self, struct mark *mark, enum grade_se
     }
 }
 
-/* False: `mark` gets no points, because `other` has none. */
+/* Returns whether `other` holds.  If it does not, `mark` is blocked and gets no points, and its
+ * cause is the mark that failed in the first place. */
 static bool depend_on(struct mark *mark, const struct mark *other) {
     if (other->result == MARK_HOLDS)
         return true;
@@ -413,12 +438,14 @@ static bool depend_on(struct mark *mark, const struct mark *other) {
     return false;
 }
 
+/* Shows what is being tried, in place of the last title, if stderr is a terminal. */
 static void show_progress(const char *title) {
     if (isatty(STDERR_FILENO) != 0)
         print(stderr, "\r%s\033[K", title);
 }
 
-/* Regardless of the step that it belongs to. */
+/* Returns the mark of a criterion.  The first call decides it, after the criterion that it
+ * depends on.  Whether its step has failed is not considered here. */
 static const struct mark *mark_criterion(struct grading *self, enum criterion criterion) {
     const struct grading_rule *rule = &rules[criterion];
     struct mark *mark = &self->mark[criterion];
@@ -452,6 +479,8 @@ static const struct mark *mark_criterion(struct grading *self, enum criterion cr
     return mark;
 }
 
+/* Returns the mark for the scenario of a step; step 0 is a file without steps.  The first call
+ * decides it: the scenario has to hold with its own seed, or else with each of STEP_SEEDS seeds. */
 static const struct mark *mark_step(struct grading *self, int step) {
     const struct scenario *scenario = self->scenario;
     const bool seeded = settings_have(&scenario->header, SETTING_SEED);
@@ -497,6 +526,7 @@ static const struct mark *mark_step(struct grading *self, int step) {
     return mark;
 }
 
+/* Decides the marks of all steps, and of all criteria that are worth points. */
 static void mark_all(struct grading *self) {
     const struct exercise *exercise = &self->scenario->exercise;
     struct mark *steps = &self->mark[MARK_OF_STEP];
@@ -542,6 +572,7 @@ static void mark_all(struct grading *self) {
 
 enum { COLUMNS = 80, INDENT = 9 };
 
+/* Writes `words` as indented text, broken at blanks to fit COLUMNS.  The JSON gets nothing. */
 static void put_wrapped(struct writer *out, const char *words) {
     for (size_t length; *words != '\0'; words += length + strspn(words + length, " ")) {
         length = text_fit(words, COLUMNS - INDENT);
@@ -556,7 +587,9 @@ static void put_wrapped(struct writer *out, const char *words) {
     }
 }
 
-/* Why there are no points.  The command is not wrapped, so that it can be pasted. */
+/* Writes why there are no points: the sentence `missing`, then what was seen and the command
+ * that shows it.  The text has those two only if in_text is set; the JSON always has them.  The
+ * command is not wrapped, so that it can be pasted. */
 static void put_finding(struct writer *out, const char *missing, const struct finding *finding,
                         bool in_text) {
     char seen[sizeof "seen: " + sizeof finding->seen];
@@ -574,7 +607,8 @@ static void put_finding(struct writer *out, const char *missing, const struct fi
         writer_show(out, "command", finding->command, "         look: %s\n");
 }
 
-/* is_repeat: an earlier mark has shown the same finding. */
+/* Writes a mark: its points and title, and the reason if it earned none.  is_repeat says that an
+ * earlier mark has shown the same finding, which the text then leaves out. */
 static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat) {
     const int earned = mark->result == MARK_HOLDS ? mark->points : 0;
     struct text missing = text_local(300);
@@ -620,7 +654,8 @@ static int sort_marks(const struct grading *self, const struct mark *out[MARK_CO
     return count;
 }
 
-/* Returns the exit code. */
+/* Writes all marks, grouped by step, and the sum of their points.  Returns EXIT_HOLDS for full
+ * points, and otherwise EXIT_VIOLATED. */
 static int put_points(struct writer *out, const struct grading *self) {
     const struct exercise *exercise = &self->scenario->exercise;
     const struct mark *marks[MARK_COUNT];
@@ -657,6 +692,8 @@ static int put_points(struct writer *out, const struct grading *self) {
     return points == most ? EXIT_HOLDS : EXIT_VIOLATED;
 }
 
+/* Prints the points, or why none are given if time ran out, and returns the exit code.  After an
+ * error or a signal it prints nothing. */
 static int put_report(const struct grading *self) {
     struct writer out = { .out = stdout, .json = options_json(self->options) };
     int code = self->exit;
@@ -687,6 +724,8 @@ static int put_report(const struct grading *self) {
     return code;
 }
 
+/* Loads the exercise, grades the program within the time limit, and prints the report.  Returns
+ * the exit code. */
 static int grade_main(const struct options *options) {
     static struct grading self; /* large */
     struct trace_header header;
@@ -716,6 +755,7 @@ static int grade_main(const struct options *options) {
     return code;
 }
 
+/* Adds to --help the criteria for which an exercise can give points. */
 static void list_criteria(struct manual *out) {
     manual_head(out, "PROPERTY, as in `points 5 sweep`");
     for (enum criterion i = 0; i < CRITERION_COUNT; i++)

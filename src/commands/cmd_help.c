@@ -10,7 +10,8 @@
 #include "io/print.h"
 #include "run/setup.h"
 
-/* The pages of the manual, then the commands. */
+/* Gives the name and summary of the nth topic, from 0: the pages of the manual, then the
+ * commands.  Returns false after the last. */
 static bool topic(int nth, const char **word, const char **help) {
     if (nth < manual_page_count) {
         *word = manual_pages[nth].name;
@@ -27,6 +28,8 @@ static bool topic(int nth, const char **word, const char **help) {
     return true;
 }
 
+/* Prints the page or the command's help that the operand names, or the overview if there is no
+ * operand.  A page wins over a command of the same name.  Returns the exit code. */
 static int help_main(const struct options *options) {
     const char *name = options->operand_count > 0 ? options->operands[0] : "";
     const struct builtin *page = manual_page_find(name);

@@ -26,6 +26,8 @@
 #include "tui/reference.h"
 #include "tui/themes.h"
 
+/* Lists the built-in scenarios.  The second column is "any" if a scenario also works with
+ * programs as nodes, and "built-in" if it needs the built-in election. */
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
@@ -39,11 +41,13 @@ static void list_scenarios(struct manual *out) {
     }
 }
 
+/* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */
 static void list_nodes(struct manual *out) {
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         print(out->out, "%-32s %s\n", gallery[i].name, gallery[i].title);
 }
 
+/* Lists the real systems that can be run, each with its version and how to install it. */
 static void list_systems(struct manual *out) {
     for (const struct builtin *row = systems; row->name != NULL; row++) {
         struct text version = text_local(300), install = text_local(300);
@@ -53,18 +57,22 @@ static void list_systems(struct manual *out) {
     }
 }
 
+/* Lists the colour themes of the dashboard. */
 static void list_themes(struct manual *out) {
 #define X(symbol, name, help) manual_row(out, name, help);
     THEMES(X)
 #undef X
 }
 
+/* Lists the properties that are judged, each with its name, title and meaning. */
 static void list_properties(struct manual *out) {
     for (enum property i = 0; i < PROPERTY_COUNT; i++)
         print(out->out, "%-4s %-22s %s\n", property_name(i), property_info[i].title,
               property_info[i].help);
 }
 
+/* Lists the rules of the built-in election: when each applies, what it does, and where it is in
+ * the source. */
 static void list_protocol(struct manual *out) {
     for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++)
         print(out->out, "%-2d %s\n   on:  %s\n   do:  %s\n   see: src/election/elect.c, %s()\n",
@@ -73,12 +81,14 @@ static void list_protocol(struct manual *out) {
     print(out->out, "\n%s\n", PROTOCOL_ORDER);
 }
 
+/* Lists the rules that --break can break on purpose: what changes, and what catches it. */
 static void list_rules(struct manual *out) {
     for (enum rule i = 0; i < RULE_COUNT; i++)
         print(out->out, "%-22s %-50s %s\n", rule_table[i].name, rule_table[i].change,
               rule_table[i].caught);
 }
 
+/* Lists the kinds of event in a trace, each with the names of its fields. */
 static void list_events(struct manual *out) {
     for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
         manual_row(out, event_name(i), event_info[i].help);
@@ -89,11 +99,13 @@ static void list_events(struct manual *out) {
     }
 }
 
+/* Lists the reasons for which a message can be dropped. */
 static void list_drops(struct manual *out) {
     for (enum drop_reason i = 0; i < DROP_COUNT; i++)
         manual_row(out, drop_table[i].name, drop_table[i].words);
 }
 
+/* Lists the timers of the built-in election, and the inequalities that must hold between them. */
 static void list_timers(struct manual *out) {
 #define X(symbol, field, word, help) manual_row(out, word, help);
     TIMERS(X)
@@ -134,12 +146,15 @@ static const struct list {
     { 0 },
 };
 
+/* Gives the name and summary of the nth list, from 0.  Returns false after the last. */
 static bool list_name(int nth, const char **word, const char **help) {
     *word = lists[nth].name;
     *help = lists[nth].help;
     return *word != NULL;
 }
 
+/* Prints the list that the operand names, or the names of all lists if there is no operand.
+ * Returns the exit code. */
 static int list_main(const struct options *options) {
     const struct list *list = lists;
     if (options->operand_count == 0) {

@@ -14,7 +14,8 @@
 #include "run/setup.h"
 #include "trace/header.h"
 
-/* The template names its own file as NAME. */
+/* Prints the template of a node program, with `path`, the file being written, in place of every
+ * NAME. */
 static void print_template(FILE *out, const char *path) {
     const char *at = gallery_find("new")->bytes;
     struct text whole = text_local(16000);
@@ -27,6 +28,9 @@ static void print_template(FILE *out, const char *path) {
     print_lines(out, whole.data);
 }
 
+/* Writes the file that the operand names, which must not exist: a copy of the real system's file
+ * if one is named after `--`, a copy of the built-in scenario for NAME.ring, and otherwise the
+ * template.  A program is made executable, with a hint on how to run it.  Returns the exit code. */
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');

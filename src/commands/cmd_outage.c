@@ -20,6 +20,7 @@
 #include "threads/cluster.h"
 #include "trace/event.h"
 
+/* Answers --explain: prints how the rules for logs understand the given line. */
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
     enum err err = logs_load(&reader, options_text(options, "rules"), NULL, 0, info);
@@ -29,14 +30,16 @@ static enum err explain(const struct options *options, struct err_info *info) {
     return err;
 }
 
-static enum err write_trace(struct trace_source *recording, const struct options *options,
+/* Writes the events of the logs as a trace, to the file of --trace.  Returns an error, described
+ * in *info, if that file may not be replaced or cannot be written. */
+static enum err write_trace(struct trace_source *source, const struct options *options,
                             struct err_info *info) {
     static struct event event;
     const char *path = options_text(options, "trace");
     struct trace_file trace;
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
     if (err == ERR_NONE)
-        err = trace_source_make_events(recording);
+        err = trace_source_make_events(source);
     if (err != ERR_NONE)
         return err;
 
@@ -44,17 +47,19 @@ static enum err write_trace(struct trace_source *recording, const struct options
     if (file == NULL)
         return ERR_WRITE;
 
-    trace_file_begin(&trace, &recording->header, file);
-    while (trace.file != NULL && trace_source_next(recording, &event, &err, info) == ENGINE_EVENT)
+    trace_file_begin(&trace, &source->header, file);
+    while (trace.file != NULL && trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
         trace_file_event(&trace, &event);
-    trace_file_end(&trace, &recording->verdict);
+    trace_file_end(&trace, &source->verdict);
     errno = trace.failure;
     output_note(file);
     return file == stdout ? ERR_NONE : output_close(file, path, info);
 }
 
+/* Reads the logs and reports who led when and what went wrong.  A trace on stdout takes the
+ * place of the report.  Returns the exit code. */
 static int outage_main(const struct options *options) {
-    static struct trace_source recording;
+    static struct trace_source source;
     const char *trace = options_text(options, "trace");
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info info = { "" };
@@ -64,14 +69,14 @@ static int outage_main(const struct options *options) {
         return setup_refuse(
             "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
 
-    const struct trace_source_options source = options_recording_source(options);
-    enum err err = trace_source_take_logs(&recording, &source, &info);
+    const struct trace_source_options source_options = options_trace_source(options);
+    enum err err = trace_source_take_logs(&source, &source_options, &info);
     if (err == ERR_NONE && trace != NULL)
-        err = write_trace(&recording, options, &info);
+        err = write_trace(&source, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        outage_json_write(recording.analysis, options_has(options, "all"), &out);
+        outage_json_write(source.analysis, options_has(options, "all"), &out);
 
-    trace_source_close(&recording);
+    trace_source_close(&source);
     return setup_fail(err, &info);
 }
 

@@ -21,6 +21,8 @@ static const struct option_row replay_options[] = {
     { 0 },
 };
 
+/* Prints every event of the trace or logs as a line, for --headless, and returns the exit code.
+ * A trace that was cut short is inconclusive, unless it has shown an unexpected violation. */
 static int print_events(const struct options *options) {
     struct trace_input *input = trace_input_open(options);
     struct narrator narrator;
@@ -28,7 +30,7 @@ static int print_events(const struct options *options) {
     if (trace_input_failed(input))
         return trace_input_close(input);
 
-    narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &input->recording.header);
+    narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &input->source.header);
     while (trace_input_next(input)) {
         narrator_event(&narrator, &input->event);
         violated |= input->event.kind == EVENT_VIOLATION && !input->event.expected;
@@ -50,6 +52,8 @@ static int check_follow(const struct options *options) {
     return EXIT_HOLDS;
 }
 
+/* Opens the trace or logs in the dashboard, or prints them.  A program after `--` is started in
+ * place of the one that the trace names, which is not trusted.  Returns the exit code. */
 static int replay_main(const struct options *options) {
     if (options_has(options, "follow") && check_follow(options) != EXIT_HOLDS)
         return EXIT_USAGE;

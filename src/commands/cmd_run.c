@@ -32,7 +32,9 @@ static const struct option_row run_options[] = {
     { 0 },
 };
 
-/* Checks every trace file and log folder, and only then makes the folders. */
+/* Checks that every job may write its trace file and log folder, and only then makes the
+ * folders.  Both are named after the scenario, so two jobs must not share a name.  Returns
+ * EXIT_HOLDS, or the exit code of an error that it has printed. */
 static int prepare_outputs(const struct options *options, struct scenario_job *jobs, int count) {
     const bool traces = options_has(options, "trace");
     struct err_info info;
@@ -65,6 +67,9 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
     return setup_fail(err, &info);
 }
 
+/* Plays the `count` jobs in turn, narrates them and reports each verdict.  Returns the worst
+ * exit code.  Whatever else would disturb a trace or a report for machines on stdout goes to
+ * stderr. */
 static int play_all(const struct options *options, const struct scenario_job *jobs, int count) {
     static struct outcome outcome; /* large */
     struct report report;
@@ -98,7 +103,8 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     return code;
 }
 
-/* Everything is read and checked before anything is run. */
+/* Loads and checks all scenarios, and plays them only if nothing is wrong with any.  Returns the
+ * exit code. */
 static int run_main(const struct options *options) {
     const int count = options->operand_count;
     int code = EXIT_HOLDS, from_stdin = 0;

@@ -16,6 +16,7 @@ static const struct option_row snapshot_options[] = {
     { 0 },
 };
 
+/* Prints the dashboard's screen for one moment of a trace or logs.  Returns the exit code. */
 static int print_snapshot(const struct options *options) {
     const struct tui_options asked = options_tui(options);
     const enum picture_format format =

@@ -1,6 +1,8 @@
 /* `survey`: ten kinds of fault happen to a real system, and a table tells what each costs.
  *
- * Each fault gets a fresh cluster: systems remember an earlier one for minutes. */
+ * Each fault is a row of the table, and is measured in three phases: before, during and after
+ * it.  It gets a fresh cluster, because systems remember an earlier fault for minutes.  If the
+ * system has clients, they write all the time, and read back at the end to find lost writes. */
 #include <stdio.h>
 #include <string.h>
 
@@ -81,12 +83,14 @@ struct row {
     int64_t next_us;                       /* after the fault; TIME_NEVER */
     int64_t figure_us[OVER][FIGURE_COUNT]; /* TIME_NEVER: not measured */
     bool disk_unused, read_back;
-    uint64_t acknowledged, gone, elections;
+    uint64_t acknowledged, lost, elections;
     char remark[EVENT_TEXT_BYTES];
 };
 
 /* ---- one fault -------------------------------------------------------------------------- */
 
+/* Enters a phase, and notes the time and the running totals, so that the phase can be measured
+ * as a difference. */
 static void begin_phase(struct row *row, enum phase phase, const struct session *session) {
     row->phase = phase;
     row->mark[phase] =
@@ -95,7 +99,9 @@ static void begin_phase(struct row *row, enum phase phase, const struct session 
                        writes_cost(&session->monitor.state.writes, 0, session->now_us) };
 }
 
-static void take(struct row *row, const struct session *session, const struct event *event) {
+/* Updates the row with an event of its run: the first error, elections, the next leader, and the
+ * commands that begin and end the fault, which change the phase. */
+static void take_event(struct row *row, const struct session *session, const struct event *event) {
     const struct command *command = &event->command;
     const bool failed = event->kind == EVENT_ERROR || (event->kind == EVENT_EXPECT && !event->met);
     if (failed && row->remark[0] == '\0') {
@@ -123,15 +129,18 @@ static void take(struct row *row, const struct session *session, const struct ev
     }
 }
 
+/* Computes the row's figures once its run is over, and chooses the most important remark unless
+ * an error has left one. */
 static void measure(struct row *row, const struct session *session) {
     const struct writes *writes = &session->monitor.state.writes;
     const bool clients = session->header.has_clients;
     struct text remark = text_local(sizeof row->remark);
     const struct write_cost *all = &row->mark[OVER].cost;
-    bool named = false;
+    bool knows_writers = false;
     begin_phase(row, OVER, session);
+    /* Two writers can be told apart only if it is known which leader acknowledged a write. */
     for (int i = 0; i < writes->span_count; i++)
-        named |= writes->span[i].by_leader;
+        knows_writers |= writes->span[i].by_leader;
 
     for (int phase = DURING; phase < OVER; phase++) {
         const struct mark *from = &row->mark[phase], *to = from + 1;
@@ -145,11 +154,11 @@ static void measure(struct row *row, const struct session *session) {
         figure_us[NO_LEADER] = to->spent.leaderless_us - from->spent.leaderless_us;
         figure_us[NO_WRITES] = clients ? cost.paused_us : TIME_NEVER;
         figure_us[TWO_LEAD] = to->spent.split_us - from->spent.split_us;
-        figure_us[TWO_WRITE] = named ? cost.two_us : TIME_NEVER;
+        figure_us[TWO_WRITE] = knows_writers ? cost.two_us : TIME_NEVER;
     }
 
     row->acknowledged = writes->acknowledged;
-    row->gone = writes->lost;
+    row->lost = writes->lost;
     row->read_back = writes_read_back(writes);
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",
@@ -169,7 +178,8 @@ static void measure(struct row *row, const struct session *session) {
         text_copy(row->remark, sizeof row->remark, remark.data);
 }
 
-/* Returns the exit code of its run; row->phase is OVER if it was measured. */
+/* Starts a fresh cluster, applies the fault for lasts_us, and measures it into *row.  Returns
+ * the exit code of the run; row->phase is OVER if it was measured. */
 static int play(const struct options *options, struct trace_header *header,
                 const struct survey_fault *fault, int64_t lasts_us, struct row *row) {
     static struct session session; /* large, all three */
@@ -202,7 +212,7 @@ static int play(const struct options *options, struct trace_header *header,
 
     while (!session.ended) {
         if (session_next(&session, true, &event) == ENGINE_EVENT)
-            take(row, &session, &event);
+            take_event(row, &session, &event);
     }
 
     if (session_close(&session) != ERR_NONE)
@@ -221,6 +231,8 @@ static int play(const struct options *options, struct trace_header *header,
 
 /* ---- the table -------------------------------------------------------------------------- */
 
+/* Returns who leads at the end: the "old" leader, the "next" one that was elected during the
+ * fault, some "other", "none" or "two". */
 static const char *last_leader(const struct row *row) {
     const struct node_set leaders = row->mark[OVER].spent.leaders;
     if (set_count(leaders) != 1)
@@ -228,7 +240,8 @@ static const char *last_leader(const struct row *row) {
     return set_has(leaders, row->old) ? "old" : set_has(leaders, row->next) ? "next" : "other";
 }
 
-/* In the text it is a column of seconds, or is left out. */
+/* Writes a duration under `key`; TIME_NEVER, for not measured, is null or "-".  The text has it
+ * only if in_text is set, as a column of seconds with one decimal. */
 static void put_duration(struct writer *out, const char *key, int64_t us, bool in_text) {
     if (us == TIME_NEVER)
         writer_string(out, key, NULL, NULL);
@@ -242,6 +255,8 @@ static void put_duration(struct writer *out, const char *key, int64_t us, bool i
         writer_text(out, "%7.1f", (double)us / US_PER_S);
 }
 
+/* Writes the row of the fault `name`.  If the system has clients, the text shows the time
+ * without writes, and otherwise the time without a leader; the JSON has both. */
 static void put_row(struct writer *out, const char *name, const struct row *row, bool clients) {
     writer_begin(out, NULL, '{');
     writer_show(out, "fault", name, "%-12s");
@@ -259,13 +274,15 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
 
     writer_show(out, "leader", last_leader(row), "%7s");
     writer_put(out, "acknowledged", row->acknowledged);
-    writer_put(out, "lost", row->gone);
+    writer_put(out, "lost", row->lost);
     writer_put(out, "read_back", row->read_back);
-    writer_text(out, "%8s\n", row->read_back || row->gone > 0 ? short_count(row->gone).data : "-");
+    writer_text(out, "%8s\n", row->read_back || row->lost > 0 ? short_count(row->lost).data : "-");
     writer_show(out, "remark", row->remark, row->remark[0] != '\0' ? "             %s\n" : NULL);
     writer_end(out);
 }
 
+/* Writes what is surveyed and the headings of the columns.  It leaves the JSON object and its
+ * list of faults open. */
 static void begin_table(struct writer *out, const struct trace_header *header, int64_t lasts_us) {
     const char *none = header->has_clients ? "writes" : "leader";
     struct text system = text_local(100), date = text_local(16);
@@ -293,6 +310,9 @@ static void begin_table(struct writer *out, const struct trace_header *header, i
 
 /* ---- all of it -------------------------------------------------------------------------- */
 
+/* Checks the options and fills *header for the system, which keeps the timeouts that it ships
+ * with unless others are given.  Returns EXIT_HOLDS, or the exit code of an error that it has
+ * printed. */
 static int prepare(const struct options *options, struct trace_header *header) {
     const char *trace = options_text(options, "trace");
     struct settings settings = options->settings;
@@ -316,6 +336,8 @@ static int prepare(const struct options *options, struct trace_header *header) {
     return diagnostics_print(&wrong);
 }
 
+/* Plays each chosen fault and prints its row at once.  It stops at the first that cannot be
+ * measured.  Returns the worst exit code. */
 static int survey_main(const struct options *options) {
     const uint64_t chosen = options_word_bits(options, "only", UINT64_MAX);
     struct writer out = { .out = stdout, .json = options_json(options) };

@@ -1,4 +1,9 @@
-/* `sweep`: many seeds of random faults in virtual time, on all cores; and the sum of its shards. */
+/* `sweep`: many seeds of random faults in virtual time, on all cores.
+ *
+ * A sum is the result of a sweep: its counts, histograms and failures.  A sweep can be split
+ * into shards, each a part of the seeds.  Each shard prints its sum as a line of JSON, and
+ * --merge reads those lines back and adds them up.  The functions that read take a pointer into
+ * JSON text whose syntax has been checked, and note the first problem in *info. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -69,6 +74,7 @@ static const struct option_row sweep_options[] = {
 
 /* ---- printing -------------------------------------------------------------------------------- */
 
+/* Writes a failing seed: what was violated, and the commands that repeat it and show it. */
 static void put_failure(struct writer *out, const struct sweep_failure *failure,
                         const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
@@ -104,7 +110,8 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
                     programs != NULL ? " -- " : "", programs != NULL ? programs->command : "");
 }
 
-/* What a good search should have seen.  The text ends with what it has never seen. */
+/* Writes in how many runs each situation occurred that a good search should sometimes reach.
+ * The text ends with those that were never reached; it has none of this for programs. */
 static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     const bool as_text = sum->counts.runs > 0 && sum->request.plan.programs == NULL;
     const uint64_t *runs = sum->counts.sometimes;
@@ -127,17 +134,25 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     }
 }
 
+/* Returns the duration that `percent` of all runs do not exceed, to the precision of a bucket.
+ * runs[i] is the number of runs in bucket i. */
 static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent) {
     uint64_t all = 0, so_far = 0;
     int bucket = 0;
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
         all += runs[i];
-    while (all > 0 && (so_far += runs[bucket]) * 100 < all * percent)
-        bucket++;
+
+    for (; all > 0; bucket++) {
+        so_far += runs[bucket];
+        if (so_far * 100 >= all * percent)
+            break;
+    }
 
     return histogram_us(bucket);
 }
 
+/* Writes the median, the 99th percentile and the worst of a histogram of durations.  The JSON,
+ * under `key`, also has its buckets, so that shards can be merged. */
 static void put_histogram(struct writer *out, const char *key,
                           const uint64_t runs[HISTOGRAM_BUCKETS], struct sweep_worst worst) {
     const int64_t median_us = percentile_us(runs, 50), p99_us = percentile_us(runs, 99);
@@ -167,6 +182,7 @@ static void put_histogram(struct writer *out, const char *key,
     writer_end(out);
 }
 
+/* Writes the histograms of the runs' longest outage and of their time with two leaders. */
 static void put_outages(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "longest outage: ");
     put_histogram(out, "outage_us", sum->outages, sum->counts.outage);
@@ -174,6 +190,8 @@ static void put_outages(struct writer *out, const struct sweep_totals *sum) {
     put_histogram(out, "two_leaders_us", sum->splits, sum->counts.split);
 }
 
+/* Writes what the sweep has covered, its outages, and its slowest recovery.
+ * counts->recovery.value is in thousandths of the time that a recovery may take. */
 static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_counts *counts = &sum->counts;
     const struct programs *programs = sum->request.plan.programs;
@@ -202,7 +220,8 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     }
 }
 
-/* The last line of the text. */
+/* Writes the last line of the text: what was swept, how many runs failed, and what is left to
+ * run or could not be judged. */
 static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
     const struct plan_options *plan = &request->plan;
@@ -231,7 +250,8 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "\n");
 }
 
-/* Every seed is a test case.  Those that passed are only counted, but they come in order. */
+/* Writes the sum as JUnit XML, with a test case for each run.  Seeds that passed were only
+ * counted, so they are enumerated again, in step with the failures, which are in the same order. */
 static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     size_t next = 0;
     writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
@@ -257,6 +277,7 @@ static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "</system-out>\n</testsuite>\n");
 }
 
+/* Prints the sum to stdout in the format of --format.  read_sum() reads the JSON back. */
 static void put_sum(const struct sweep_totals *sum, const struct options *options) {
     const struct sweep_counts *counts = &sum->counts;
     const struct sweep_request *request = &sum->request;
@@ -312,6 +333,8 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
  * values. */
 #define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_describe(info, __VA_ARGS__) : (void)0)
 
+/* Returns the value of `key` in a JSON object.  If it is missing, that is noted in *info and the
+ * result is a JSON null. */
 static const char *member(const char *object, const char *key, struct err_info *info) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
     if (value == NULL)
@@ -319,6 +342,8 @@ static const char *member(const char *object, const char *key, struct err_info *
     return value != NULL ? value : "null";
 }
 
+/* Returns the JSON list under `key`.  If there is none, that is noted in *info and the result is
+ * an empty list. */
 static const char *read_list(const char *object, const char *key, struct err_info *info) {
     const char *list = member(object, key, info);
     if (json_type_of(list) == JSON_LIST)
@@ -327,6 +352,8 @@ static const char *read_list(const char *object, const char *key, struct err_inf
     return "[]";
 }
 
+/* Returns a JSON value as a count.  If it is not one, that is noted in *info under the name
+ * `key`. */
 static uint64_t count_in(const char *value, const char *key, struct err_info *info) {
     int64_t count = 0;
     if (!json_integer(value, 0, COUNT_MAX, &count))
@@ -338,7 +365,8 @@ static uint64_t read_count(const char *object, const char *key, struct err_info 
     return count_in(member(object, key, info), key, info);
 }
 
-/* null is "". */
+/* Copies the string under `key` to `out`, which has `bytes` of space; null gives "".  Another
+ * type, or a string that is too long, is noted in *info. */
 static void read_text(const char *object, const char *key, char *out, size_t bytes,
                       struct err_info *info) {
     const char *value = member(object, key, info);
@@ -351,6 +379,8 @@ static void read_text(const char *object, const char *key, char *out, size_t byt
         refuse(info, "`%s` is too long", key);
 }
 
+/* Returns the seed under `key`.  Seeds are written as strings, because not every reader of JSON
+ * keeps 64 bits of a number. */
 static uint64_t read_seed(const char *object, const char *key, struct err_info *info) {
     char digits[40];
     uint64_t seed = 0;
@@ -360,7 +390,8 @@ static uint64_t read_seed(const char *object, const char *key, struct err_info *
     return seed;
 }
 
-/* What was asked for is made into a command line again, and checked as one. */
+/* Reads into *out what a sum's sweep was asked to do.  The values are made into a command line
+ * again, so that the parser of options checks them. */
 static void read_request(const char *object, struct sweep_request *out, struct err_info *info) {
     static const char *const keys[] = { "seeds", "shard", "nodes", "quorum" };
     enum { FIXED = 2 + COUNT_OF(keys), WORDS = FIXED + RULE_COUNT };
@@ -387,6 +418,8 @@ static void read_request(const char *object, struct sweep_request *out, struct e
     read_text(object, "options", out->options, sizeof out->options, info);
 }
 
+/* Adds the buckets of a histogram that put_histogram() wrote to `runs`, and returns its worst
+ * duration with the seed of that run. */
 static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTOGRAM_BUCKETS],
                                          struct err_info *info) {
     struct json_member pair, us, count;
@@ -403,6 +436,8 @@ static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTO
     return (struct sweep_worst){ worst_us, read_seed(object, "worst_seed", info) };
 }
 
+/* Reads the counts of a sum, and the properties that it could not judge, into *out.  Counts that
+ * contradict each other or the request are noted in *info. */
 static void read_counts(const char *object, const struct sweep_request *request,
                         struct sweep_counts *out, struct err_info *info) {
     struct json_member item;
@@ -444,6 +479,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
     }
 }
 
+/* Reads a failure that put_failure() wrote into *out. */
 static void read_failure(const char *object, struct sweep_failure *out, struct err_info *info) {
     out->seed = read_seed(object, "seed", info);
     read_text(object, "property", out->property, sizeof out->property, info);
@@ -456,7 +492,8 @@ static void read_failure(const char *object, struct sweep_failure *out, struct e
     out->faults = read_count(object, "faults", info);
 }
 
-/* The sums of version 1 have no `v`. */
+/* Notes in *info if the sum has another version than SUM_SCHEMA; those of version 1 have no `v`.
+ * What is no sum at all passes here, and gets a better message later. */
 static void check_schema(const char *object, struct err_info *info) {
     if (json_type_of(object) != JSON_OBJECT || json_find(object, "sometimes") == NULL)
         return;
@@ -471,7 +508,8 @@ static void check_schema(const char *object, struct err_info *info) {
     }
 }
 
-/* *out begins as zeroes.  ERR_USAGE, ERR_NO_MEMORY. */
+/* Reads a sum that put_sum() wrote into *out, which must be all zeroes; the caller frees
+ * out->failures.  Returns ERR_USAGE if it is not valid, or ERR_NO_MEMORY. */
 static enum err read_sum(const char *object, struct sweep_totals *out, struct err_info *info) {
     struct json_member item;
     struct sweep_failure failure;
@@ -511,7 +549,8 @@ struct shards {
     size_t count;
 };
 
-/* ERR_USAGE also if it does not belong to the same sweep as the first one. */
+/* Reads one sum and appends it to self->sum.  Returns ERR_USAGE if it is not valid or does not
+ * belong to the same sweep and version as the first one, or ERR_NO_MEMORY. */
 static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
     struct sweep_totals *all = realloc(self->sum, (self->count + 1) * sizeof *all);
     if (all == NULL)
@@ -523,11 +562,13 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
     if (err != ERR_NONE)
         return err;
 
-    const struct sweep_request *a = &sum->request, *b = &all->request;
-    if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
-        a->plan.nodes_min != b->plan.nodes_min || a->plan.nodes_max != b->plan.nodes_max ||
-        a->plan.policy != b->plan.policy || a->plan.broken.bits != b->plan.broken.bits ||
-        !text_equal(a->options, b->options))
+    const struct sweep_request *request = &sum->request, *first = &all->request;
+    if (request->first_seed != first->first_seed || request->last_seed != first->last_seed ||
+        request->shards != first->shards || request->plan.nodes_min != first->plan.nodes_min ||
+        request->plan.nodes_max != first->plan.nodes_max ||
+        request->plan.policy != first->plan.policy ||
+        request->plan.broken.bits != first->plan.broken.bits ||
+        !text_equal(request->options, first->options))
         return err_describe(info, ERR_USAGE,
                             "this is the sum of another sweep: seeds or options differ");
     if (text_equal(sum->version, all->version))
@@ -539,13 +580,18 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
                         sum->version, all->version);
 }
 
+/* Reads a sum from each line of stdin.  Returns ERR_USAGE, with the line and column in *info, if
+ * one is not valid or there is none; or the error of reading. */
 static enum err read_shards(struct shards *self, struct err_info *info) {
     struct lines in;
     const char *line;
     size_t bytes, column = 0, wrong;
     enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
-    while (err == ERR_NONE && (err = lines_next(&in, &line, &bytes, info)) == ERR_NONE &&
-           bytes > 0) {
+    while (err == ERR_NONE) {
+        err = lines_next(&in, &line, &bytes, info);
+        if (err != ERR_NONE || bytes == 0)
+            break;
+
         if (json_check(line, bytes, &wrong)) {
             err = read_shard(self, line + strspn(line, " \t\r"), info);
         } else {
@@ -566,7 +612,8 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
     return err;
 }
 
-/* Of several sums of one shard, the one with most failures counts, and then with most runs. */
+/* Returns the sum for the shard with this number, or NULL.  If a shard was run several times,
+ * the sum with most failures counts, and among those the one with most runs. */
 static const struct sweep_totals *find_shard(const struct shards *self, uint64_t shard) {
     const struct sweep_totals *best = NULL;
     for (size_t i = 0; i < self->count; i++) {
@@ -581,7 +628,8 @@ static const struct sweep_totals *find_shard(const struct shards *self, uint64_t
     return best;
 }
 
-/* The shards that are absent or unfinished.  One that stopped at a failure would do so again. */
+/* Appends the shards that are absent or unfinished, as "2/8 5/8", and "..." if space runs out.
+ * One that stopped at a failure counts as finished, since it would stop there again. */
 static void name_missing(const struct shards *shards, struct text *out) {
     struct sweep_request request = shards->sum->request;
     for (request.shard = 1; request.shards > 1 && request.shard <= request.shards;
@@ -602,14 +650,16 @@ static void name_missing(const struct shards *shards, struct text *out) {
     }
 }
 
-/* Adds up the shards on stdin, a line of JSON each.  ERR_USAGE, ERR_READ, ERR_NO_MEMORY. */
+/* Adds up the shards on stdin, a line of JSON each, into *sum; each shard counts once.  Returns
+ * ERR_USAGE, ERR_READ or ERR_NO_MEMORY if that fails. */
 static enum err merge(struct sweep_totals *sum, struct err_info *info) {
     struct shards shards = { 0 };
     struct text missing = text_in(sum->missing, sizeof sum->missing);
     enum err err = read_shards(&shards, info);
     if (err == ERR_NONE) {
         sum->request = shards.sum->request;
-        sum->request.shard = sum->request.shards = 1;
+        sum->request.shard = 1;
+        sum->request.shards = 1;
         text_copy(sum->version, sizeof sum->version, shards.sum->version);
         name_missing(&shards, &missing);
     }
@@ -628,7 +678,8 @@ static enum err merge(struct sweep_totals *sum, struct err_info *info) {
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-/* Checks --tell, and the timers on every size of ring; makes the folder of --out. */
+/* Checks the messages of --tell, and the timers for every number of nodes, and makes the folder
+ * of --out.  Returns EXIT_HOLDS, or the exit code of an error that it has printed. */
 static int prepare(const struct options *options) {
     const char *folder = options_text(options, "out");
     struct settings settings = options->settings;
@@ -671,6 +722,9 @@ static int prepare(const struct options *options) {
     return EXIT_ENVIRONMENT;
 }
 
+/* Runs or merges a sweep and prints its sum.  Returns EXIT_VIOLATED if a seed failed, else the
+ * code of an error, else EXIT_INCONCLUSIVE if seeds or required properties are left, else
+ * EXIT_HOLDS. */
 static int sweep_main(const struct options *options) {
     static struct sweep_totals sum; /* large */
     struct err_info info = { "" };
@@ -704,6 +758,7 @@ static int sweep_main(const struct options *options) {
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
+/* Adds to --help the kinds of fault that a sweep draws from. */
 static void list_faults(struct manual *out) {
     manual_head(out, "Kinds of faults (* not with quorum none)");
 #define X(symbol, name, policies, help)                                                            \

@@ -34,7 +34,8 @@ static const struct option_row tui_options[] = {
     { 0 },
 };
 
-/* If the operands look like logs, says how to open them.  Returns an exit code. */
+/* Refuses operands that look like logs (a folder, a .log file, or several files), and says how
+ * to open them.  Returns EXIT_USAGE then, and otherwise EXIT_HOLDS. */
 static int refuse_logs_as_scenario(const struct options *options) {
     const char *word = options->operands[0], *slash = strrchr(word, '/');
     const char *name = slash != NULL ? slash + 1 : word;
@@ -50,24 +51,29 @@ static int refuse_logs_as_scenario(const struct options *options) {
                         word, more, word, more);
 }
 
-/* Without a command the first operand is a scenario.  Catches logs and misspelt commands. */
+/* Without a command the first operand should be a scenario.  If it looks like logs or a misspelt
+ * command, this prints advice and returns EXIT_USAGE, and otherwise EXIT_HOLDS. */
 static int check_first_operand(const struct options *options) {
     const char *word = options->operands[0];
     if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD))
         return EXIT_HOLDS;
     if (access(word, F_OK) == 0)
         return refuse_logs_as_scenario(options);
+
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
+
     const char *nearest = text_nearest(word, names, COUNT_OF(names));
     if (nearest == NULL)
         return EXIT_HOLDS;
+
     return setup_refuse("there is no scenario `%.60s`; a command comes first: ringleader %s", word,
                         nearest);
 }
 
-/* What a plain `ringleader` does without a terminal. */
+/* Plays a built-in scenario that suits the nodes, as `run` would, and returns its exit code.
+ * This is what a plain `ringleader` does without a terminal. */
 static int run_demo(const struct options *options) {
     static char demo[] = "demo", other_ring[] = "first-election", programs[] = "leader-dies";
 
@@ -81,6 +87,8 @@ static int run_demo(const struct options *options) {
     return cmd_run.main(&run);
 }
 
+/* Opens the dashboard, and returns the exit code.  If no command and no scenario was named, and
+ * there is neither a terminal nor an option that needs the screen, it plays a demo as text. */
 static int dashboard_main(const struct options *options) {
     const struct tui_options asked = options_tui(options);
     if (options->command_given)

@@ -1,4 +1,6 @@
-/* `verify`: judges recorded traces again, with the same monitor as a live run. */
+/* `verify`: judges recorded traces, or logs, with the same monitor as a live run.  The monitor
+ * is fed the events and finds the violations anew.  Those that the trace itself has only tell
+ * which of them the scenario expected. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -32,7 +34,7 @@
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */
-    struct trace_source recording;
+    struct trace_source source;
     struct monitor monitor;
     struct outcome outcome;
     bool prints_notes;  /* violations that do not fail the run */
@@ -41,7 +43,7 @@ struct verifier {
     uint64_t events;    /* in the trace, its violations included */
 };
 
-/* "FILE:LINE:1: violated at MOMENT", for the event that caused a violation. */
+/* Appends "FILE:LINE:1: violated at MOMENT" for the logged event that caused a violation. */
 static void add_logged_violation(const struct logs_header *logs, const struct event *cause,
                                  struct text *out) {
     if (cause->logged.file[0] != '\0')
@@ -50,7 +52,9 @@ static void add_logged_violation(const struct logs_header *logs, const struct ev
     logs_add_moment(logs, cause->t_us, out);
 }
 
-/* Sees the violations that the monitor finds now, not those that are in the trace. */
+/* Receives the monitor's events, with the violations that it finds now.  A failed expectation,
+ * or a violation that fails the run, is added to the outcome with its place in the file; other
+ * violations are at most printed. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
     const bool violated = event->kind == EVENT_VIOLATION;
@@ -60,10 +64,10 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         return;
 
     struct text text = text_local(OUTCOME_LINE_BYTES);
-    if (subject_info[self->recording.header.subject].has_log_events) {
-        add_logged_violation(&self->recording.header.logs, &self->cause, &text);
+    if (subject_info[self->source.header.subject].has_log_events) {
+        add_logged_violation(&self->source.header.logs, &self->cause, &text);
     } else {
-        text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
+        text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->source.lines.path, self->line_no);
         if (violated)
             text_addf(&text, "violated at %" PRId64 " us", event->t_us);
         else
@@ -78,19 +82,20 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         print(stdout, "%s (%s)\n", text.data, event->expected ? "expected" : "reported only");
 }
 
-/* Each event is judged only after the violations that follow it are read: they say what was
+/* Feeds all events to the monitor, and returns the error that ended the reading, if any.  Each
+ * event is judged only after the violations that follow it are read, because they say what was
  * expected. */
 static enum err judge_events(struct verifier *self, struct err_info *info) {
     static struct event event, next, last; /* large */
     struct monitor *monitor = &self->monitor;
     enum err err;
-    enum engine_answer answer = trace_source_next(&self->recording, &event, &err, info);
+    enum engine_answer answer = trace_source_next(&self->source, &event, &err, info);
 
     for (; answer == ENGINE_EVENT; event = next) {
         last = event;
-        self->line_no = self->recording.lines.line_no;
+        self->line_no = self->source.lines.line_no;
         self->events++;
-        while ((answer = trace_source_next(&self->recording, &next, &err, info)) == ENGINE_EVENT &&
+        while ((answer = trace_source_next(&self->source, &next, &err, info)) == ENGINE_EVENT &&
                next.kind == EVENT_VIOLATION) {
             last = next;
             self->events++;
@@ -120,11 +125,11 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
     return err;
 }
 
-/* If the counts of the last line differ from ours, lines were lost or added.  Violations and the
- * exit code are not compared: they depend on the run's options, on signals, or on a full disk. */
+/* Returns ERR_TRACE if the counts in the trace's last line differ from ours, which means that
+ * lines were lost or added.  Violations and the exit code are not compared: they depend on the
+ * run's options, on signals, or on a full disk. */
 static enum err check_counts(const struct verifier *self, struct err_info *info) {
-    const struct trace_verdict *stated = &self->recording.verdict,
-                               *counted = &self->outcome.verdict;
+    const struct trace_verdict *stated = &self->source.verdict, *counted = &self->outcome.verdict;
     const struct {
         const char *what;
         uint64_t stated, counted;
@@ -138,37 +143,39 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
         MESSAGE_KINDS(X)
 #undef X
     };
-    for (size_t i = 0; self->recording.has_verdict && i < COUNT_OF(counts); i++) {
+    for (size_t i = 0; self->source.has_verdict && i < COUNT_OF(counts); i++) {
         if (counts[i].stated == counts[i].counted)
             continue;
         return err_describe(info, ERR_TRACE,
                             "%.120s:%" PRIu64 ":1: the verdict counts %" PRIu64
                             " %s, but the trace has %" PRIu64,
-                            self->recording.lines.path, self->recording.lines.line_no,
-                            counts[i].stated, counts[i].what, counts[i].counted);
+                            self->source.lines.path, self->source.lines.line_no, counts[i].stated,
+                            counts[i].what, counts[i].counted);
     }
     return ERR_NONE;
 }
 
-/* Closes the recording. */
-static enum err judge_recording(struct verifier *self, const struct options *options,
-                                struct err_info *info) {
-    self->outcome.header = self->recording.header;
+/* Judges the open trace source into self->outcome, and closes it.  Returns an error if it could
+ * not be read to its end or its counts are wrong; a violation is not an error. */
+static enum err judge_source(struct verifier *self, const struct options *options,
+                             struct err_info *info) {
+    self->outcome.header = self->source.header;
     self->sink.put = on_event;
-    monitor_init(&self->monitor, &self->recording.header, &self->sink);
+    monitor_init(&self->monitor, &self->source.header, &self->sink);
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
     enum err err = judge_events(self, info);
-    outcome_end(&self->outcome, &self->monitor, self->recording.t_us, options);
+    outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE)
         err = check_counts(self, info);
 
     self->outcome.cut_short = err == ERR_CUT_SHORT;
-    trace_source_close(&self->recording);
+    trace_source_close(&self->source);
     return err;
 }
 
-/* ERR_USAGE: one operand is a trace and another is a log.  ERR_NO_MEMORY. */
+/* Returns ERR_USAGE if one operand is a trace and another can be read as a log, since the two
+ * cannot be judged together.  It may also return ERR_NO_MEMORY. */
 static enum err refuse_trace_with_logs(const struct options *options, struct err_info *info) {
     const int count = options->operand_count;
     int trace = 0;
@@ -204,6 +211,7 @@ static enum err refuse_trace_with_logs(const struct options *options, struct err
     return ERR_NONE;
 }
 
+/* Judges and reports each trace in turn, or all logs as one.  Returns the worst exit code. */
 static int verify_main(const struct options *options) {
     static struct verifier self; /* large */
     struct report report;
@@ -211,27 +219,28 @@ static int verify_main(const struct options *options) {
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
     enum err err = refuse_trace_with_logs(options, &info);
-    const struct trace_source_options source = options_recording_source(options);
+    const struct trace_source_options source_options = options_trace_source(options);
     if (err == ERR_NONE)
-        err = trace_source_take(&self.recording, &source, &info);
+        err = trace_source_take(&self.source, &source_options, &info);
 
-    const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
+    const bool traces = self.source.of_trace; /* each trace gets a verdict, all logs get one */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces))
         return setup_fail(err, &info);
 
     report_begin(&report, stdout, options, traces ? options->operand_count : 1);
     for (int i = 0; i < report.total; i++) {
-        const char *path = traces ? options->operands[i] : self.recording.name;
+        const char *path = traces ? options->operands[i] : self.source.name;
         if (i > 0) {
             memset(&self, 0, sizeof self);
             info.text[0] = '\0';
-            err = trace_source_open(&self.recording, path, &info);
+            err = trace_source_open(&self.source, path, &info);
         }
 
         self.prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
-        self.outcome.name = self.outcome.source = text_equal(path, "-") ? "stdin" : path;
+        self.outcome.source = text_equal(path, "-") ? "stdin" : path;
+        self.outcome.name = self.outcome.source;
         if (err == ERR_NONE)
-            err = judge_recording(&self, options, &info);
+            err = judge_source(&self, options, &info);
         outcome_error(&self.outcome, err, &info);
         code = exit_code_worse(code, self.outcome.verdict.exit);
         report_outcome(&report, &self.outcome);

@@ -1,4 +1,5 @@
-/* `why`: the dashboard's answers to "why?", for a recorded run. */
+/* `why`: the dashboard's answers to "why?", for a recorded run.  An answer (struct why) is a
+ * headline and further lines of several kinds, such as the rule that applied. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -37,11 +38,14 @@ static const struct option_row why_options[] = {
 static const struct trace_header *header;
 static const struct history *history;
 
+/* Returns a node's name: that of the member in logs, and otherwise its letter. */
 static const char *name_of(uint8_t node) {
     return subject_info[header->subject].has_member_names ? header->logs.name[node]
                                                           : node_name(node);
 }
 
+/* Writes an answer about the moment t_us: its headline, the number of its rule if it has one,
+ * and its further lines. */
 static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
     struct text time = text_local(64);
     trace_source_add_time(header, t_us, &time);
@@ -71,6 +75,8 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
     }
 }
 
+/* Writes the event that has this number in the history, and why it happened.  In JSON it is an
+ * object under `key`, which is NULL outside an object. */
 static void put_event(struct writer *out, const char *key, size_t number) {
     static struct event event; /* large, both */
     static struct why why;
@@ -86,8 +92,8 @@ static void put_event(struct writer *out, const char *key, size_t number) {
     writer_end(out);
 }
 
-/* The state of one node, or of all (NODE_NONE), and the last thing that happened to each.
- *   at_us  TIME_NEVER: at the end */
+/* Explains the state of node `only`, or of all if that is NODE_NONE, and the last thing that
+ * happened to each.  at_us is the moment, or TIME_NEVER for the end of the trace. */
 static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     static struct moment moment; /* large, both */
     static struct why why;
@@ -125,7 +131,8 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_end(out);
 }
 
-/* By its name, or by a part that only one name has.  NODE_NONE: there is no such node. */
+/* Returns the node with this name, or the only one whose name contains `word` in any case.
+ * Returns NODE_NONE if there is no such node. */
 static uint8_t find_node(const char *word) {
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
@@ -138,7 +145,8 @@ static uint8_t find_node(const char *word) {
     return set_count(found) == 1 ? set_first(found) : NODE_NONE;
 }
 
-/* ERR_USAGE: --node names no member of these logs. */
+/* Returns ERR_USAGE with a message that `word`, from --node, is no member of these logs, and who
+ * the members are. */
 static enum err refuse_member(const char *word, struct err_info *info) {
     struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
     struct names names;
@@ -148,7 +156,8 @@ static enum err refuse_member(const char *word, struct err_info *info) {
                         word, all.data);
 }
 
-/* ERR_USAGE. */
+/* Prints the answer about the event of --seq, or else about the nodes at a moment.  Returns
+ * ERR_USAGE if the trace has no such event or node, or the moment is not valid. */
 static enum err answer(const struct options *options, struct err_info *info) {
     static struct event event; /* large */
     struct writer out = { .out = stdout, .json = options_json(options) };
@@ -184,6 +193,7 @@ static enum err answer(const struct options *options, struct err_info *info) {
     return err;
 }
 
+/* Reads the whole trace or logs into memory, answers the question, and returns the exit code. */
 static int why_main(const struct options *options) {
     if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
@@ -195,7 +205,7 @@ static int why_main(const struct options *options) {
         return trace_input_close(input);
 
     (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
-    header = &input->recording.header;
+    header = &input->source.header;
     history = &input->history;
     input->err = answer(options, &input->info);
     return trace_input_close(input);

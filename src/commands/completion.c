@@ -14,7 +14,8 @@
 #include "io/print.h"
 #include "scenario/completion.h"
 
-/* Prints prefix + word if it continues what has been typed. */
+/* Prints prefix + word as a completion, if it begins with what has been typed.  `help` follows
+ * after a tab, unless it is NULL. */
 static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
     char whole[400];
     snprintf(whole, sizeof whole, "%s%s", prefix, word);
@@ -22,6 +23,7 @@ static void offer(const char *typed, const char *prefix, const char *word, const
         print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", whole, help);
 }
 
+/* Offers the names of `count` built-in scenarios, programs or systems. */
 static void offer_builtins(const char *typed, const struct builtin *rows, int count) {
     for (int i = 0; i < count; i++)
         offer(typed, "", rows[i].name, rows[i].title);
@@ -35,7 +37,8 @@ static const struct option_row *option_with_value(const struct subcommand *comma
     return row != NULL && row->argument[0] != '\0' ? row : NULL;
 }
 
-/* value_at: where the value begins in `typed`, which may be "--option=value". */
+/* Offers the values that an option can have.  value_at is where the value begins in `typed`,
+ * which may be "--option=value".  Returns what the shell should complete by itself as well. */
 static enum completion offer_values(const struct option_row *row, const char *typed,
                                     size_t value_at) {
     const char *words[OPTION_WORDS_MAX];
@@ -56,7 +59,8 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
-/* is_first: the word may be the name of a command. */
+/* Offers the operands of a command, and the names of commands if is_first says that this is the
+ * first word.  Returns what the shell should complete by itself as well. */
 static enum completion offer_operands(const struct subcommand *command, const char *typed,
                                       bool is_first) {
     const char *word, *help, *syntax = command->operands;
@@ -76,6 +80,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
+/* Splits the line into words, and decides from the last two whether a program, the value of an
+ * option, an operand or an option is being typed. */
 enum completion completion_answer(const char *line) {
     const struct subcommand *command = subcommands[0];
     const char *previous = "", *typed = "";
@@ -84,7 +90,8 @@ enum completion completion_answer(const char *line) {
     int count = 0;
     text_copy(buffer, sizeof buffer, line);
 
-    for (char *word; (word = strsep(&rest, " ")) != NULL;) {
+    while (rest != NULL) {
+        const char *word = strsep(&rest, " ");
         if (*word == '\0' && rest != NULL)
             continue; /* two blanks */
         in_program |= command->takes_program && text_equal(previous, "--");

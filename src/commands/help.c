@@ -1,3 +1,5 @@
+/* The text of --help and the reference part of the man page, both made from the tables of
+ * commands, options and settings.  A struct manual lays out rows as plain text or as Markdown. */
 #include "commands/help.h"
 
 #include <stdio.h>
@@ -16,6 +18,7 @@
 #include "scenario/statement.h"
 #include "tui/reference.h"
 
+/* Writes a row for each setting and each statement of the scenario language. */
 void help_statements(struct manual *out) {
 #define X(symbol, member, type, word, letter, argument, help)                                      \
     manual_row(out, word " " argument, help);
@@ -25,11 +28,14 @@ void help_statements(struct manual *out) {
         manual_row(out, statement_help[i][0], statement_help[i][1]);
 }
 
+/* Writes a row for each quorum policy. */
 void help_policies(struct manual *out) {
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
         manual_row(out, quorum_table[i].name, quorum_table[i].help);
 }
 
+/* Writes the row of an option, as "-n, --nodes N" and its help.  An option without help shows
+ * the words that it accepts. */
 static void put_option(struct manual *out, const struct option_row *row) {
     struct text name = text_local(60), words = text_local(80);
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
@@ -39,7 +45,8 @@ static void put_option(struct manual *out, const struct option_row *row) {
     manual_row(out, name.data, row->help != NULL ? row->help : words.data);
 }
 
-/* What follows a command's options, in --help and in the man page. */
+/* Writes what follows a command's options, in --help and in the man page: its text from
+ * assets/help, the words that its operand can be, and its own tables. */
 static void put_notes(struct manual *out, const struct subcommand *command) {
     const char *word, *help;
     if (help_text(command->name) != NULL)
@@ -55,6 +62,7 @@ static void put_notes(struct manual *out, const struct subcommand *command) {
         command->more_help(out);
 }
 
+/* Writes a row for each exit code, with its meaning. */
 static void put_exit_codes(struct manual *out) {
 #define X(symbol, number, help) manual_row(out, #number, help);
     EXIT_CODES(X)
@@ -62,6 +70,8 @@ static void put_exit_codes(struct manual *out) {
     manual_row(out, "128+n", "ended by signal n");
 }
 
+/* Prints the help for the program as a whole: an introduction, the commands, and the pages of
+ * the manual. */
 static void put_overview(struct manual *out) {
     print_lines(stdout, help_text("overview"));
     manual_head(out, "Commands (for options: ringleader COMMAND --help)");
@@ -74,6 +84,8 @@ static void put_overview(struct manual *out) {
         manual_row(out, manual_pages[i].name, manual_pages[i].title);
 }
 
+/* Prints a command's --help to stdout, or the overview if `command` is NULL.  Terms such as DUR
+ * are explained only if the command uses them. */
 void help_print(const struct subcommand *command) {
     struct manual out = { .out = stdout, .width = command != NULL ? 28 : 24, .begun = true };
     const struct option_row *rows[OPTIONS_MAX];
@@ -108,7 +120,8 @@ void help_print(const struct subcommand *command) {
     }
 }
 
-/* Settings are only named here; they are described once, with the statements. */
+/* Writes a command's section of the reference, as Markdown.  Settings are only named here; they
+ * are described once, with the statements. */
 static void put_reference(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows) - 2; /* not --help and --version */
@@ -128,8 +141,11 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
     put_notes(out, command);
 }
 
+/* Writes the whole reference as Markdown: commands, scenarios, keys and exit codes. */
 void help_reference(struct manual *out) {
-    out->markdown = out->begun = true;
+    out->markdown = true;
+    out->begun = true;
+
     fputs("# COMMANDS\n", out->out);
     manual_lines(out, "Each takes --help and --version. DUR is " DURATION_SYNTAX ".\n");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)

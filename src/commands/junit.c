@@ -1,3 +1,4 @@
+/* Text for reports in JUnit's XML. */
 #include "commands/junit.h"
 
 #include <stdio.h>
@@ -5,15 +6,16 @@
 
 #include "io/print.h"
 
+/* Prints `markup` as it is, and then `text` with XML's special characters escaped. */
 void junit_print(FILE *out, const char *markup, const char *text) {
-    static const char signs[] = "<>&\"";
+    static const char special[] = "<>&\"";
     static const char *const entities[] = { "lt", "gt", "amp", "quot" };
     print_lines(out, markup);
 
     while (*text != '\0') {
-        const char *sign = strchr(signs, *text);
-        if (sign != NULL)
-            print(out, "&%s;", entities[sign - signs]);
-        text += sign != NULL ? 1 : print_character(out, text);
+        const char *found = strchr(special, *text);
+        if (found != NULL)
+            print(out, "&%s;", entities[found - special]);
+        text += found != NULL ? 1 : print_character(out, text);
     }
 }

@@ -1,3 +1,7 @@
+/* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".
+ * It remembers who leads, who is a candidate and whom each node follows, so that only changes
+ * are told.  The subject of a run is the built-in election, programs, a real system (whose
+ * members are polled for their roles), or logs. */
 #include "commands/narrator.h"
 
 #include <inttypes.h>
@@ -37,6 +41,8 @@ static const char *scenario_name(const struct trace_header *header) {
     return header->scenario[0] != '\0' ? header->scenario : "no scenario";
 }
 
+/* Prints how a run of programs or of a real system is set up, and the system's description if
+ * there is one. */
 static void narrate_programs_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n",
@@ -49,6 +55,8 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
         print(out, "%s\n", system.data);
 }
 
+/* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
+ * the rules that are broken on purpose. */
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     struct text timers = text_local(800);
@@ -63,6 +71,7 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
     print_broken_rules(out, elect->broken);
 }
 
+/* Resets the narrator, and prints the opening lines for the subject unless it is to be quiet. */
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
     static void (*const narrate_header[])(FILE *, const struct trace_header *) = {
@@ -82,7 +91,8 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     fflush(out);
 }
 
-/* What a node says about its new role.  A leader speaks when it gets its lease. */
+/* Appends what a node says about the new role in `event`, if that is news.  A new leader says
+ * nothing yet: it speaks when it gets its lease. */
 static void quote_role(const struct narrator *self, const struct event *event, struct text *out) {
     const bool led = self->leads[event->node];
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
@@ -108,7 +118,8 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
-/* Of a leader's duties fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
+/* Returns whether an event is too ordinary to be printed without --verbose.  Of a leader's
+ * writes fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
     const enum event_kind kind = event->kind;
     uint32_t count = event->write_number;
@@ -124,7 +135,9 @@ static bool is_routine(const struct event *event) {
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
-/* Follows what the nodes know.  The event becomes a node's `quote`, a plain `line`, or neither. */
+/* Updates what the narrator remembers of the event's node, and puts the event into words.  They
+ * go to `quote` if the node says them, to `line` if they are a plain report, or nowhere if
+ * nothing has changed. */
 static void put_into_words(struct narrator *self, const struct event *event, struct text *quote,
                            struct text *line) {
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
@@ -184,7 +197,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     event_describe_broken(event, self->header->elect.broken, line);
 }
 
-/* An event with the line that it comes from, and with the date where that changes. */
+/* Prints an event of logs with the file and line that it comes from, after the date if that has
+ * changed. */
 static void narrate_logged(struct narrator *self, const struct event *event) {
     const struct logs_header *logs = &self->header->logs;
     struct text date = text_local(32), time = text_local(32), words = text_local(600);
@@ -212,6 +226,8 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     print(self->out, "%-13s  %s\n", time.data, words.data);
 }
 
+/* Prints the event as a line with its time, if the level of narration asks for it.  The quiet
+ * level tells only violations and failed expectations of a run. */
 void narrator_event(struct narrator *self, const struct event *event) {
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);

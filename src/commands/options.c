@@ -1,4 +1,6 @@
-/* Reading a parsed command line; commands/parse.c fills it in. */
+/* Reading a parsed command line; commands/parse.c fills it in.  Options are found by their long
+ * name, and a getter returns `otherwise` for one that was not given.  The last functions gather
+ * the options that another module needs into that module's own struct. */
 #include "commands/options.h"
 
 #include <sched.h>
@@ -17,7 +19,7 @@
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 
-/* value_count if it was not given. */
+/* Returns the index of an option in self->value, or value_count if it was not given. */
 static int find(const struct options *self, const char *name) {
     int i = 0;
     while (i < self->value_count && !text_equal(self->value[i].name, name))
@@ -25,6 +27,7 @@ static int find(const struct options *self, const char *name) {
     return i;
 }
 
+/* Stores the value of an option, in place of any earlier one of the same name. */
 void options_set(struct options *self, struct option_value value) {
     const int i = find(self, value.name);
     REQUIRE(i < OPTIONS_MAX);
@@ -80,6 +83,8 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
     return options_has(self, name) ? self->value[find(self, name)].word_bits : otherwise;
 }
 
+/* Reads an option that names a moment of the trace with this header into *us, which stays as it
+ * is if the option was not given.  For logs the moment may be a time of day. */
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info) {
     *us = options_us(self, name, *us);
@@ -90,6 +95,7 @@ bool options_json(const struct options *self) {
     return options_has(self, "format") && text_equal(options_text(self, "format"), "json");
 }
 
+/* Returns the number of parallel jobs: --jobs, or else the cores that we may use; at most `max`. */
 int options_jobs(const struct options *self, int max) {
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
 #ifdef CPU_COUNT
@@ -101,6 +107,8 @@ int options_jobs(const struct options *self, int max) {
     return jobs > (uint64_t)max ? max : (int)jobs;
 }
 
+/* Gathers what decides whether an output may replace a file: --force, and the other files that
+ * the command line names. */
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
     return (struct overwrite_policy){
         .force = options_has(self, "force"),
@@ -111,6 +119,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
     };
 }
 
+/* Gathers where the nodes' logs go (--logs), and whether they may replace older ones. */
 struct log_folder options_log_folder(const struct options *self) {
     return (struct log_folder){
         .path = options_text(self, "logs"),
@@ -118,7 +127,8 @@ struct log_folder options_log_folder(const struct options *self) {
     };
 }
 
-struct trace_source_options options_recording_source(const struct options *self) {
+/* Gathers which trace or logs to read, and how to interpret logs. */
+struct trace_source_options options_trace_source(const struct options *self) {
     return (struct trace_source_options){
         .paths = self->operands,
         .path_count = self->operand_count,
@@ -135,6 +145,7 @@ struct trace_source_options options_recording_source(const struct options *self)
     };
 }
 
+/* Gathers how a sweep is carried out, as opposed to which runs it consists of. */
 struct sweep_options options_sweep(const struct options *self) {
     return (struct sweep_options){
         .jobs = options_jobs(self, JOBS_MAX),
@@ -145,13 +156,15 @@ struct sweep_options options_sweep(const struct options *self) {
     };
 }
 
+/* Gathers the dashboard's options: what it shows, where it begins, how it looks, how it is
+ * driven, and what it writes. */
 struct tui_options options_tui(const struct options *self) {
     const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
     return (struct tui_options){
         .sources = self->operands,
         .source_count = self->operand_count,
         .recorded = !text_equal(self->command, "tui"),
-        .recording = options_recording_source(self),
+        .recording = options_trace_source(self),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
         .beside = options_text(self, "beside"),

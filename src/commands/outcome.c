@@ -1,3 +1,5 @@
+/* The outcome of one run or trace: its verdict, its figures and its failures, ready for a
+ * report. */
 #include "commands/outcome.h"
 
 #include "base/error.h"
@@ -11,6 +13,8 @@
 #include "trace/writes.h"
 #include "view/story.h"
 
+/* Counts a failure.  The first few are kept, with their text and the story of the incident in
+ * which they happened, which may be NULL. */
 void outcome_fail(struct outcome *self, const char *text, const struct story *incident) {
     const int i = self->failure_count++;
     if (i >= OUTCOME_FAILURES_MAX)
@@ -20,6 +24,8 @@ void outcome_fail(struct outcome *self, const char *text, const struct story *in
         self->failure[i].incident = *incident;
 }
 
+/* Prints an error and records it as a failure, with its exit code.  A reader that has closed our
+ * output is no failure. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return;
@@ -27,6 +33,9 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
 }
 
+/* Takes the verdict and the figures from the monitor when a run ends at now_us.  A run that
+ * holds becomes inconclusive if a required property could not be judged: one named by --judge,
+ * or W1 (no acknowledged write is lost) where clients write. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options) {
     struct text hint = text_in(self->hint, sizeof self->hint);

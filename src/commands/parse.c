@@ -1,4 +1,5 @@
-/* Parses a command line by the tables of its command. */
+/* Parses a command line by the tables of its command, in which a row describes one option.
+ * Errors are ERR_USAGE, with the message for the user in *info. */
 #include "commands/parse.h"
 
 #include <getopt.h>
@@ -28,7 +29,8 @@
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* Two numbers with `between` in between, both from min to max. */
+/* Parses two numbers with the separator `between`, such as "3..5", into *left and *right.
+ * Returns false unless both are from min to max. */
 static bool read_pair(const char *text, const char *between, uint64_t min, uint64_t max,
                       uint64_t *left, uint64_t *right) {
     const char *end = strstr(text, between);
@@ -41,10 +43,13 @@ static bool read_pair(const char *text, const char *between, uint64_t min, uint6
            *right >= min && *right <= max;
 }
 
+/* Parses a number into *out.  Returns false unless it is within the row's bounds. */
 static bool read_number(const struct option_row *row, const char *text, uint64_t *out) {
     return text_parse_uint(text, strlen(text), out) && *out >= row->min && *out <= row->max;
 }
 
+/* Parses "A..B", or a single number as a range of one.  Returns false unless it is in rising
+ * order and within the row's bounds. */
 static bool read_range(const struct option_row *row, const char *text, struct option_range *out) {
     if (read_pair(text, "..", row->min, row->max, &out->first, &out->last))
         return out->first <= out->last;
@@ -56,10 +61,12 @@ static bool read_range(const struct option_row *row, const char *text, struct op
     return true;
 }
 
+/* Parses value->text, a size such as "512M" or "4g", into value->bytes.  Returns false if it has
+ * no unit, is 0, or overflows. */
 static bool read_bytes(struct option_value *value) {
     static const char units[] = "KMGT";
     const size_t digits = strspn(value->text, "0123456789");
-    const char letter = (char)(value->text[digits] & ~32);
+    const char letter = (char)(value->text[digits] & ~32);            /* in upper case */
     const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
     if (unit == NULL || value->text[digits + 1] != '\0')
         return false;
@@ -74,13 +81,15 @@ static bool read_bytes(struct option_value *value) {
     return true;
 }
 
-/* Turns value->text into its numbers.  value->word_bits comes in as that of earlier occurrences. */
+/* Parses value->text into the member of *value for the row's type, and returns whether it is
+ * valid.  value->word_bits comes in with the bits of earlier occurrences of the option. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const char *text = value->text;
     int64_t us = 0;
     int word = 0;
     char *end;
 
+    /* If the row has fixed words, the text must be one of them. */
     while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
         if (option_row_word(row, ++word) == NULL)
             return false;
@@ -131,6 +140,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     UNREACHABLE();
 }
 
+/* Returns ERR_USAGE with a message that `text` is no value for this option, and what is expected
+ * instead. */
 static enum err refuse_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
     const char *words[OPTION_WORDS_MAX];
@@ -156,6 +167,9 @@ static enum err refuse_value(const struct option_row *row, const char *text,
                         expected.data, did_you_mean(text, words, count));
 }
 
+/* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,
+ * repeatable options accumulate, and of others the last one counts.  Returns ERR_USAGE if the
+ * value is not valid. */
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
@@ -187,7 +201,8 @@ static enum err take_option(struct options *self, const struct option_row *row, 
 
 enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 
-/* Is it a long option of other commands only?  getopt may have taken it for an abbreviation. */
+/* Returns whether `word` is a long option that only other commands have.  getopt may have taken
+ * it for an abbreviation of one of this command's. */
 static bool is_foreign(const struct subcommand *command, const char *word) {
     const struct subcommand *const *other = subcommands;
     while (*other != NULL && subcommand_option(*other, word) == NULL)
@@ -195,6 +210,8 @@ static bool is_foreign(const struct subcommand *command, const char *word) {
     return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
 }
 
+/* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
+ * Returns ERR_USAGE for the first option that is wrong. */
 static enum err take_options(struct options *self, const struct subcommand *command, int argc,
                              char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
@@ -203,6 +220,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     struct option longs[OPTIONS_MAX + 1] = { 0 };
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
     text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
+
     for (int i = 0; i < count; i++) {
         const bool has_value = rows[i]->argument[0] != '\0';
         names[i] = rows[i]->name;
@@ -217,8 +235,12 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
         const bool bad = answer == '?' || answer == ':';
         const int code = bad ? optopt : answer;
+
+        /* Find the option as it was typed, for messages: it is two words back if its value was a
+         * word of its own. */
         const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
         struct text typed = text_local(64);
+
         if (code > 0 && code < LONG_OPTION)
             text_addf(&typed, "-%c", code);
         else
@@ -250,7 +272,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     return ERR_NONE;
 }
 
-/* The words after `--` are what each node runs; they are taken off *argc. */
+/* Takes the words after `--`, if any, as the program that each node runs, and lowers *argc to
+ * exclude them.  Returns ERR_USAGE if the settings refuse that program. */
 static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
     struct text command = text_local(PROGRAM_BYTES + 1);
     struct statement_error error;
@@ -274,7 +297,9 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     return err_describe(info, ERR_USAGE, "--: %s", error.message);
 }
 
-/* Real systems have no virtual time, and --judge must name what can be judged in these nodes. */
+/* Returns ERR_USAGE if the options do not suit what the nodes run.  Real systems have no virtual
+ * time, and --judge must name properties that can be judged in these nodes; W1, that no
+ * acknowledged write is lost, needs a real system. */
 static enum err check_program(const struct options *self, const struct subcommand *command,
                               struct err_info *info) {
     const bool is_system = systems_meant(&self->settings.programs);
@@ -298,6 +323,9 @@ static enum err check_program(const struct options *self, const struct subcomman
     return ERR_NONE;
 }
 
+/* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
+ * allows many and "[" allows none.  A command that reads logs and has no operand gets "-" if
+ * there is input on stdin. */
 static enum err check_operands(struct options *self, const struct subcommand *command,
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
@@ -324,6 +352,8 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                         command->name, syntax);
 }
 
+/* Finds the command, which is the default one if argv[1] names none, and parses its program,
+ * options and operands.  With --help or --version the rest need not be complete. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
     const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
     const struct subcommand *command = named != NULL ? named : subcommands[0];

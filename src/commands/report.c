@@ -1,3 +1,5 @@
+/* Reports the outcomes of runs or traces as text, JSON, TAP or JUnit XML.  Text and JSON share
+ * their code: writer_text() writes only text, writer_put() only JSON, and writer_show() both. */
 #include "commands/report.h"
 
 #include <inttypes.h>
@@ -34,7 +36,7 @@ const struct option_row report_options[] = {
     { 0 },
 };
 
-/* Why it did not pass, in one line; valid until the next call. */
+/* Returns in one line why a run did not pass.  The text is valid until the next call. */
 static const char *main_reason(const struct outcome *self) {
     static char text[64];
     if (self->failure_count > 0)
@@ -50,6 +52,7 @@ static const char *main_reason(const struct outcome *self) {
 
 /* ---- parts of several formats ---------------------------------------------------------------- */
 
+/* Prints a line about a failure: escaped for JUnit, and otherwise indented. */
 static void put_line(const struct report *self, const char *line) {
     if (self->format == REPORT_JUNIT)
         junit_print(self->out.out, "", line);
@@ -58,14 +61,15 @@ static void put_line(const struct report *self, const char *line) {
     fputc('\n', self->out.out);
 }
 
-/* For text and JUnit.  The story of an incident follows its last failure. */
-static void put_failures(const struct report *self, const struct outcome *o) {
-    const int count = outcome_failures_kept(o);
+/* Prints the failures of a run, for text and JUnit, and the command to look at them.  The story
+ * of an incident is told once, after the last failure that happened in it. */
+static void put_failures(const struct report *self, const struct outcome *outcome) {
+    const int count = outcome_failures_kept(outcome);
     for (int i = 0; i < count; i++) {
-        const struct story *story = &o->failure[i].incident;
-        put_line(self, o->failure[i].text);
-        if (i + 1 < count && o->failure[i + 1].incident.count > 0 &&
-            o->failure[i + 1].incident.began_us == story->began_us)
+        const struct story *story = &outcome->failure[i].incident;
+        put_line(self, outcome->failure[i].text);
+        if (i + 1 < count && outcome->failure[i + 1].incident.count > 0 &&
+            outcome->failure[i + 1].incident.began_us == story->began_us)
             continue;
 
         for (int k = 0; k < story->count; k++) {
@@ -76,13 +80,14 @@ static void put_failures(const struct report *self, const struct outcome *o) {
         }
     }
 
-    if (o->failure_count > count)
-        put_line(self, text_temp("... and %d more", o->failure_count - count));
-    if (o->look[0] != '\0')
-        put_line(self, o->look);
+    if (outcome->failure_count > count)
+        put_line(self, text_temp("... and %d more", outcome->failure_count - count));
+    if (outcome->look[0] != '\0')
+        put_line(self, outcome->look);
 }
 
-/* Logs give only a range, and may not show every outage. */
+/* Writes the longest outage that logs show.  They give only a range for its length, and may not
+ * show every outage. */
 static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
     struct text range = text_local(64);
     duration_range_describe(logs->longest, &range);
@@ -97,7 +102,8 @@ static void put_logged_outage(struct writer *out, const struct logs_state *logs)
         writer_put(out, "outage_most_us", logs->longest.most_us);
 }
 
-/* What became of the writes of a real system's clients, if there were any. */
+/* Writes what became of the writes of a real system's clients, if there were any.  on_terminal
+ * gives them lines of their own; scripts get everything in one line. */
 static void put_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
     const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
     if (outcome->writes.acknowledged > 0) {
@@ -124,57 +130,60 @@ static void put_writes(struct writer *out, const struct outcome *outcome, bool o
     writer_end(out);
 }
 
-/* "longest outage 155 ms, two leaders 0; not judged: L1 (give --recover)" */
-static void put_outages(struct writer *out, const struct outcome *o, bool on_terminal) {
-    if (subject_info[o->header.subject].has_log_events) {
-        put_logged_outage(out, &o->logs);
+/* Writes the figures of availability and what could not be judged, as in "longest outage 155 ms,
+ * two leaders 0; not judged: L1 (give --recover)".  on_terminal allows line breaks. */
+static void put_outages(struct writer *out, const struct outcome *outcome, bool on_terminal) {
+    if (subject_info[outcome->header.subject].has_log_events) {
+        put_logged_outage(out, &outcome->logs);
     } else {
-        const int64_t split_us = o->availability.split_us;
-        writer_text(out, "%s %s", o->header.has_clients ? "no leader for" : "longest outage",
-                    short_time(o->availability.longest.length_us).data);
-        writer_put(out, "outage_us", o->availability.longest.length_us);
-        writer_put(out, "outage_from_us", o->availability.longest.from_us);
+        const int64_t split_us = outcome->availability.split_us;
+        writer_text(out, "%s %s", outcome->header.has_clients ? "no leader for" : "longest outage",
+                    short_time(outcome->availability.longest.length_us).data);
+        writer_put(out, "outage_us", outcome->availability.longest.length_us);
+        writer_put(out, "outage_from_us", outcome->availability.longest.from_us);
         writer_put(out, "two_leaders_us", split_us);
         writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).data : "0");
-        put_writes(out, o, on_terminal);
+        put_writes(out, outcome, on_terminal);
     }
 
-    writer_unjudged(out, "not_judged", &o->unjudged);
+    writer_unjudged(out, "not_judged", &outcome->unjudged);
 }
 
 /* ---- the formats ----------------------------------------------------------------------------- */
 
-/* NULL: the run did not get to its end, and nothing was found before that. */
-static const char *verdict_word(const struct outcome *o) {
-    switch (o->verdict.exit) {
+/* Returns the word that begins a run's summary: CUT is for a trace that was cut short, OPEN for
+ * any other inconclusive one.  Returns NULL if an error or a signal ended the run. */
+static const char *verdict_word(const struct outcome *outcome) {
+    switch (outcome->verdict.exit) {
     case EXIT_HOLDS:
         return "PASS";
     case EXIT_VIOLATED:
         return "FAIL";
     case EXIT_INCONCLUSIVE:
-        return o->cut_short ? "CUT" : "OPEN";
+        return outcome->cut_short ? "CUT" : "OPEN";
     default:
         return NULL;
     }
 }
 
-static void put_text_or_json(struct report *self, const struct outcome *o) {
-    const struct trace_header *header = &o->header;
-    const struct trace_verdict *verdict = &o->verdict;
+/* Writes one outcome: as text a summary and then the failures, as JSON one object. */
+static void put_text_or_json(struct report *self, const struct outcome *outcome) {
+    const struct trace_header *header = &outcome->header;
+    const struct trace_verdict *verdict = &outcome->verdict;
     const bool logs = header->subject == SUBJECT_LOGS;
     struct writer *out = &self->out;
-    if (verdict_word(o) == NULL && !out->json) {
-        writer_text(out, "ERROR %s: %s\n", o->name, main_reason(o));
+    if (verdict_word(outcome) == NULL && !out->json) {
+        writer_text(out, "ERROR %s: %s\n", outcome->name, main_reason(outcome));
         return;
     }
 
     writer_new_line(out);
     writer_begin(out, NULL, '{');
-    writer_text(out, "%-5s ", verdict_word(o));
-    writer_show(out, "name", o->name, "%s: ");
-    writer_put(out, "file", o->source);
+    writer_text(out, "%-5s ", verdict_word(outcome));
+    writer_show(out, "name", outcome->name, "%s: ");
+    writer_put(out, "file", outcome->source);
     writer_put(out, "exit", verdict->exit);
-    if (o->cut_short)
+    if (outcome->cut_short)
         writer_bool(out, "complete", false, NULL);
 
     writer_put(out, "engine", logs ? "logs" : engine_name(header->engine));
@@ -191,7 +200,7 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
         writer_put(out, "timeouts", header->programs.timeouts);
     }
 
-    writer_put(out, "t_us", o->t_us);
+    writer_put(out, "t_us", outcome->t_us);
     writer_begin(out, "expectations", '{');
     writer_put(out, "met", verdict->expectations_met);
     writer_put(out, "failed", verdict->expectations_failed);
@@ -208,71 +217,78 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
 
     const bool on_terminal = isatty(fileno(out->out)) != 0; /* scripts get one line */
     writer_text(out, on_terminal ? "\n      " : "; ");
-    put_outages(out, o, on_terminal);
+    put_outages(out, outcome, on_terminal);
     writer_text(out, "\n");
-    if (o->hint[0] != '\0')
-        writer_show(out, "hint", o->hint, "      %s\n");
+    if (outcome->hint[0] != '\0')
+        writer_show(out, "hint", outcome->hint, "      %s\n");
 
     writer_begin(out, "failures", '[');
-    for (int i = 0; i < outcome_failures_kept(o); i++)
-        writer_put(out, NULL, o->failure[i].text);
+    for (int i = 0; i < outcome_failures_kept(outcome); i++)
+        writer_put(out, NULL, outcome->failure[i].text);
     writer_end(out);
     writer_end(out);
     if (!out->json && verdict->exit != EXIT_HOLDS)
-        put_failures(self, o);
+        put_failures(self, outcome);
 }
 
-/* A JSON string is a YAML string, too. */
+/* Prints a line of the YAML block in TAP.  `string` is quoted as in JSON, which is valid YAML,
+ * too. */
 static void put_yaml(FILE *out, const char *key, const char *string) {
     print(out, "  %s ", key);
     print_quoted(out, string);
     fputc('\n', out);
 }
 
-static void put_tap(struct report *self, const struct outcome *o) {
+/* Writes one outcome as a test of TAP version 13: "ok" or "not ok", a YAML block about any
+ * failure, and the outages as a comment. */
+static void put_tap(struct report *self, const struct outcome *outcome) {
     FILE *out = self->out.out;
-    const bool holds = o->verdict.exit == EXIT_HOLDS;
+    const bool holds = outcome->verdict.exit == EXIT_HOLDS;
     print(out, "%s %d - ", holds ? "ok" : "not ok", self->passed + self->failed + 1);
-    print_escaped(out, o->name, "#\\"); /* "x # TODO" would be a directive */
+    print_escaped(out, outcome->name, "#\\"); /* "x # TODO" would be a directive */
     fputc('\n', out);
 
     if (!holds) {
         fputs("  ---\n", out);
-        put_yaml(out, "file:", o->source);
-        if (subject_info[o->header.subject].takes_faults)
-            print(out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
+        put_yaml(out, "file:", outcome->source);
+        if (subject_info[outcome->header.subject].takes_faults)
+            print(out, "  seed: \"%" PRIu64 "\"\n", outcome->header.seed);
 
-        put_yaml(out, "message:", main_reason(o));
-        if (o->failure_count > 0)
+        put_yaml(out, "message:", main_reason(outcome));
+        if (outcome->failure_count > 0)
             fputs("  failures:\n", out);
-        for (int i = 0; i < outcome_failures_kept(o); i++)
-            put_yaml(out, "  -", o->failure[i].text);
+        for (int i = 0; i < outcome_failures_kept(outcome); i++)
+            put_yaml(out, "  -", outcome->failure[i].text);
 
         fputs("  ...\n", out);
     }
 
     fputs("# ", out);
-    put_outages(&self->out, o, false);
+    put_outages(&self->out, outcome, false);
     fputc('\n', out);
 }
 
-static void put_junit(struct report *self, const struct outcome *o) {
+/* Writes one outcome as a JUnit test case, whose time is cluster time.  A violation is a
+ * "failure", and anything else that did not pass is an "error". */
+static void put_junit(struct report *self, const struct outcome *outcome) {
     FILE *out = self->out.out;
-    const char *kind = o->verdict.exit == EXIT_VIOLATED ? "failure" : "error";
-    junit_print(out, JUNIT_CASE, o->name);
-    print(out, "\" time=\"%" PRId64 ".%06" PRId64 "\">\n", o->t_us / US_PER_S, o->t_us % US_PER_S);
-    if (o->verdict.exit != EXIT_HOLDS) {
-        junit_print(out, text_temp("    <%s message=\"", kind), main_reason(o));
+    const char *kind = outcome->verdict.exit == EXIT_VIOLATED ? "failure" : "error";
+    junit_print(out, JUNIT_CASE, outcome->name);
+    print(out, "\" time=\"%" PRId64 ".%06" PRId64 "\">\n", outcome->t_us / US_PER_S,
+          outcome->t_us % US_PER_S);
+    if (outcome->verdict.exit != EXIT_HOLDS) {
+        junit_print(out, text_temp("    <%s message=\"", kind), main_reason(outcome));
         fputs("\">", out);
-        put_failures(self, o);
+        put_failures(self, outcome);
         print(out, "</%s>\n", kind);
     }
 
     fputs("    <system-out>", out);
-    put_outages(&self->out, o, false);
+    put_outages(&self->out, outcome, false);
     fputs("</system-out>\n  </testcase>\n", out);
 }
 
+/* Starts a report on `total` runs in the format of --format, and writes its head. */
 void report_begin(struct report *self, FILE *out, const struct options *options, int total) {
     *self = (struct report){ .out = { .out = out, .json = options_json(options) },
                              .format = (enum report_format)options_word_index(options, "format",
@@ -288,6 +304,7 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
     writer_begin(&self->out, "runs", '[');
 }
 
+/* Writes one outcome in the report's format, and counts it for the summary. */
 void report_outcome(struct report *self, const struct outcome *outcome) {
     if (self->format == REPORT_TAP)
         put_tap(self, outcome);
@@ -309,6 +326,8 @@ void report_outcome(struct report *self, const struct outcome *outcome) {
     output_note(self->out.out);
 }
 
+/* Closes the report.  The text gets a summary only after several runs, and TAP bails out if
+ * fewer were played than it announced. */
 void report_end(struct report *self) {
     struct writer *out = &self->out;
     const int count = self->passed + self->failed;

@@ -1,3 +1,6 @@
+/* Plays one scenario without a screen, for `run` and `grade`, and collects its outcome.  An
+ * incident is a disturbance and what follows until the cluster has settled; its story is the
+ * list of its main steps.  N1 is the property that a program keeps to the protocol for nodes. */
 #include "commands/scenario_job.h"
 
 #include <inttypes.h>
@@ -40,6 +43,8 @@ struct collector {
     int64_t failed_us;  /* the millisecond after the first failure; 0: none has failed */
 };
 
+/* Receives every event of the run, and follows the story.  A failed expectation, or a violation
+ * that fails the run, is added to the outcome with the story of its incident. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct collector *self = (struct collector *)sink;
     struct outcome *outcome = self->outcome;
@@ -77,7 +82,9 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
-/* The command that shows the moment at_us: in the trace, or in one made by running it again. */
+/* Writes the command with which the user can see the moment at_us.  It replays the trace if one
+ * was written; otherwise a simulated run is first repeated with its seed, and for other runs
+ * there is only advice.  A command that does not fit is left out entirely. */
 static void write_look(const struct options *options, const struct scenario_job *job, int64_t at_us,
                        struct text *out) {
     const char *trace = job->trace;
@@ -112,6 +119,8 @@ static void write_look(const struct options *options, const struct scenario_job 
         out->data[0] = '\0';
 }
 
+/* Runs the session to its end, and prints its events and the scenario's own text as far as the
+ * narrator's level asks.  It ends early if the output can no longer be written. */
 static void narrate_to_end(struct session *session, const struct scenario_job *job,
                            struct narrator *narrator) {
     static struct event event; /* large */
@@ -137,6 +146,8 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
     }
 }
 
+/* Opens a session and the trace file, plays the job to its end, and fills in *outcome, which
+ * also gets any error. */
 void scenario_job_play(const struct options *options, const struct scenario_job *job,
                        struct narrator *narrator, struct outcome *outcome) {
     static struct session session; /* large */
@@ -173,6 +184,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     (void)session_close(&session);
 
     outcome_end(outcome, &session.monitor, session.now_us, options);
+    /* If a program fails a scenario that is meant for certain programs only, say so. */
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
         job->scenario->suits[0] != '\0')
         outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
@@ -183,6 +195,9 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     outcome_error(outcome, session.err, &session.info);
 }
 
+/* Works out the job's header and the name of its trace.  With --step it removes the scenario's
+ * lines that this step does not play.  Returns EXIT_HOLDS, or the exit code of an error that it
+ * has printed. */
 int scenario_job_prepare(const struct options *options, struct scenario_job *job,
                          struct diagnostics *wrong) {
     struct scenario *scenario = job->scenario;
@@ -208,6 +223,7 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
     return EXIT_HOLDS;
 }
 
+/* Prepares and plays a copy of the scenario without narration, and returns its exit code. */
 int scenario_job_run_silently(const struct options *options, const struct scenario *scenario,
                               const char *source, struct outcome *out) {
     static struct scenario copy;    /* large */

@@ -1,3 +1,4 @@
+/* The table of subcommands: finding one, listing its options, and running it. */
 #include "commands/subcommands.h"
 
 #include <stdio.h>
@@ -38,6 +39,7 @@ static const struct option_row setting_options[] = {
 static const struct option_row help_option = { "help", "", "this help", .letter = 'h' };
 static const struct option_row version_option = { "version", "", "the version", .letter = 'V' };
 
+/* Returns the command of this name, or NULL. */
 const struct subcommand *subcommand_find(const char *name) {
     const struct subcommand *const *command = subcommands;
     while (*command != NULL && !text_equal((*command)->name, name))
@@ -45,6 +47,8 @@ const struct subcommand *subcommand_find(const char *name) {
     return *command;
 }
 
+/* Fills `rows` with the command's settings, the options of its tables, and --help and --version,
+ * in that order.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
     int count = 0;
     for (int i = 0; i < SETTING_COUNT; i++) {
@@ -65,6 +69,7 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     return count;
 }
 
+/* Returns the command's option that `word` names in full, as "--name" or "-x", or NULL. */
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
@@ -77,6 +82,8 @@ const struct option_row *subcommand_option(const struct subcommand *self, const 
     return NULL;
 }
 
+/* Prints a hint when a program is slow to answer its first message: the usual cause is buffered
+ * output. */
 static void advise_to_flush(void) {
     print(
         stderr,
@@ -84,6 +91,8 @@ static void advise_to_flush(void) {
         "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
+/* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
+ * whether the output could be written. */
 int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_HOLDS;
@@ -101,6 +110,7 @@ int subcommand_run(const struct options *options) {
     return output_end(code);
 }
 
+/* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts. */
 const char *subcommand_suggest(const struct subcommand *self, const char *word) {
     const char *words[100], *help;
     int count = 0;

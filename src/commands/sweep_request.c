@@ -1,3 +1,4 @@
+/* Turns the options of `sweep` into a request: which seeds to run, and how to plan their faults. */
 #include "commands/sweep_request.h"
 
 #include "base/node.h"
@@ -9,6 +10,7 @@
 #include "scenario/setting.h"
 #include "sim/fault_plan.h"
 
+/* Fills *self from the options, with defaults of their own for programs. */
 void sweep_request_read(struct sweep_request *self, const struct options *options) {
     const struct option_range nodes =
         options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
@@ -50,6 +52,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
             self->programs.recover_us = 30 * US_PER_S;
     }
 
+    /* Keep the options as text, for the command that repeats a failing seed. */
     struct text again = text_in(self->options, sizeof self->options);
     settings_print_options(settings, &again);
     if (options_has(options, "nodes"))

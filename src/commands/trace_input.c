@@ -1,3 +1,5 @@
+/* Reads the trace or logs that a command's operands name, event by event.  The first error is
+ * kept in self->err, and is reported on closing. */
 #include "commands/trace_input.h"
 
 #include <stdio.h>
@@ -11,25 +13,30 @@
 #include "run/trace_source_options.h"
 #include "threads/cluster.h"
 
+/* Opens the operands.  There is only one input, in static storage; the caller asks
+ * trace_input_failed(). */
 struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
-    const struct trace_source_options source = options_recording_source(options);
-    self.err = trace_source_take(&self.recording, &source, &self.info);
+    const struct trace_source_options source_options = options_trace_source(options);
+    self.err = trace_source_take(&self.source, &source_options, &self.info);
     return &self;
 }
 
+/* Reads the next event into self->event.  Returns false at the end, after an error, or if stdout
+ * can no longer be written. */
 bool trace_input_next(struct trace_input *self) {
     if (self->err != ERR_NONE || ferror(stdout))
         return false; /* our reader may have gone */
-    return trace_source_next(&self->recording, &self->event, &self->err, &self->info) ==
-           ENGINE_EVENT;
+    return trace_source_next(&self->source, &self->event, &self->err, &self->info) == ENGINE_EVENT;
 }
 
+/* Reads the next event as trace_input_next() does, and adds it to self->history, which is opened
+ * on first use.  The history has to be complete, so it is an error if it drops events. */
 bool trace_input_keep_next(struct trace_input *self) {
     struct history *history = &self->history;
     if (self->err == ERR_NONE && history->store == NULL &&
-        !history_open(history, &self->recording.header))
+        !history_open(history, &self->source.header))
         self->err = ERR_NO_MEMORY;
     history->bytes_max = SIZE_MAX;
     if (!trace_input_next(self))
@@ -45,8 +52,9 @@ bool trace_input_failed(const struct trace_input *self) {
     return self->err != ERR_NONE && self->err != ERR_CUT_SHORT;
 }
 
+/* Frees the input, prints its error if there was one, and returns the exit code for that. */
 int trace_input_close(struct trace_input *self) {
     history_close(&self->history);
-    trace_source_close(&self->recording);
+    trace_source_close(&self->source);
     return setup_fail(self->err, &self->info);
 }

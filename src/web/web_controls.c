@@ -1,4 +1,9 @@
-/* What the browser has besides the screen: buttons, and text for screen readers. */
+/* What the browser has besides the screen: buttons, and text for screen readers.  Both are
+ * written into the JSON of each frame.
+ *
+ * A button stands for a key of the dashboard `d`, given by its code.  A key is "useful" if it
+ * would do something now.  A page is one of the dashboard's views or dialogs; a lesson is a
+ * scenario with text that may ask the user to do something. */
 #include <string.h>
 
 #include "base/macros.h"
@@ -93,7 +98,9 @@ struct shown {
     bool useful;
 };
 
-/* Step, resume and revive replace the kill button only if the run is stuck without them. */
+/* Returns whether the key with this code deserves a button now.  On the main page, step (.),
+ * resume (space) and revive (r) replace the kill button only if the run is stuck without them.
+ * Every other key deserves one. */
 static bool is_called_for(const struct dashboard *d, int code) {
     const struct state *state = d->view->state;
     if (page_on_top(d) != &main_page)
@@ -109,7 +116,9 @@ static bool is_called_for(const struct dashboard *d, int code) {
            !state_is_quorum(state, state_connected(state));
 }
 
-/* A key has a row for each word that it may be called: the useful one counts. */
+/* Returns the button for a key code, labelled `word`, or with the key's own word if that is
+ * NULL.  A key has a row in the keymap for each word that it may be called, and the useful one
+ * counts. */
 static struct shown button_for(const struct dashboard *d, int code, const char *word) {
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
@@ -129,6 +138,7 @@ static struct shown button_for(const struct dashboard *d, int code, const char *
     return (struct shown){ code, word, useful && is_called_for(d, code) };
 }
 
+/* Chooses the button in each place for the page on top, by the rules at the table `buttons`. */
 static void place_buttons(const struct dashboard *d, struct shown shown[PLACES]) {
     const struct page *page = page_on_top(d);
     bool placed = false;
@@ -154,7 +164,8 @@ static void place_buttons(const struct dashboard *d, struct shown shown[PLACES])
         shown[PLACES - 1] = button_for(d, CODE_ESC, NULL);
 }
 
-/* The key whose word begins what a lesson asks for, as r for "revive A". */
+/* Returns the button of the useful key whose word begins what a lesson asks for, as r for
+ * "revive A".  Its code is CODE_NONE if there is no such key. */
 static struct shown button_for_request(const struct dashboard *d, const char *request) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
@@ -167,7 +178,8 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
     return (struct shown){ CODE_NONE, "", false };
 }
 
-/* A lesson goes on in the last place; what it asks for comes first. */
+/* Changes the buttons while a lesson is shown: the last one goes on, the first is the key that
+ * the lesson asks for unless that is there already, and a question gets one for each answer. */
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
@@ -197,7 +209,9 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
         shown[i] = (struct shown){ '1' + i, "answer", true };
 }
 
-/* Is it in the list behind "more"? */
+/* Returns whether a key is in the list behind the "more" button.  That has the keys that are
+ * useful now, except those without a description, those that need a keyboard or have another
+ * control, and those for lessons if there is no scenario. */
 static bool is_listed(struct dashboard *d, const struct key *key) {
     static key_function *const of_lessons[] = {
         key_read_on,
@@ -231,6 +245,8 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     return useful;
 }
 
+/* Writes the buttons as [KEY, WORD, USEFUL], the keys for the course and for a link ("" while
+ * another page covers the main one), and the list behind "more" as [[KEY...], WORD, HELP]. */
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown shown[PLACES];
     const struct key *keys[KEYS_MAX];
@@ -289,7 +305,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
 enum { SHEET_BYTES = 4096 };
 
-/* The words in these rows, without lines and gaps. */
+/* Appends the text in the screen's rows from `from` up to, but not including, `to`.  Each
+ * stretch of blanks, box drawing or blocks (U+2500 to U+259F) becomes one blank. */
 static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
     bool gap = false;
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
@@ -309,7 +326,7 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
     }
 }
 
-/* "B: follower, term 2, follows A, does not reach C D. " */
+/* Appends a sentence about a node, as "B: follower, term 2, follows A, does not reach C D. ". */
 static void describe_node(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state *state = d->view->state;
     const uint8_t leader = state_acknowledged(state, node, d->now_us);
@@ -329,7 +346,8 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     text_add(out, ". ");
 }
 
-/* What a key has opened or moved, as it is at this moment. */
+/* Appends what a screen reader should say about the page on top after a key was pressed: the
+ * page's own description, the selected node, or the text of the rows that the page fills. */
 static void describe_opened(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
@@ -364,6 +382,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     }
 }
 
+/* Writes each step of an incident's story as a string that begins with `before`.  How often a
+ * step was repeated is left out, so that its text stays the same from frame to frame. */
 static void write_story(const struct story *story, const char *before, struct writer *json) {
     for (int i = 0; i < story->count; i++) {
         struct story_step once = story->step[i];
@@ -375,6 +395,8 @@ static void write_story(const struct story *story, const char *before, struct wr
     }
 }
 
+/* Writes the page of the lesson, if one is shown, as strings to be spoken: a remark, its text
+ * with any answers to choose from, and what the user has to do. */
 static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct player_page page;
     struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
@@ -394,6 +416,8 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
         writer_put(json, NULL, wants.data);
 }
 
+/* Writes the list "says" of all texts for a screen reader.  The description of the page is
+ * renewed only if `keyed` says that a key was pressed since the last frame. */
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
     const struct story story = incident_story(d);

@@ -1,4 +1,9 @@
-/* The page as the dashboard's display, in place of tui/terminal. */
+/* The web page as the dashboard's display, in place of tui/terminal.  The functions page_...()
+ * of page.h are JavaScript.
+ *
+ * The screen is a grid of cells, each with a character (its rune) and a look.  It is sent as a
+ * frame of JSON, in which each row is cut into slices that are drawn as one.  Foreign text is
+ * text whose letters the browser has to lay out by itself. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,6 +37,8 @@
 
 /* ---- a screen as JSON, for assets/web/page.js ------------------------------------------------ */
 
+/* Returns whether a cell has foreign text or begins a character of double width.  A column
+ * beyond the row has neither. */
 static bool is_foreign(const struct cells *cells, int row, int col) {
     if (col >= cells->cols)
         return false;
@@ -39,32 +46,35 @@ static bool is_foreign(const struct cells *cells, int row, int col) {
     return cell_is_foreign(cell) || (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
 }
 
-/* A sign that a font may lack stands alone, so that it cannot push its neighbours aside.  Foreign
- * words stay together, so that the browser can join and order their letters. */
-static bool continues_piece(const struct cells *cells, int row, int first, int col) {
-    const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
-    if (b->rune == RUNE_RIGHT_HALF)
+/* Returns whether the cell at `col` belongs to the slice that begins at column `first`.  A slice
+ * has one look, and is clickable either everywhere or nowhere.  A glyph that a font may lack
+ * stands alone, so that it cannot push its neighbours aside, unless it is a repeated stroke.
+ * Foreign words stay together, so that the browser can join and order their letters. */
+static bool continues_slice(const struct cells *cells, int row, int first, int col) {
+    const struct cell *head = &cells->cell[row][first], *cell = &cells->cell[row][col];
+    if (cell->rune == RUNE_RIGHT_HALF)
         return true;
-    if (cell_look(a) != cell_look(b) || (cells->under[row][first].on != CLICK_NOTHING) !=
-                                            (cells->under[row][col].on != CLICK_NOTHING))
+    if (cell_look(head) != cell_look(cell) || (cells->under[row][first].on != CLICK_NOTHING) !=
+                                                  (cells->under[row][col].on != CLICK_NOTHING))
         return false;
     if (is_foreign(cells, row, first))
-        return is_foreign(cells, row, col + (b->rune == ' '));
-    if (a->rune < 0x80)
-        return b->rune < 0x80 && b->mark[0] == 0;
+        return is_foreign(cells, row, col + (cell->rune == ' '));
+    if (head->rune < 0x80)
+        return cell->rune < 0x80 && cell->mark[0] == 0;
 
-    return a->rune == b->rune && b->mark[0] == 0 && picture_stroke(a->rune) != NULL;
+    return head->rune == cell->rune && cell->mark[0] == 0 && picture_stroke(head->rune) != NULL;
 }
 
-/* Returns the column after it. */
-static int write_piece(struct writer *json, const struct cells *cells, int row, int first) {
+/* Writes the slice that begins at column `first` in the form that frame_write() describes, and
+ * returns the column after it. */
+static int write_slice(struct writer *json, const struct cells *cells, int row, int first) {
     char buffer[CELLS_ROW_BYTES];
     struct text text = text_in(buffer, sizeof buffer);
     const struct cell *line = cells->cell[row];
     int col = first;
     do
         cell_add_text(&line[col++], &text);
-    while (col < cells->cols && continues_piece(cells, row, first, col));
+    while (col < cells->cols && continues_slice(cells, row, first, col));
 
     writer_begin(json, NULL, '[');
     writer_put(json, NULL, buffer);
@@ -77,8 +87,8 @@ static int write_piece(struct writer *json, const struct cells *cells, int row, 
     return col;
 }
 
-/* An object:
- *   lines     the rows, each a list of pieces [TEXT, LOOK, FLAGS, COLUMNS]; a piece is ASCII, one
+/* Writes the screen to `out` as one JSON object, with these members:
+ *   lines     the rows, each a list of slices [TEXT, LOOK, FLAGS, COLUMNS]; a slice is ASCII, one
  *             character repeated, or foreign text.  FLAGS: 1 a click does something there.  COLUMNS
  *             is only given for foreign text
  *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and the like; and
@@ -88,9 +98,9 @@ static int write_piece(struct writer *json, const struct cells *cells, int row, 
  *   typing    a line is typed
  *   wrong     what is wrong with it
  *   scrolls   the wheel has a meaning
- *   projector
- * and what buttons_write() and spoken_write() add.
- * keyed, themed: since the last frame a key was pressed; the theme has changed */
+ *   projector whether the screen is laid out for a lecture hall
+ * and what buttons_write() and spoken_write() add.  `keyed` says that a key was pressed since the
+ * last frame, and `themed` that the theme has changed. */
 static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
     const struct cells *cells = d->cells;
     const struct page *page = page_on_top(d);
@@ -103,7 +113,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     for (int row = 0; row < cells->rows; row++) {
         writer_begin(&json, NULL, '[');
         for (int col = 0; col < cells->cols;)
-            col = write_piece(&json, cells, row, col);
+            col = write_slice(&json, cells, row, col);
         writer_end(&json);
     }
 
@@ -111,6 +121,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     if (themed) {
         writer_begin(&json, "looks", '[');
 
+        /* Each style has two looks: the even one as it is, the odd one reversed. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
             const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
@@ -157,6 +168,7 @@ enum { CALM_FRAME_US = 2000000 }; /* between frames, with reduced motion */
 
 static bool keyed = true; /* since the last frame */
 
+/* Returns whether the browser reports a preference of the user's, such as "light" or "calm". */
 static bool prefers(const char *what) {
     return page_prefers(what, strlen(what));
 }
@@ -181,6 +193,7 @@ void display_link(const char *line) {
     page_link(line, strlen(line));
 }
 
+/* Gives the page's size in cells, within what the grid can hold. */
 void display_size(int *rows, int *cols) {
     page_size(rows, cols);
     *rows = clamp(*rows, 1, CELLS_ROWS_MAX);
@@ -201,10 +214,13 @@ static void follow_theme(struct dashboard *d) {
         d->theme = light ? THEME_LIGHT : THEME_DARK;
 }
 
+/* Returns the hash with a value mixed in, by one step of FNV-1a. */
 static uint32_t mix(uint32_t hash, uint32_t value) {
     return (hash ^ value) * 16777619u;
 }
 
+/* Returns the hash with what a view shows at now_us mixed in: how far its story has come, and
+ * each node's status, term, vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
     struct story story = view->story;
     story_time(&story, view->state, now_us);
@@ -230,6 +246,9 @@ static uint32_t news_hash(const struct dashboard *d) {
                     second_run_time_us(d->second, d->now_us));
 }
 
+/* Sends a frame to the page.  If the user prefers reduced motion, frames in which things only
+ * move are skipped, but for one every CALM_FRAME_US.  Returns false if the page is not ready or
+ * memory runs out. */
 bool display_draw(const struct cells *cells, enum theme theme) {
     static struct sent {
         enum theme theme;
@@ -270,6 +289,7 @@ bool display_wait(int ms) {
     return true;
 }
 
+/* Returns the next key or click from the page, with the code CODE_NONE if none is waiting. */
 struct term_key display_read(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];

@@ -19,16 +19,20 @@
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
+/* Is called when an assertion has failed: prints `text`, and how to report the bug. */
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
           text);
 }
 
+/* Runs the command in argv, and returns its exit code.  It refuses what the browser's build
+ * lacks, and makes the simulator the default engine, since there are no threads. */
 int main(int argc, char **argv) {
     static struct options options;
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
     require_on_failure = on_require_failed;
+
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
@@ -36,16 +40,20 @@ int main(int argc, char **argv) {
         if (text_equal(argv[1], names[i]) && subcommand_find(names[i]) == NULL)
             return setup_refuse("the browser version has no `%s`; " PAGE_ADVICE, names[i]);
     }
+
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
         return setup_fail(err, &info);
+
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
+
     if (command != &cmd_check && !settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= 1u << SETTING_ENGINE;
     }
+
     if (command == &cmd_replay)
         programs_instead(options.settings.programs.command);
     if (command != &cmd_tui && command != &cmd_replay)

@@ -42,6 +42,8 @@ int64_t sys_real_ns(void) {
     return sys_now_ns() + waited_ns;
 }
 
+/* Stands in for poll(): nothing is ever ready, and the timeout passes at once on the clock of
+ * sys_real_ns(). */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     for (unsigned i = 0; i < count; i++)
         fds[i].revents = 0;
@@ -112,12 +114,14 @@ const int gallery_count = 1 + GALLERY_HIDDEN;
 
 struct launcher programs_launcher;
 
+/* Returns ERR_USAGE unless the page has a JavaScript program for this command. */
 enum err programs_find(const char *command, struct err_info *info) {
     if (page_has_program(command, strlen(command)))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
 
+/* Copies the header's command to `command`, and checks that the page can run it. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
     return programs_find(command, info);
@@ -148,14 +152,17 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
 void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
 void pool_return(struct process_pool *self, struct host *host, bool records) {}
 
+/* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no pipes. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
     self->pid = page_program_start(command, strlen(command));
     self->launcher = launcher;
-    self->in = self->out = -1;
+    self->in = -1;
+    self->out = -1;
     return ERR_NONE;
 }
 
+/* Ends the program if it is running, and discards what has not been read of its output. */
 void process_kill(struct process *self) {
     if (self->pid != 0)
         page_program_end(self->pid);
@@ -167,6 +174,7 @@ void process_end(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 
+/* Ends the program and frees its buffer. */
 void process_close(struct process *self) {
     process_kill(self);
     free(self->output.data);
@@ -177,7 +185,9 @@ void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
-/* If the program fails, `output` keeps the reason, with a NUL. */
+/* Gives a line to the program, and appends its answer, which comes at once, to self->output.  If
+ * the program fails, it is ended, and the buffer holds only the reason, with a NUL.  Returns
+ * false only if memory runs out. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *output = &self->output;
     if (self->pid == 0)
@@ -200,6 +210,8 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     return true;
 }
 
+/* Takes the next whole line of the program's answers.  *line points into the buffer, and *length
+ * excludes the newline. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
     if (self->pid == 0)
@@ -216,6 +228,7 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     return PROCESS_LINE;
 }
 
+/* Appends why the program has ended: process_write_line() has left the reason in the buffer. */
 void process_describe_exit(const struct process *self, struct text *out) {
     if (self->output.data != NULL)
         text_addf(out, "an error; its last words: %s", self->output.data);
@@ -246,6 +259,8 @@ size_t ZSTD_compressBound(size_t bytes) {
     return 2 * bytes + 2;
 }
 
+/* Stands in for zstd by run-length coding the zeros of `data`, and returns the bytes written.
+ * `out` must have ZSTD_compressBound() bytes; `capacity` and `level` are ignored. */
 size_t ZSTD_compress(void *out, size_t capacity, const void *data, size_t bytes, int level) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out;
@@ -271,6 +286,8 @@ size_t ZSTD_compress(void *out, size_t capacity, const void *data, size_t bytes,
     return (size_t)(to - (uint8_t *)out);
 }
 
+/* Unpacks what ZSTD_compress() above has packed.  Returns the bytes written, or 0 if they exceed
+ * `capacity`. */
 size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t bytes) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out, *const last = to + capacity;
