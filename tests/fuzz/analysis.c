@@ -122,18 +122,18 @@ static bool is_length(struct duration_range length) {
 
 static void check_analysis(const struct analysis *analysis) {
     for (size_t i = 0; i < analysis->tenures.count; i++) {
-        const struct tenure *tenure = &analysis->tenures.at[i];
+        const struct tenure *tenure = &analysis->tenures.data[i];
         must(tenure->member < analysis->members, "a tenure of nobody");
         must(is_span(tenure->from) && is_span(tenure->until), "a tenure out of time");
         must(tenure->from.from_us <= tenure->until.to_us, "a tenure that ends before it begins");
     }
     for (size_t i = 0; i < analysis->gaps.count; i++) {
-        const struct gap *gap = &analysis->gaps.at[i];
+        const struct gap *gap = &analysis->gaps.data[i];
         must(is_span(gap->from) && is_span(gap->until), "an outage out of time");
         must(is_length(gap->length), "an outage without a length");
     }
     for (size_t i = 0; i < analysis->overlaps.count; i++) {
-        const struct overlap *two = &analysis->overlaps.at[i];
+        const struct overlap *two = &analysis->overlaps.data[i];
         must(two->older->member != two->newer->member, "a leader beside itself");
         must(is_span(two->from) && is_span(two->until), "two leaders out of time");
         must(is_length(two->length), "two leaders without a length");

@@ -50,6 +50,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
                     char *const *operands, int count, struct err_info *info);
 /* Passes new data to the reader, for a few milliseconds at most.  Errors are the reader's. */
 enum err feeds_read(struct feeds *self, struct err_info *info);
+/* Closes all pipes and ends the processes of the feeds. */
 void feeds_close(struct feeds *self);
 
 /* Why a feed has ended: "b: ended with status 255: ssh: connect to host b port 22: …". */

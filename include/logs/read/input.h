@@ -13,7 +13,7 @@ struct log_reader;
 enum { LOG_SOURCES_MAX = 3 * NODES_MAX }; /* files and commands that are followed at once */
 
 /* Adds a log that is still growing; the reader owns it.  `path` and `stem` are copied.  If `stem`
- * is NULL, it is derived from the path.  NULL: no memory. */
+ * is NULL, it is derived from the path.  Returns NULL if memory runs out. */
 struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem);
 
 /* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete. */

@@ -9,7 +9,7 @@
 struct facts;
 struct log_reader;
 
-/* A reader without rules.  NULL: no memory. */
+/* A reader without rules.  Returns NULL if memory runs out. */
 struct log_reader *log_reader_open(void);
 
 void log_reader_close(struct log_reader *self); /* NULL is allowed; frees its inputs, too */
@@ -23,7 +23,7 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
 /* Call after reading.  ERR_TRACE: none of the inputs was a log. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info);
 
-/* Everything read so far, possibly no logs at all.  NULL: no memory.  The lists and the `text` of
- * facts are valid until the next call, even if more is fed.  Other strings, rules and systems live
- * as long as the reader. */
+/* Everything read so far, possibly no logs at all.  Returns NULL if memory runs out.  The lists and
+ * the `text` of facts are valid until the next call, even if more is fed.  Other strings, rules and
+ * systems live as long as the reader. */
 const struct facts *log_reader_facts(struct log_reader *self);

@@ -1,5 +1,5 @@
-/* A recording of logs that still grow.  It is rebuilt from the start when lines arrive, so it
- * always equals what the same lines would give as files. */
+/* The events of logs that still grow.  They are rebuilt from the start when lines arrive, so they
+ * always equal what the same lines would give as files. */
 #pragma once
 
 #include <stdbool.h>
@@ -17,7 +17,7 @@ struct log_source {
     bool ended;
 };
 
-/* Borrows the reader.  NULL: no memory. */
+/* Borrows the reader.  Returns NULL if memory runs out. */
 struct growing *growing_open(struct log_reader *reader, const struct analysis_options *options);
 void growing_close(struct growing *self); /* NULL is allowed */
 /* Begins again with all that was read; the sources keep their order.  ERR_NO_MEMORY. */
@@ -28,5 +28,5 @@ bool growing_next(struct growing *self, struct event *out);
 int64_t growing_now_us(const struct growing *self); /* it runs on from the newest line */
 bool growing_has_lines(const struct growing *self);
 uint8_t growing_member(const struct growing *self, const char *name); /* or NODE_NONE */
-/* Says that it still waits for a line about an election.  False: it does not. */
+/* Says that it still waits for a line about an election.  Returns false if it does not. */
 bool growing_describe_waiting(const struct growing *self, struct text *out);

@@ -14,20 +14,20 @@ enum {
 
 /* The index of the first span that ends after t_us. */
 static size_t span_after(const span_list *spans, int64_t t_us) {
-    return list_count_before(spans->at, spans->count, sizeof(struct span),
+    return list_count_before(spans->data, spans->count, sizeof(struct span),
                              offsetof(struct span, to_us), time_plus(t_us, 1));
 }
 
 int64_t activity_next_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
-    return i < self->activity.count ? time_max(self->activity.at[i].from_us, t_us) : TIME_NEVER;
+    return i < self->activity.count ? time_max(self->activity.data[i].from_us, t_us) : TIME_NEVER;
 }
 
 int64_t activity_last_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
-    if (i < self->activity.count && self->activity.at[i].from_us < t_us)
+    if (i < self->activity.count && self->activity.data[i].from_us < t_us)
         return t_us;
-    return i > 0 ? self->activity.at[i - 1].to_us : TIME_PAST;
+    return i > 0 ? self->activity.data[i - 1].to_us : TIME_PAST;
 }
 
 struct span activity_downtime(const struct member *self, const struct entry *start) {
@@ -35,12 +35,12 @@ struct span activity_downtime(const struct member *self, const struct entry *sta
     const span_list *spans = &self->activity;
     struct span longest = span_at(start->at.from_us);
     for (size_t i = span_after(spans, start->at.from_us - STARTUP_US); i < spans->count; i++) {
-        if (spans->at[i].from_us > start->at.to_us)
+        if (spans->data[i].from_us > start->at.to_us)
             break;
         if (i == 0)
             continue;
 
-        const struct span pause = { spans->at[i - 1].to_us, spans->at[i].from_us };
+        const struct span pause = { spans->data[i - 1].to_us, spans->data[i].from_us };
         if (pause.to_us - pause.from_us >= longest.to_us - longest.from_us)
             longest = pause;
     }

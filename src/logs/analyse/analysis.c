@@ -1,4 +1,14 @@
-/* From facts to an analysis: the choice of system and election, and the order of the steps. */
+/* From facts to an analysis: the choice of system and election, and the order of the steps.
+ *
+ * A fact is what is kept of a log line that matches a rule.  A system, such as etcd, has its own
+ * rules.  A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
+ * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
+ * A watcher is a process beside a member that watches the leader and chooses the next, as Redis
+ * Sentinel does.
+ */
 #include "logs/analyse/analysis.h"
 
 #include <stdlib.h>
@@ -108,7 +118,8 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
     return ERR_NONE;
 }
 
-/* Makes an entry of each fact of the system, log by log.  Refuses logs of a foreign system. */
+/* Makes an entry of each fact of the chosen system, log by log.  Fails with ERR_TRACE if a line
+ * shows that the logs are from a related system, which the rules would misread. */
 static enum err make_entries(struct analyzer *self, struct err_info *info) {
     struct analysis *analysis = self->analysis;
     const struct facts *facts = analysis->facts;
@@ -150,7 +161,7 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
     /* The list no longer moves, so each log can point at its entries. */
     for (size_t i = 0, first = 0; i < facts->log_count; first += self->logs[i++].count) {
         self->logs[i].member = NODE_NONE;
-        self->logs[i].entries = analysis->entries.at + first;
+        self->logs[i].entries = analysis->entries.data + first;
     }
 
     return ERR_NONE;
@@ -166,13 +177,13 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     LIST(struct group) groups = { 0 };
     const char *minor = self->system->minor;
 
-    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+    for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {
         const char *name = entry->fact->group;
         if (name[0] == '\0')
             continue;
 
         size_t i = 0;
-        while (i < groups.count && groups.at[i].name != name)
+        while (i < groups.count && groups.data[i].name != name)
             i++;
 
         /* Groups that the rules call minor, such as that of the metadata, come last.
@@ -180,16 +191,16 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
         const bool major = minor[0] == '\0' || strstr(name, minor) == NULL;
         if (i == groups.count &&
             !list_add(&groups, (struct group){ name, major ? UINT32_MAX : 0 })) {
-            free(groups.at);
+            free(groups.data);
             return ERR_NO_MEMORY;
         }
 
-        groups.at[i].score += entry_means(entry, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
+        groups.data[i].score += entry_means(entry, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
     }
 
     const struct group *best = NULL;
     for (size_t i = 0; i < groups.count; i++) {
-        struct group *group = &groups.at[i];
+        struct group *group = &groups.data[i];
         if (wanted != NULL && strstr(group->name, wanted) == NULL)
             continue;
         if (wanted != NULL)
@@ -201,11 +212,11 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     const bool found = best != NULL;
     self->other_groups = (int)groups.count - found;
     if (self->other_groups > 0)
-        self->other_group = groups.at[best == groups.at].name;
+        self->other_group = groups.data[best == groups.data ? 1 : 0].name;
     if (found && self->other_groups > 0)
         self->group = best->name;
 
-    free(groups.at);
+    free(groups.data);
     if (wanted == NULL || found)
         return ERR_NONE;
     if (self->other_groups == 0)
@@ -224,10 +235,10 @@ static int by_time(const void *left, const void *right) {
                                           : compare(a - b, 0);
 }
 
-/* Sorts the entries by time, and drops those without a member or of another group.  False: no
- * memory. */
+/* Sorts the entries by time, and drops those without a member or of another group.  Returns false
+ * if memory runs out. */
 static bool sort_entries(struct analysis *self) {
-    struct entry *old = self->entries.at;
+    struct entry *old = self->entries.data;
     const size_t all = self->entries.count;
     const struct entry **order = malloc(all * sizeof(const struct entry *));
     const struct entry **moved = calloc(all, sizeof(const struct entry *));
@@ -258,7 +269,7 @@ static bool sort_entries(struct analysis *self) {
     free(order);
     free(moved);
     free(old);
-    self->entries.at = sorted;
+    self->entries.data = sorted;
     self->entries.count = self->entries.capacity = count;
     return ok;
 }
@@ -270,12 +281,11 @@ static bool sort_entries(struct analysis *self) {
  * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
  * "Two masters, and clocks that differ". */
 static void measure_watchers_timeout(struct analysis *self) {
-
     const struct entry *switched[NODES_MAX] = { NULL }; /* where each watcher last named a leader */
     uint8_t old_leader[NODES_MAX] = { 0 }; /* the leader before that, until it is mentioned */
     int64_t least_us = TIME_NEVER;
 
-    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+    for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {
         const struct entry *last = switched[entry->member];
         if (!entry->watcher)
             continue;
@@ -310,7 +320,7 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
      * against overflow. */
     int64_t logged_us = 0, times = 1;
 
-    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+    for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {
         const struct fact *fact = entry->fact;
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
         if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
@@ -328,12 +338,13 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
 
 /* ---- the analysis ---------------------------------------------------------------------------- */
 
-/* Runs the steps that analyzer.h lists. */
+/* Runs the steps of the analysis: makes the entries, chooses the election, finds the members,
+ * aligns their clocks, and finds the timeout, the tenures and the gaps. */
 static enum err run_steps(struct analyzer *self, const struct analysis_options *options,
                           struct err_info *info) {
     struct analysis *analysis = self->analysis;
 
-    /* the lists are walked with pointers, so even an empty one needs an address */
+    /* The lists are walked with pointers, so even an empty one needs an address. */
     if (self->logs == NULL || !list_grow(&analysis->tenures) || !list_grow(&analysis->gaps) ||
         !list_grow(&analysis->overlaps) || !list_grow(&analysis->absences))
         return ERR_NO_MEMORY;
@@ -357,6 +368,8 @@ static enum err run_steps(struct analyzer *self, const struct analysis_options *
     return self->no_memory ? ERR_NO_MEMORY : ERR_NONE;
 }
 
+/* Analyses the facts, which it borrows, as logs of the system that fits them best or that the
+ * options name. */
 enum err analysis_open(struct analysis *self, const struct facts *facts,
                        const struct analysis_options *options, struct err_info *info) {
     *self = (struct analysis){ .facts = facts, .group = "" };
@@ -367,21 +380,23 @@ enum err analysis_open(struct analysis *self, const struct facts *facts,
     struct analyzer analyzer = { self, .logs = calloc(facts->log_count, sizeof *analyzer.logs) };
     err = run_steps(&analyzer, options, info);
     free(analyzer.logs);
-    free(analyzer.periods.at);
+    free(analyzer.periods.data);
     return err == ERR_NO_MEMORY ? err_describe(info, err, "out of memory") : err;
 }
 
 void analysis_close(struct analysis *self) {
     for (int i = 0; i < NODES_MAX; i++)
-        free(self->member[i].activity.at);
-    free(self->entries.at);
-    free(self->tenures.at);
-    free(self->gaps.at);
-    free(self->overlaps.at);
-    free(self->absences.at);
+        free(self->member[i].activity.data);
+    free(self->entries.data);
+    free(self->tenures.data);
+    free(self->gaps.data);
+    free(self->overlaps.data);
+    free(self->absences.data);
     memset(self, 0, sizeof *self);
 }
 
+/* Allocates an analysis of all that the reader has read.  The caller frees *out even after an
+ * error. */
 enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info) {
     const struct facts *facts = log_reader_facts(reader);
@@ -397,13 +412,13 @@ void analysis_free(struct analysis *self) {
     free(self);
 }
 
-/* While a cluster starts up, a member may lead for a moment and step down.  That is not an
- * incident. */
+/* Is this tenure only part of starting up, and so not an incident?  It is if it is short, comes
+ * just after the first lines and a start, and ends with the leader stepping down. */
 static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
-
     const struct entry *entry = entries_from(self, tenure->from.from_us - STARTUP_US);
     bool started = false;
-    if (entry != self->entries.at || tenure->until.to_us - tenure->from.from_us > STARTUP_TENURE_US)
+    if (entry != self->entries.data ||
+        tenure->until.to_us - tenure->from.from_us > STARTUP_TENURE_US)
         return false;
 
     for (; entry < tenure->began; entry++)
@@ -411,10 +426,12 @@ static bool is_startup(const struct analysis *self, const struct tenure *tenure)
     return started && (tenure->ending == ENDING_GAVE_WAY || tenure->ending == ENDING_RESIGNED);
 }
 
+/* Returns when the first thing went wrong: the earliest time at which a leader was cut off or a
+ * tenure ended; or TIME_NEVER. */
 int64_t analysis_incident_us(const struct analysis *self) {
     int64_t t_us = TIME_NEVER;
     for (size_t i = 0; i < self->tenures.count; i++) {
-        const struct tenure *tenure = &self->tenures.at[i];
+        const struct tenure *tenure = &self->tenures.data[i];
 
         /* Starting up is not what went wrong first.
          * Case: Consul, Nomad or Vault, tests/transcripts/logs_story.txt
@@ -430,27 +447,30 @@ int64_t analysis_incident_us(const struct analysis *self) {
     return t_us;
 }
 
+/* Does any finding rest on the assumption that clocks agree whose offset the logs do not show? */
 bool analysis_assumes_clocks(const struct analysis *self) {
     bool assumes = false;
 
     /* The order of two leaders depends on both their clocks. */
     for (size_t i = 1; i < self->tenures.count; i++) {
-        const struct member *a = &self->member[self->tenures.at[i - 1].member];
-        const struct member *b = &self->member[self->tenures.at[i].member];
+        const struct member *a = &self->member[self->tenures.data[i - 1].member];
+        const struct member *b = &self->member[self->tenures.data[i].member];
         assumes |= a != b && a->has_log && b->has_log &&
                    time_max(clocks_error_us(a), clocks_error_us(b)) == TIME_NEVER;
     }
 
     for (size_t i = 0; i < self->gaps.count; i++)
-        assumes |= self->gaps.at[i].length.assumed;
+        assumes |= self->gaps.data[i].length.assumed;
     for (size_t i = 0; i < self->overlaps.count; i++)
-        assumes |= self->overlaps.at[i].length.assumed;
+        assumes |= self->overlaps.data[i].length.assumed;
     return assumes;
 }
 
+/* Counts the log lines that say something about the election, with their repetitions.  Lines
+ * that only give names or settings do not count. */
 uint64_t analysis_lines(const struct analysis *self) {
     uint64_t lines = 0;
-    for (const struct entry *entry = self->entries.at; entry < entries_end(self); entry++) {
+    for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {
         const bool message =
             entry->fact->rule->sends[0] != '\0' || entry->fact->rule->receives[0] != '\0';
         if (message || entry_means(entry, ~(MEANS_NOTHING | MEANS(WATCHER))))

@@ -2,6 +2,10 @@
  *
  * A member's own log counts.  Where it has none, what others say about it does: that is hearsay.
  * An entry is a log line that matches a rule; MEANS(X) is one of the meanings in read/rules.h.
+ *
+ * A member is a node of the cluster, and an entry's `who` is the member that it is about.  A span
+ * is a range that contains a time which is not known exactly.  A watcher is a process beside a
+ * member that watches the leader and chooses the next, as Redis Sentinel does.
  */
 #include "logs/analyse/claims.h"
 
@@ -70,10 +74,11 @@ struct claim_finder {
 /* The member's claim that has not ended yet, or NULL. */
 static struct claim *open_claim_of(const struct claim_finder *self, uint8_t member) {
     const size_t index = self->history[member].open_claim;
-    return index != NO_CLAIM ? &self->claims.list.at[index] : NULL;
+    return index != NO_CLAIM ? &self->claims.list.data[index] : NULL;
 }
 
-/* Opens a claim of `member` at the time of the line that reveals it.  NULL: no memory. */
+/* Opens a claim of `member` at the time of the line that reveals it.  Returns NULL if memory runs
+ * out. */
 static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
                                  const struct entry *entry) {
     /* "Lost leader X at term N" gives the writer's new term, not X's.
@@ -105,7 +110,7 @@ static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
  * previous claim; without one, it counts from the first line of the log that reveals it. */
 static void backdate(const struct claim_finder *self, struct claim *claim) {
     const struct entry *revealing = claim->tenure.began;
-    const struct claim *previous = claim > self->claims.list.at ? claim - 1 : NULL;
+    const struct claim *previous = claim > self->claims.list.data ? claim - 1 : NULL;
     const int64_t log_begins_us = self->analysis->member[revealing->member].logs.from_us;
 
     /* If its own log reaches back to the previous claim and shows no win, it is the older one.
@@ -146,7 +151,7 @@ static void end_claim(struct claim_finder *self, uint8_t member, const struct en
 /* Has another member been elected since this member's open claim began? */
 static bool is_superseded(const struct claim_finder *self, uint8_t member) {
     for (size_t i = self->history[member].open_claim + 1; i < self->claims.list.count; i++) {
-        if (self->claims.list.at[i].elected)
+        if (self->claims.list.data[i].elected)
             return true;
     }
     return false;
@@ -448,18 +453,18 @@ static void remember(struct member_history *writer, const struct entry *entry) {
 static void drop_claims_never_ready(struct claims *claims) {
     bool any_ready = false;
     for (size_t i = 0; i < claims->list.count; i++)
-        any_ready |= claims->list.at[i].ready;
+        any_ready |= claims->list.data[i].ready;
     if (!any_ready)
         return;
 
     size_t kept = 0;
     for (size_t i = 0; i < claims->list.count; i++) {
-        const struct claim *claim = &claims->list.at[i];
+        const struct claim *claim = &claims->list.data[i];
         const struct tenure *tenure = &claim->tenure;
         const bool quits_soon =
             tenure->quit != NULL && tenure->quit->at.from_us - tenure->from.to_us < NEVER_READY_US;
         if (claim->ready || !quits_soon || tenure->led_before || tenure->hearsay)
-            claims->list.at[kept++] = *claim;
+            claims->list.data[kept++] = *claim;
     }
 
     claims->list.count = kept;
@@ -478,7 +483,8 @@ struct claims claims_find(struct analyzer *analyzer) {
                                                    .claim_ended_us = TIME_PAST };
     }
 
-    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
+         entry++) {
         const bool names_other_leader = entry_means(entry, MEANS_WHO_LEADS) &&
                                         entry->who != NODE_NONE && !entry_is_of(entry, entry->who);
         drop_uncovered_claims(&self, entry);

@@ -22,6 +22,6 @@ struct claims {
     LIST(struct claim) list; /* in the order in which the logs reveal them */
 };
 
-/* Reads the entries, which are in order of time.  The caller frees `list.at`.  May set
+/* Reads the entries, which are in order of time.  The caller frees `list.data`.  May set
  * analyzer->no_memory. */
 struct claims claims_find(struct analyzer *analyzer);

@@ -4,6 +4,14 @@
  * vote request with the vote, a win with the news of it.  Each pair bounds the difference of two
  * clocks on one side, and shortest paths combine the bounds.  Where bounds contradict each other, a
  * clock has jumped and a new period begins.  A clock is left uncorrected if that is possible.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * An endpoint is an entry as the sending (cause) or the arrival (effect) of a message.  A clock's
+ * offset is how far it is ahead of the common clock, which is that of the reference member.  A
+ * watcher is a process beside a member that watches the leader and chooses the next, as Redis
+ * Sentinel does.
  */
 #include "logs/analyse/clocks.h"
 
@@ -102,7 +110,7 @@ struct aligner {
 
 /* ---- causes and effects ---------------------------------------------------------------------- */
 
-/* FNV-1a, halved so that it is never FACT_NO_TERM. */
+/* Hashes the {key} of a line into a tag.  It is FNV-1a, halved so that it is never FACT_NO_TERM. */
 static uint32_t hash_of_key(const char *key) {
     uint32_t hash = UINT32_C(2166136261);
     for (const char *c = key; *c != '\0'; c++)
@@ -156,7 +164,7 @@ static void find_endpoints(struct aligner *self) {
     struct entry *last_naming = NULL;    /* the last line of this log that names a leader */
     struct entry *last_broadcast = NULL; /* its last broadcast */
 
-    for (struct entry *entry = self->analysis->entries.at; entry < entries_end(self->analysis);
+    for (struct entry *entry = self->analysis->entries.data; entry < entries_end(self->analysis);
          entry++) {
         const char *sends = entry->fact->rule->sends, *receives = entry->fact->rule->receives;
         if (entry->member == NODE_NONE)
@@ -179,6 +187,7 @@ static void find_endpoints(struct aligner *self) {
         }
         if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NAMES)) || entry->who == NODE_NONE)
             continue;
+
         const struct endpoint news = { .kind = leader_news,
                                        .arrives = true,
                                        .first = last_naming == NULL };
@@ -216,6 +225,7 @@ static int by_topic(const struct endpoint *a, const struct endpoint *b) {
     return kind != 0 ? kind : strcmp(a->group, b->group);
 }
 
+/* Orders endpoints by time, and those of the same time as their entries are ordered. */
 static int by_time(const struct endpoint *a, const struct endpoint *b) {
     return a->t_us != b->t_us ? compare(a->t_us, b->t_us) : compare(a->entry - b->entry, 0);
 }
@@ -269,7 +279,8 @@ struct traffic {
     int count;
 };
 
-/* A sender's broadcasts come before their arrivals. */
+/* Orders endpoints by topic, sender and receiver.  A sender's broadcasts come before their
+ * arrivals, because their receiver, NODE_NONE, is the largest. */
 static int by_route(const struct endpoint *a, const struct endpoint *b) {
     if (by_topic(a, b) != 0)
         return by_topic(a, b);
@@ -296,7 +307,8 @@ static const struct endpoint *cause_before(const struct route *route, size_t eff
     return at.from_us - shift_us - cause->entry->at.to_us <= within_us ? cause : NULL;
 }
 
-/* How many causes have an effect, given this clock offset. */
+/* Scores a guess of the offset: counts the causes that an effect follows within_us, if the
+ * second member's clock is ahead_us ahead of the first's.  No cause counts twice. */
 static int count_fits(const struct traffic *traffic, int64_t ahead_us, int64_t within_us) {
     int count = 0;
     for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
@@ -377,13 +389,13 @@ static int64_t likely_offset_us(const struct traffic *traffic) {
 /* Pairs by timing the lines without a tag that members a and b exchanged: each effect with the last
  * cause before it.  The first `tagged_pairs` pairs were found by their tags. */
 static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t tagged_pairs) {
-    const struct endpoint *end = self->endpoints.at + self->endpoints.count, *causes = NULL;
+    const struct endpoint *end = self->endpoints.data + self->endpoints.count, *causes = NULL;
     struct traffic traffic = { .count = 0 };
     size_t count, cause_count = 0;
 
     /* The endpoints are sorted into runs: a sender's broadcasts of one kind, then their arrivals at
      * each other member.  A run of each sort makes a route. */
-    for (const struct endpoint *run = self->endpoints.at; run < end && traffic.count < ROUTES_MAX;
+    for (const struct endpoint *run = self->endpoints.data; run < end && traffic.count < ROUTES_MAX;
          run += count) {
         for (count = 1; run + count < end && by_route(run, run + count) == 0;)
             count++;
@@ -401,7 +413,7 @@ static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t tagg
      * Case: Patroni, tests/logs/series/patroni-clocks. */
     int64_t ahead_us = UNBOUNDED, behind_us = UNBOUNDED;
     for (size_t i = 0; i < tagged_pairs && traffic.count > 0; i++) {
-        const struct pair *pair = &self->pairs.at[i];
+        const struct pair *pair = &self->pairs.data[i];
         if (pair->cause->member == a && pair->effect->member == b)
             ahead_us = time_min(ahead_us, pair->most_us);
         if (pair->cause->member == b && pair->effect->member == a)
@@ -427,11 +439,11 @@ static void find_pairs(struct aligner *self) {
     if (self->endpoints.count == 0)
         return;
 
-    qsort(self->endpoints.at, self->endpoints.count, sizeof(struct endpoint), by_tag);
-    const struct endpoint *causes = self->endpoints.at;
+    qsort(self->endpoints.data, self->endpoints.count, sizeof(struct endpoint), by_tag);
+    const struct endpoint *causes = self->endpoints.data;
 
     for (size_t i = 0; i < self->endpoints.count; i++) {
-        const struct endpoint *point = &self->endpoints.at[i];
+        const struct endpoint *point = &self->endpoints.data[i];
         if (by_topic(causes, point) != 0 || causes->tag != point->tag)
             causes = point;
         if (!point->arrives || point->tag == FACT_NO_TERM)
@@ -447,14 +459,14 @@ static void find_pairs(struct aligner *self) {
     size_t kept = 0;
 
     for (size_t i = 0; i < self->endpoints.count; i++) {
-        const struct endpoint *point = &self->endpoints.at[i];
+        const struct endpoint *point = &self->endpoints.data[i];
         const bool unpaired = point->tag == FACT_NO_TERM && point->from != NODE_NONE;
         if (point->arrives ? unpaired : point->to == NODE_NONE)
-            self->endpoints.at[kept++] = *point;
+            self->endpoints.data[kept++] = *point;
     }
 
     self->endpoints.count = kept;
-    qsort(self->endpoints.at, kept, sizeof(struct endpoint), by_route_and_time);
+    qsort(self->endpoints.data, kept, sizeof(struct endpoint), by_route_and_time);
     for (uint8_t b = 0; b < self->analysis->members; b++) {
         for (uint8_t a = 0; a < b; a++)
             pair_members(self, a, b, tagged_pairs);
@@ -464,8 +476,8 @@ static void find_pairs(struct aligner *self) {
 /* ---- bounds ---------------------------------------------------------------------------------- */
 
 /* Adds that b's clock is at most most_us ahead of a's, and all that follows for other members (one
- * step of an all-pairs shortest path search).  False: that contradicts the bounds so far, and
- * nothing is added. */
+ * step of an all-pairs shortest path search).  Returns false if that contradicts the bounds so far,
+ * and nothing is added. */
 static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t most_us) {
     int64_t(*most)[NODES_MAX] = period->most_us;
     if (most_us >= most[a][b])
@@ -483,8 +495,8 @@ static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t
     return true;
 }
 
-/* Adds the bounds of the pairs in [from, end).  False: some contradict the others, and are left
- * out. */
+/* Adds the bounds of the pairs in [from, end).  Returns false if some contradict the others, and
+ * are left out. */
 static bool add_bounds(struct clock_period *period, const struct pair *from,
                        const struct pair *end) {
     bool all = true;
@@ -493,16 +505,18 @@ static bool add_bounds(struct clock_period *period, const struct pair *from,
     return all;
 }
 
-/* How far b's clock may be ahead of a's. */
+/* Returns the range of how far b's clock may be ahead of a's; an end that nothing bounds is
+ * TIME_PAST or UNBOUNDED. */
 static struct span bounds_of(const struct clock_period *period, uint8_t a, uint8_t b) {
     const int64_t behind_us = period->most_us[b][a];
     return (struct span){ behind_us == UNBOUNDED ? TIME_PAST : -behind_us, period->most_us[a][b] };
 }
 
-/* The member's first line after `last` with a higher term, or NULL. */
+/* Returns the member's first line after `last` with a higher term, or if `last` is NULL its
+ * first with any term.  Returns NULL if there is none. */
 static const struct entry *next_term(const struct analysis *analysis, uint8_t member,
                                      const struct entry *last) {
-    const struct entry *entry = last != NULL ? last + 1 : analysis->entries.at;
+    const struct entry *entry = last != NULL ? last + 1 : analysis->entries.data;
     for (; entry < entries_end(analysis); entry++) {
         if (entry->member == member && entry->term != FACT_NO_TERM &&
             (last == NULL || entry->term > last->term))
@@ -552,6 +566,7 @@ static void bound_by_terms(const struct analysis *analysis, struct clock_period 
 
 /* ---- periods --------------------------------------------------------------------------------- */
 
+/* Orders pairs for qsort() by the time that sort_pairs() has given them. */
 static int pairs_by_time(const void *left, const void *right) {
     const struct pair *a = left, *b = right;
     return a->t_us != b->t_us ? compare(a->t_us, b->t_us) : compare(a->effect - b->effect, 0);
@@ -561,7 +576,7 @@ static int pairs_by_time(const void *left, const void *right) {
  * related by their tightest pairs.  The clock of `suspect` (or NODE_NONE) may have jumped, and is
  * not used. */
 static void sort_pairs(struct aligner *self, uint8_t suspect) {
-    struct pair *end = self->pairs.at + self->pairs.count;
+    struct pair *end = self->pairs.data + self->pairs.count;
     int64_t ahead_us[NODES_MAX] = { 0 };
     struct node_set placed = set_of(suspect == 0 ? 1 : 0);
 
@@ -569,7 +584,7 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
     for (uint8_t round = 1; round < self->clocks; round++) {
         const struct node_set before = placed;
 
-        for (const struct pair *pair = self->pairs.at; pair < end; pair++) {
+        for (const struct pair *pair = self->pairs.data; pair < end; pair++) {
             const uint8_t cause = pair->cause->member, effect = pair->effect->member;
             if (cause == suspect || effect == suspect || !set_has(before, cause) ||
                 set_has(before, effect))
@@ -582,19 +597,19 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
     }
 
     /* Date each pair by its effect, or by its cause if the effect's clock is suspect. */
-    for (struct pair *pair = self->pairs.at; pair < end; pair++) {
+    for (struct pair *pair = self->pairs.data; pair < end; pair++) {
         const struct entry *trusted = pair->effect->member == suspect ? pair->cause : pair->effect;
         pair->t_us = trusted->at.from_us - ahead_us[trusted->member];
     }
 
-    qsort(self->pairs.at, self->pairs.count, sizeof(struct pair), pairs_by_time);
+    qsort(self->pairs.data, self->pairs.count, sizeof(struct pair), pairs_by_time);
 }
 
 /* Where a member enters the period that begins with the pair `first`: in the longest pause of its
  * log between last_us, its last paired line, and its next one.  TIME_NEVER: there is no next. */
 static int64_t period_start_us(const struct aligner *self, uint8_t member, const struct pair *first,
                                int64_t last_us) {
-    const struct pair *pair = first, *end = self->pairs.at + self->pairs.count;
+    const struct pair *pair = first, *end = self->pairs.data + self->pairs.count;
     while (pair < end && pair->cause->member != member && pair->effect->member != member)
         pair++;
     if (pair == end)
@@ -606,7 +621,7 @@ static int64_t period_start_us(const struct aligner *self, uint8_t member, const
     struct span longest = span_at(next_us);
 
     for (size_t i = 1; i < lines->count; i++) {
-        const struct span pause = { lines->at[i - 1].to_us, lines->at[i].from_us };
+        const struct span pause = { lines->data[i - 1].to_us, lines->data[i].from_us };
         if (pause.from_us < last_us || pause.to_us > next_us)
             continue;
         if (pause.to_us - pause.from_us > longest.to_us - longest.from_us)
@@ -637,16 +652,16 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
         return 1;
 
     sort_pairs(self, suspect);
-    const struct pair *all_end = self->pairs.at + self->pairs.count;
-    for (const struct pair *first = self->pairs.at, *end; first < all_end; first = end) {
+    const struct pair *all_end = self->pairs.data + self->pairs.count;
+    for (const struct pair *first = self->pairs.data, *end; first < all_end; first = end) {
         for (end = first + 1; end < all_end && end->t_us - end[-1].t_us < ELECTION_US;)
             end++;
 
         /* [first, end) is one election.  If it contradicts the period so far, a clock has
          * jumped. */
-        struct clock_period *period = &analyzer->periods.at[analyzer->periods.count - 1];
+        struct clock_period *period = &analyzer->periods.data[analyzer->periods.count - 1];
         struct clock_period extended = *period;
-        if (add_bounds(&extended, first, end) || first == self->pairs.at ||
+        if (add_bounds(&extended, first, end) || first == self->pairs.data ||
             analyzer->periods.count == PERIODS_MAX) {
             *period = extended;
         } else {
@@ -734,7 +749,7 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
  * of their clocks.  Works backwards, so that a clock that was set counts as right afterwards. */
 static void find_offsets(struct aligner *self) {
     struct analysis *analysis = self->analysis;
-    struct clock_period *first = self->analyzer->periods.at;
+    struct clock_period *first = self->analyzer->periods.data;
     struct clock_period *last = first + self->analyzer->periods.count - 1;
 
     for (uint8_t a = 0; a < self->clocks && analysis->system->news_us > 0 && last == first; a++) {
@@ -783,6 +798,7 @@ static void find_offsets(struct aligner *self) {
 
 /* ---- correcting the times -------------------------------------------------------------------- */
 
+/* Moves an entry, with its repetitions, back_us into the past. */
 static void shift_entry(struct entry *entry, int64_t back_us) {
     entry->at = (struct span){ entry->at.from_us - back_us, entry->at.to_us - back_us };
     entry->last_us -= back_us;
@@ -836,22 +852,24 @@ static void undo_steps_back(struct analyzer *self) {
     }
 }
 
-/* Sorts them and joins those that overlap. */
+/* Sorts the spans by their beginning, and joins those that overlap. */
 static void merge_spans(span_list *spans) {
     if (spans->count == 0)
         return;
 
-    qsort(spans->at, spans->count, sizeof *spans->at, by_first_time);
-    struct span *last = spans->at;
+    qsort(spans->data, spans->count, sizeof *spans->data, by_first_time);
+    struct span *last = spans->data;
 
     for (size_t i = 1; i < spans->count; i++) {
-        if (spans->at[i].from_us > last->to_us)
-            *++last = spans->at[i];
-        else
-            last->to_us = time_max(last->to_us, spans->at[i].to_us);
+        if (spans->data[i].from_us > last->to_us) {
+            last++;
+            *last = spans->data[i];
+        } else {
+            last->to_us = time_max(last->to_us, spans->data[i].to_us);
+        }
     }
 
-    spans->count = (size_t)(last - spans->at) + 1;
+    spans->count = (size_t)(last - spans->data) + 1;
 }
 
 /* Extends a span to include another. */
@@ -902,9 +920,9 @@ static void find_activity(struct aligner *self, const struct log *log,
 /* How far the member's clock was ahead of the common one when it showed own_us. */
 static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t own_us) {
     size_t i = self->periods.count - 1;
-    while (i > 0 && self->periods.at[i].own_us[member] > own_us)
+    while (i > 0 && self->periods.data[i].own_us[member] > own_us)
         i--;
-    return self->periods.at[i].ahead_us[member];
+    return self->periods.data[i].ahead_us[member];
 }
 
 /* Moves a span from the member's clock to the common one. */
@@ -916,7 +934,7 @@ static void correct_span(const struct analyzer *self, uint8_t member, struct spa
 /* Moves all entries, and the activity of the first `clocks` members, to the common clock. */
 static void correct_times(struct analyzer *self, uint8_t clocks) {
     struct analysis *analysis = self->analysis;
-    for (struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+    for (struct entry *entry = analysis->entries.data; entry < entries_end(analysis); entry++) {
         if (entry->member != NODE_NONE)
             shift_entry(entry, offset_at(self, entry->member, entry->at.from_us));
         if (entry->member != analysis->reference)
@@ -931,18 +949,21 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
     for (uint8_t i = 0; i < clocks; i++) {
         struct member *member = &analysis->member[i];
         for (size_t k = 0; k < member->activity.count; k++)
-            correct_span(self, i, &member->activity.at[k]);
+            correct_span(self, i, &member->activity.data[k]);
         merge_spans(&member->activity);
         correct_span(self, i, &member->logs);
         widen(&analysis->logs, member->logs);
     }
 }
 
+/* Finds how the members' clocks differ, and moves all entries to one common clock.  On the way
+ * it notes when each member wrote lines. */
 void clocks_align(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
     struct aligner self = { .analyzer = analyzer, .analysis = analysis };
     while (self.clocks < analysis->members && analysis->member[self.clocks].has_log)
         analysis->member[self.clocks++].logs = (struct span){ TIME_NEVER, TIME_PAST };
+
     undo_steps_back(analyzer);
     for (size_t i = 0; i < analysis->facts->log_count; i++)
         find_activity(&self, &analysis->facts->logs[i], &analyzer->logs[i]);
@@ -973,19 +994,22 @@ void clocks_align(struct analyzer *analyzer) {
         correct_times(analyzer, self.clocks);
     }
 
-    free(self.endpoints.at);
-    free(self.pairs.at);
+    free(self.endpoints.data);
+    free(self.pairs.data);
     for (int i = 0; i < NODES_MAX; i++)
-        free(self.lines[i].at);
+        free(self.lines[i].data);
 }
 
+/* Converts a span that was measured on member `from`'s clock for a comparison with times of
+ * member `to`: widens it by what is uncertain about their offset.  If too little is known, it
+ * returns the span unchanged and sets *assumed, meaning that the clocks are assumed to agree. */
 struct span clocks_convert(const struct analyzer *self, struct span span, uint8_t from, uint8_t to,
                            bool *assumed) {
     if (from == to)
         return span;
 
-    const struct clock_period *period = &self->periods.at[self->periods.count - 1];
-    while (period > self->periods.at && period->from_us > span.to_us)
+    const struct clock_period *period = &self->periods.data[self->periods.count - 1];
+    while (period > self->periods.data && period->from_us > span.to_us)
         period--;
     const struct span bounds = bounds_of(period, from, to);
     if (time_minus(bounds.to_us, bounds.from_us) > VAGUE_US) {
@@ -998,6 +1022,8 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
                           time_plus(span.to_us, bounds.to_us - applied_us) };
 }
 
+/* Returns how far the true offset of the member's clock can at most be from the one chosen;
+ * TIME_NEVER if it is unbounded. */
 int64_t clocks_error_us(const struct member *self) {
     if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER)
         return TIME_NEVER;

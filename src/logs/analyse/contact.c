@@ -1,4 +1,11 @@
-/* Which members have lost contact with a leader, and so suspect it. */
+/* Which members have lost contact with a leader, and so suspect it.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
+ * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
+ */
 #include "logs/analyse/contact.h"
 
 #include <stddef.h>
@@ -97,7 +104,7 @@ static void on_line_of_leader(struct contact *self, const struct analysis *analy
         *self = (struct contact){ .leader = self->leader,
                                   .clock = self->clock,
                                   .acted_until_us = entry->last_us,
-                                  .beat = entry };
+                                  .heartbeat = entry };
     }
 
     if (entry->who == NODE_NONE || entry->who == self->leader)

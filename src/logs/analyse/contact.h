@@ -25,9 +25,10 @@ struct contact {
     struct suspicion suspicion[NODES_MAX]; /* the leader's own slot is for its watcher */
     struct node_set missed;                /* those that it or its watcher does not hear */
     bool unlogged;                         /* it has no log that would show it stepping down */
-    bool won_before;          /* its successor won some time before the line that shows it */
-    bool replaced;            /* the watchers have agreed on a failover */
-    const struct entry *beat; /* its last "I lead", if it logs that at a fixed interval; or NULL */
+    bool won_before; /* its successor won some time before the line that shows it */
+    bool replaced;   /* the watchers have agreed on a failover */
+    const struct entry
+        *heartbeat; /* its last "I lead", if it logs that at a fixed interval; or NULL */
 };
 
 /* What is logged about the leader after some time. */

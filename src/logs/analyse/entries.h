@@ -34,7 +34,7 @@ static inline bool entry_is_of(const struct entry *entry, uint8_t member) {
 
 /* One past the last entry. */
 static inline const struct entry *entries_end(const struct analysis *self) {
-    return self->entries.at + self->entries.count;
+    return self->entries.data + self->entries.count;
 }
 
 /* The first entry that does not begin before t_us. */

@@ -5,6 +5,14 @@
  *
  * A log that stops may mean dead, frozen, cut off or just quiet.  A member that is cut off logs
  * errors, a dead one restarts, and one that is heard again without a restart was alive.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
+ * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
+ * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
+ * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
  */
 #include "logs/analyse/failure.h"
 
@@ -259,19 +267,20 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
     }
 }
 
-/* A leader that logs "I lead" at a fixed interval, last with `beat`, failed before the next such
- * line was due, unless it wrote something else before until_us.
+/* A leader that logs "I lead" at a fixed interval, last with `heartbeat`, failed before the next
+ * such line was due, unless it wrote something else before until_us.
  * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
-static void add_missing_beat(struct clues *self, const struct entry *beat, int64_t until_us) {
-    const int64_t interval_us = timing_beat_interval_us(self->analysis, beat);
+static void add_missing_heartbeat(struct clues *self, const struct entry *heartbeat,
+                                  int64_t until_us) {
+    const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, heartbeat);
     const int64_t jitter_us = interval_us / 20;
-    const struct span onset = { beat->last_us, beat->last_us + interval_us + jitter_us };
-    if (activity_next_us(&self->analysis->member[beat->member], onset.to_us) < until_us)
+    const struct span onset = { heartbeat->last_us, heartbeat->last_us + interval_us + jitter_us };
+    if (activity_next_us(&self->analysis->member[heartbeat->member], onset.to_us) < until_us)
         return;
 
-    struct clue clue = { .entry = beat, .delay.given = true };
-    clue.at =
-        clocks_convert(self->analyzer, onset, beat->member, self->contact->clock, &clue.assumed);
+    struct clue clue = { .entry = heartbeat, .delay.given = true };
+    clue.at = clocks_convert(self->analyzer, onset, heartbeat->member, self->contact->clock,
+                             &clue.assumed);
 
     /* If the other clues put the failure before its last "I lead", they are wrong: it stepped down
      * without logging it, and no one waited for a timeout.
@@ -367,8 +376,8 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     if (own_report != NULL && !leader_knows)
         add_if_it_fits(&self, clue_of(&self, own_report), intersect(self.clue, self.count));
     add_fitting_clues(&self, deciding, until_us);
-    if (contact->beat != NULL)
-        add_missing_beat(&self, contact->beat, until_us);
+    if (contact->heartbeat != NULL)
+        add_missing_heartbeat(&self, contact->heartbeat, until_us);
 
     measure_timeout(&self);
 
@@ -379,7 +388,7 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
      * off, and the leader may have acted until its successor shows up.
      * Case: Consul, Nomad or Vault, tests/logs/series/consul "only B". */
     const bool weak_witness = contact->won_before && won != NULL && own_report == NULL && !lost &&
-                              !onset.closed && contact->beat == NULL;
+                              !onset.closed && contact->heartbeat == NULL;
     onset.at.to_us = weak_witness ? until_us : time_min(onset.at.to_us, until_us);
 
     /* The last quarter of a span that rests on a guessed timeout is not to be trusted.

@@ -1,4 +1,14 @@
-/* What follows from the tenures: periods with no leader or with two, and failures of followers. */
+/* What follows from the tenures: periods with no leader or with two, and failures of followers.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
+ * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
+ * A gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
+ * failure of any member.  A watcher is a process beside a member that watches the leader and
+ * chooses the next, as Redis Sentinel does.
+ */
 #include "logs/analyse/gaps.h"
 
 #include <stdlib.h>
@@ -42,7 +52,7 @@ enum {
 };
 
 static const struct tenure *tenures_end(const struct analysis *analysis) {
-    return analysis->tenures.at + analysis->tenures.count;
+    return analysis->tenures.data + analysis->tenures.count;
 }
 
 /* The member on whose clock the beginning of a tenure was measured. */
@@ -123,7 +133,7 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
         count_leaderless(analysis, gap, failover_us) < timing_quorum_loss(analysis);
 
     /* Members that only wait for a lock do not log who holds it, and their number is unknown.  So
-     * only their complaints count.
+     * only their reports of trouble count.
      * Case: Patroni, tests/logs/series/patroni-clocks "B -7200 s". */
     if (leads_alone(analysis))
         return too_few;
@@ -192,9 +202,9 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
  * Case: keepalived, tests/logs/cases/keepalived-1686. */
 static void add_one_sided_gaps(struct analyzer *self) {
     const struct analysis *analysis = self->analysis;
-    const struct tenure *after = analysis->tenures.at, *last[NODES_MAX] = { NULL };
+    const struct tenure *after = analysis->tenures.data, *last[NODES_MAX] = { NULL };
     for (size_t i = 0; i < analysis->absences.count; i++) {
-        const struct absence *absence = &analysis->absences.at[i];
+        const struct absence *absence = &analysis->absences.data[i];
         for (; after < tenures_end(analysis) && after->from.to_us < absence->from.to_us; after++)
             last[after->member] = after;
 
@@ -215,10 +225,11 @@ static void add_one_sided_gaps(struct analyzer *self) {
  * Case: MongoDB, tests/logs/cases/mongodb-138. */
 static void add_opening_gap(struct analyzer *self) {
     const struct analysis *analysis = self->analysis;
-    const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.at : NULL;
+    const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.data : NULL;
     const struct span until = after != NULL ? after->ready : span_at(analysis->logs.to_us);
 
-    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
+         entry++) {
         if (entry_means(entry, MEANS(START)) || entry->at.to_us > until.from_us)
             return;
         if (!entry_means(entry, MEANS_CAMPAIGN | MEANS(HANDED)))
@@ -407,6 +418,7 @@ static void on_own_line(struct analyzer *self, struct follower *follower, const 
     follower->missed = NULL;
 }
 
+/* Orders absences for qsort() by when they probably began, then by member. */
 static int absences_by_time(const void *left, const void *right) {
     const struct absence *a = left, *b = right;
     const int from = compare(span_middle(a->from), span_middle(b->from));
@@ -417,11 +429,15 @@ static int absences_by_time(const void *left, const void *right) {
 static void find_absences(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
     struct follower followers[NODES_MAX] = { { 0 } };
-    const struct tenure *next = analysis->tenures.at, *current = NULL;
+    const struct tenure *next = analysis->tenures.data, *current = NULL;
 
-    for (const struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
-        for (; next < tenures_end(analysis) && next->from.to_us < entry->at.from_us; next++)
-            followers[next->member].tenure = current = next;
+    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
+         entry++) {
+        for (; next < tenures_end(analysis) && next->from.to_us < entry->at.from_us; next++) {
+            current = next;
+            followers[next->member].tenure = next;
+        }
+
         if (!entry->watcher)
             on_own_line(self, &followers[entry->member], entry, current);
         if (entry->who == NODE_NONE || entry_is_of(entry, entry->who))
@@ -435,7 +451,7 @@ static void find_absences(struct analyzer *self) {
 
     for (uint8_t i = 0; i < analysis->members; i++)
         end_campaign(self, &followers[i], TIME_NEVER);
-    qsort(analysis->absences.at, analysis->absences.count, sizeof(struct absence),
+    qsort(analysis->absences.data, analysis->absences.count, sizeof(struct absence),
           absences_by_time);
 }
 
@@ -452,7 +468,7 @@ void gaps_find(struct analyzer *self) {
 
     find_absences(self);
     add_opening_gap(self);
-    for (const struct tenure *tenure = analysis->tenures.at; tenure < tenures_end(analysis);
+    for (const struct tenure *tenure = analysis->tenures.data; tenure < tenures_end(analysis);
          tenure++) {
         if (latest != NULL && tenure->ready.to_us > latest->until.from_us)
             add_gap_between(self, latest, tenure);
@@ -469,5 +485,5 @@ void gaps_find(struct analyzer *self) {
     if (latest != NULL)
         add_gap_between(self, latest, NULL);
     add_one_sided_gaps(self);
-    qsort(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap), gaps_by_time);
+    qsort(analysis->gaps.data, analysis->gaps.count, sizeof(struct gap), gaps_by_time);
 }

@@ -1,4 +1,12 @@
-/* Who is who: which logs, ids, addresses and names belong to the same member. */
+/* Who is who: which logs, ids, addresses and names belong to the same member.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * Its `fact` holds the names as they were written: {me} is the writer's, {who} and {as} are
+ * another's.  A watcher is a process beside a member that watches the leader and chooses the next,
+ * as Redis Sentinel does.
+ */
 #include "logs/analyse/members.h"
 
 #include <stdlib.h>
@@ -61,7 +69,8 @@ static bool same_host(struct slice a, struct slice b) {
     return a.length == b.length && a.length > 0 && strncasecmp(a.data, b.data, a.length) == 0;
 }
 
-/* "b" is short for b.example.org and for b_7f3a, but "10" is not short for 10.0.0.2. */
+/* Is host name `a` a short form of `b`?  "db" is short for db.example.org and for db_7f3a, but
+ * "10" is not short for 10.0.0.2. */
 static bool is_short_for(struct slice a, struct slice b) {
     return a.length > 0 && a.length < b.length &&
            (b.data[a.length] == '.' || b.data[a.length] == '_') &&
@@ -119,7 +128,7 @@ static uint8_t find_member(const struct resolver *self, const char *name) {
     return found;
 }
 
-/* Gives a member, or its watcher, another name.  False: nothing was added. */
+/* Gives a member, or its watcher, another name.  Returns false if nothing was added. */
 static bool add_alias(struct resolver *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX)
         return false;
@@ -136,15 +145,16 @@ static bool add_alias(struct resolver *self, const char *name, uint8_t member, b
     return true;
 }
 
-/* Adds an alias that appears in the lines, and so marks the member as named.  False: nothing was
- * added. */
+/* Adds an alias that appears in the lines, and so marks the member as named.  Returns false if
+ * nothing was added. */
 static bool add_name(struct resolver *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] != '\0' && member != NODE_NONE && !watcher)
         self->named = set_with(self->named, member);
     return add_alias(self, name, member, watcher);
 }
 
-/* Returns the member with exactly this name, and adds it if it is new. */
+/* Returns the member with exactly this name, and adds it if it is new.  Returns NODE_NONE if
+ * there is no space for it. */
 static uint8_t add_member(struct resolver *self, const char *name, bool has_log) {
     struct analysis *analysis = self->analysis;
     struct member member = { .has_log = has_log };
@@ -331,7 +341,7 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
 static void find_shared_hosts(struct resolver *self) {
     const char *seen[4 * NODES_MAX];
     int count = 0;
-    for (const struct entry *entry = self->analysis->entries.at;
+    for (const struct entry *entry = self->analysis->entries.data;
          entry < entries_end(self->analysis); entry++) {
         const char *own = entry->watcher ? "" : entry->fact->me;
         const char *name = entry_means(entry, MEANS_WHO_LEADS) ? entry->fact->who : own;
@@ -339,12 +349,15 @@ static void find_shared_hosts(struct resolver *self) {
         int i = 0;
         while (i < count && seen[i] != name)
             i++;
+        /* Skip a name that was seen before or has no port.  Names are interned. */
         if (i < count || host.data[host.length] == '\0' || count == 4 * NODES_MAX)
             continue;
+
         for (i = 0; i < count && self->shared_count < SHARED_HOSTS_MAX; i++) {
             if (same_host(host_of(seen[i]), host))
                 self->shared[self->shared_count++] = host;
         }
+
         seen[count++] = name;
     }
 }
@@ -353,7 +366,7 @@ static void find_shared_hosts(struct resolver *self) {
 static void join_names(struct resolver *self) {
     for (bool changed = true; changed;) {
         changed = false;
-        for (const struct entry *entry = self->analysis->entries.at;
+        for (const struct entry *entry = self->analysis->entries.data;
              entry < entries_end(self->analysis); entry++) {
             if (!entry_means(entry, MEANS(SAME)))
                 continue;
@@ -373,7 +386,7 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
     const uint32_t claims = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
     int64_t nearest_us = NAMED_NEAR_US;
     uint8_t found = NODE_NONE;
-    for (const struct entry *entry = self->analysis->entries.at;
+    for (const struct entry *entry = self->analysis->entries.data;
          entry < entries_end(self->analysis); entry++) {
         if (!entry_means(entry, claims) || entry->member == NODE_NONE)
             continue;
@@ -383,6 +396,7 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
             continue;
         if (entry->term != FACT_NO_TERM && entry->term == naming->term)
             return entry->member;
+
         const int64_t apart_us = llabs(entry->at.from_us - naming->at.from_us);
         if (apart_us >= nearest_us)
             continue;
@@ -397,7 +411,7 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
  * without a name that never mentions it; or NODE_NONE. */
 static uint8_t leader_by_elimination(const struct resolver *self, const char *name) {
     struct node_set left = SET_EMPTY, excluded = self->named;
-    for (const struct entry *entry = self->analysis->entries.at;
+    for (const struct entry *entry = self->analysis->entries.data;
          entry < entries_end(self->analysis); entry++) {
         if (entry->member == NODE_NONE || entry->watcher)
             continue;
@@ -416,15 +430,18 @@ enum guess { BY_TIME, BY_ELIMINATION, NEW_LEADER, NEW_PEER, GUESS_COUNT };
 
 /* Gives the names that match no member yet to members, in one way of guessing. */
 static void guess_names(struct resolver *self, enum guess guess) {
+
     enum { TRIES_MAX = 200 }; /* each try reads all entries */
     int tries = 0;
     self->by_watchers = guess >= NEW_LEADER;
     join_names(self);
-    for (const struct entry *entry = self->analysis->entries.at;
+
+    for (const struct entry *entry = self->analysis->entries.data;
          entry < entries_end(self->analysis); entry++) {
         const struct fact *fact = entry->fact;
         if (fact->who[0] == '\0' || find_member(self, fact->who) != NODE_NONE)
             continue;
+
         const bool leads = entry_means(entry, MEANS_WHO_LEADS);
 
         /* A name is a member's, not a client's, if it takes part in an election, has a term (case:
@@ -441,6 +458,7 @@ static void guess_names(struct resolver *self, enum guess guess) {
         /* A member that never logs its own name is recognised by when it led (case: keepalived,
          * tests/logs/series/keepalived-2 "A ends early"), or by elimination (no test case needs
          * this). */
+
         uint8_t member;
         if (guess == BY_TIME)
             member = leader_by_time(self, entry);
@@ -448,6 +466,7 @@ static void guess_names(struct resolver *self, enum guess guess) {
             member = leader_by_elimination(self, fact->who);
         else
             member = add_member(self, fact->who, false);
+
         (void)add_name(self, fact->who, member, false);
         if (member != NODE_NONE)
             join_names(self);
@@ -462,7 +481,7 @@ static void resolve_entries(struct resolver *self) {
     const char *voted[NODES_MAX] = { NULL }; /* the candidate of the last vote that each received */
     const struct entry *candidacies[NODES_MAX] = { NULL };
 
-    for (struct entry *entry = analysis->entries.at; entry < entries_end(analysis); entry++) {
+    for (struct entry *entry = analysis->entries.data; entry < entries_end(analysis); entry++) {
         if (entry->member == NODE_NONE)
             continue;
 
@@ -517,6 +536,8 @@ static void resolve_entries(struct resolver *self) {
         analysis->member[i].only_watches = !set_has(real, i);
 }
 
+/* Finds the members: first who wrote each log, then whom the names in the lines stand for.
+ * Fails with ERR_TRACE if there are logs of more than NODES_MAX members. */
 enum err members_find(struct analyzer *analyzer, struct err_info *info) {
     struct resolver self = { analyzer->analysis, analyzer->analysis->facts,
                              .logs = analyzer->logs };

@@ -3,6 +3,12 @@
  * A claim (claims.c) is a period in which a member believed that it led.  This file follows each
  * claim through the entries, the log lines that match a rule, and cuts it into tenures: unbroken
  * periods in which the leader could really act.  A tenure may end long before its claim does.
+ *
+ * A member is a node of the cluster.  MEANS(X) is a meaning that an entry may have, and its `who`
+ * is the member that it is about.  A span is a range that contains a time which is not known
+ * exactly.  Hearsay is what only other members say of a leader, and a heartbeat is a line "I lead"
+ * that it logs at a fixed interval.  A watcher is a process beside a member that watches the leader
+ * and chooses the next, as Redis Sentinel does.
  */
 #include "logs/analyse/tenures.h"
 
@@ -281,9 +287,9 @@ static void interrupt(struct tracker *self, enum ending ending, struct onset ons
  * a row.  If some are missing between them, but too few to cost it the leadership, and it logged
  * nothing else either, it was frozen.
  * No test case needs this. */
-static void check_missing_beats(struct tracker *self, const struct entry *previous,
-                                const struct entry *entry) {
-    const int64_t interval_us = timing_beat_interval_us(self->analysis, previous);
+static void check_missing_heartbeats(struct tracker *self, const struct entry *previous,
+                                     const struct entry *entry) {
+    const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, previous);
     const int64_t pause_us = entry->at.from_us - previous->last_us;
     if (pause_us < interval_us * 3 / 2 || pause_us > self->analysis->timeout.to_us + interval_us)
         return;
@@ -339,15 +345,15 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
             interrupt(self, ENDING_PAUSED, onset, entry);
         }
 
-        if (contact->beat != NULL && entry_is_of(entry, contact->leader) &&
+        if (contact->heartbeat != NULL && entry_is_of(entry, contact->leader) &&
             entry_means(entry, MEANS(LEADS)))
-            check_missing_beats(self, contact->beat, entry);
+            check_missing_heartbeats(self, contact->heartbeat, entry);
 
         /* The others had lost it and hear it again.
          * Case: ZooKeeper, tests/logs/series/zookeeper-2 "C jumps -90 s". */
         const struct contact before = *contact;
         contact_update(contact, analysis, entry);
-        if (leads_on && contact->beat == NULL && contact_suspicions(&before) >= quorum_loss &&
+        if (leads_on && contact->heartbeat == NULL && contact_suspicions(&before) >= quorum_loss &&
             contact_suspicions(contact) < quorum_loss)
             on_contact_regained(self, &before, entry);
     }
@@ -381,8 +387,8 @@ static const struct entry *step_down_line(const struct tenure *tenure) {
 }
 
 /* Another member has won at won_us, and this leader has not learned of it.  It needs no majority,
- * so it acts whenever it runs.  `onset` and `how` tell when and how it seems to have failed.
- * True: its claim is finished.  False: it goes on, or runs again, beside the winner. */
+ * so it acts whenever it runs.  `onset` and `how` tell when and how it seems to have failed.  True:
+ * its claim is finished.  Returns false if it goes on, or runs again, beside the winner. */
 static bool finish_leading_alone(struct tracker *self, struct onset *onset, struct diagnosis how,
                                  int64_t won_us) {
     struct tenure *tenure = &self->tenure;
@@ -553,7 +559,8 @@ static bool stepped_down_in_time(const struct tracker *self, const struct entry 
 }
 
 /* Follows the claim until the leader steps down or `self->successor` wins, and decides how its
- * tenure ended.  True: the claim is finished.  False: it goes on beside the winner. */
+ * tenure ended.  Returns true if the claim is finished.  Returns false if it goes on beside the
+ * winner. */
 static bool track_to_successor(struct tracker *self) {
     const struct analysis *analysis = self->analysis;
     struct tenure *tenure = &self->tenure;
@@ -633,8 +640,8 @@ static void track_claim(struct analyzer *analyzer, const struct claims *claims,
         find_ready(analysis, &self.tenure);
 
     /* Try each later winner as its successor: a leader that acts alone can outlast several. */
-    const struct claim *end = claims->list.at + claims->list.count;
-    for (const struct claim *other = from_the_start ? claims->list.at : claim + 1; other < end;
+    const struct claim *end = claims->list.data + claims->list.count;
+    for (const struct claim *other = from_the_start ? claims->list.data : claim + 1; other < end;
          other++) {
         /* A winner of a lower term only seems later, by a wrong clock.
          * No test case needs this. */
@@ -653,7 +660,7 @@ static void track_claim(struct analyzer *analyzer, const struct claims *claims,
 
 static void track_claims(struct analyzer *analyzer, const struct claims *claims) {
     for (size_t i = 0; i < claims->list.count; i++)
-        track_claim(analyzer, claims, &claims->list.at[i]);
+        track_claim(analyzer, claims, &claims->list.data[i]);
 }
 
 static int by_beginning(const void *left, const void *right) {
@@ -681,6 +688,6 @@ void tenures_find(struct analyzer *analyzer) {
         track_claims(analyzer, &claims);
     }
 
-    qsort(analysis->tenures.at, analysis->tenures.count, sizeof(struct tenure), by_beginning);
-    free(claims.list.at);
+    qsort(analysis->tenures.data, analysis->tenures.count, sizeof(struct tenure), by_beginning);
+    free(claims.list.data);
 }

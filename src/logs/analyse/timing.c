@@ -1,4 +1,9 @@
-/* What the rules of a system say about its timing and its quorum. */
+/* What the rules of a system say about its timing and its quorum.
+ *
+ * T is the system's election timeout, and a delay is a range in terms of it, such as 0.9T..2T.  A
+ * span is a range of microseconds.  An entry is a log line that matches a rule, and a heartbeat is
+ * a line "I lead" that a leader logs at a fixed interval.
+ */
 #include "logs/analyse/timing.h"
 
 #include "base/time.h"
@@ -22,14 +27,16 @@ struct span timing_delay(const struct analysis *analysis, const struct delay *de
                           time_max(0, most_us + delay->most.plus_us) };
 }
 
-int64_t timing_beat_interval_us(const struct analysis *analysis, const struct entry *beat) {
-    const uint32_t lines = beat->fact->times;
+int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
+                                     const struct entry *heartbeat) {
+    const uint32_t lines = heartbeat->fact->times;
     const int64_t usual_us = analysis->system->heartbeat_us;
 
     /* The interval can be configured, so three lines or more count for more than the rules.  A
      * burst of lines does not.
      * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
-    const int64_t seen_us = lines > 2 ? (beat->last_us - beat->at.from_us) / (lines - 1) : 0;
+    const int64_t seen_us =
+        lines > 2 ? (heartbeat->last_us - heartbeat->at.from_us) / (lines - 1) : 0;
     return seen_us >= usual_us / 3 ? seen_us : usual_us;
 }
 

@@ -14,8 +14,10 @@ enum { READ_AFTER_CLOSE_US = 500000 };
 /* The shortest and the longest that a delay such as "0.9T..2T" can be, given what is known of T. */
 struct span timing_delay(const struct analysis *analysis, const struct delay *delay);
 
-/* The interval at which a leader logs "I lead"; `beat` is such a line, with its repetitions. */
-int64_t timing_beat_interval_us(const struct analysis *analysis, const struct entry *beat);
+/* The interval at which a leader logs "I lead"; `heartbeat` is such a line, with its repetitions.
+ */
+int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
+                                     const struct entry *heartbeat);
 
 /* How long a line that misses the leader stays valid if it is not repeated. */
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis);

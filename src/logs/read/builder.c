@@ -2,6 +2,12 @@
  *
  * Lines wait in a queue, where their neighbours can refine and order their times.  When they leave
  * it, repeated facts are folded and times merged into spans, so memory does not grow with the log.
+ *
+ * A fact is what is kept of a log line that matches a rule.  MEANS(X) is a meaning that its rule
+ * may have.  A stamp is a line's time stamp, and a span a range of time: when one line was written,
+ * given the precision of its stamp, or a stretch of lines without a pause.  To fold is to count an
+ * equal line in an earlier fact.  A segment is a run of lines between two backward jumps of the
+ * clock.
  */
 #include "logs/read/builder.h"
 
@@ -86,7 +92,8 @@ static int by_value(const void *left, const void *right) {
     return compare(*(const int64_t *)left, *(const int64_t *)right);
 }
 
-/* Bounds memory: merges spans across the shortest pauses that are far from any fact. */
+/* Bounds the memory of a long log: merges spans across the shortest pauses that are far from any
+ * fact.  Returns false if memory runs out. */
 static bool thin_out(struct segment *self) {
     /* The times of all facts, and of the newest line, which a fact may still follow. */
     const size_t count = 2 * self->facts.count;
@@ -94,11 +101,11 @@ static bool thin_out(struct segment *self) {
     if (times == NULL)
         return false;
 
-    struct span *spans = self->spans.at;
+    struct span *spans = self->spans.data;
 
     for (size_t i = 0; i < self->facts.count; i++) {
-        times[2 * i] = self->facts.at[i].at.from_us;
-        times[2 * i + 1] = self->facts.at[i].last_us;
+        times[2 * i] = self->facts.data[i].at.from_us;
+        times[2 * i + 1] = self->facts.data[i].last_us;
     }
 
     times[count] = spans[self->spans.count - 1].to_us;
@@ -136,12 +143,12 @@ static bool thin_out(struct segment *self) {
 }
 
 /* Notes that a line was written at this time: adds it to the spans, joining those that no pause
- * separates.  False: no memory. */
+ * separates.  Returns false if memory runs out. */
 static bool add_span(struct segment *self, struct span at) {
     if (!list_grow(&self->spans))
         return false;
 
-    struct span *spans = self->spans.at;
+    struct span *spans = self->spans.data;
 
     /* Find the first span that it touches.  Usually that is the last one. */
     const size_t count = self->spans.count;
@@ -271,7 +278,8 @@ static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const st
            (older->times > 1 || gap_us >= pace_us - slack_us);
 }
 
-/* Folds the fact into an earlier one, or appends it with a copy of its text. */
+/* Folds the fact into an earlier one that it repeats, or appends it with a copy of its text in
+ * `texts`.  Returns false if memory runs out. */
 static bool add_fact(struct segment *self, const struct fact *fact, struct pool *texts) {
     struct fold fold = { self->facts.count, -1 };
     bool folded = false;
@@ -279,7 +287,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
 
     /* Of the facts that are open to repetitions, close those that this one contradicts. */
     for (int i = 0; i < self->fold_count; i++) {
-        struct fact *older = &self->facts.at[self->folds[i].fact];
+        struct fact *older = &self->facts.data[self->folds[i].fact];
         if (!same_content(older, fact)) {
             if (!supersedes(fact, older))
                 self->folds[open++] = self->folds[i];
@@ -304,12 +312,12 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     if (folded)
         return true;
 
-    self->late |= fold.fact > 0 && fact->at.to_us < self->facts.at[fold.fact - 1].at.from_us;
+    self->late |= fold.fact > 0 && fact->at.to_us < self->facts.data[fold.fact - 1].at.from_us;
     if (!list_add(&self->facts, *fact))
         return false;
 
     const char *text = pool_copy(texts, slice_of(fact->text));
-    self->facts.at[fold.fact].text = text;
+    self->facts.data[fold.fact].text = text;
     return text != NULL;
 }
 
@@ -335,13 +343,16 @@ static bool has_line(const struct log *log, const struct fact *fact, size_t *fro
     return false;
 }
 
-/* Inserts into the sorted facts[0..count). */
+/* Inserts the fact by its time into the sorted facts[0..count), which must have space for one
+ * more. */
 static void insert_sorted(struct fact *facts, size_t count, struct fact fact) {
     for (; count > 0 && facts[count - 1].at.from_us > fact.at.from_us; count--)
         facts[count] = facts[count - 1];
     facts[count] = fact;
 }
 
+/* If two logs of one writer overlap in time and have the same lines there, removes those from
+ * `later`.  If their lines differ, a clock went back instead, and nothing is removed. */
 void builder_cut_overlap(const struct log *earlier, struct log *later) {
     const int64_t end_us = earlier->spans[earlier->span_count - 1].to_us;
     if (later->spans[0].from_us >= end_us)
@@ -424,7 +435,7 @@ static bool is_coarse(struct span span) {
 /* Did the clock jump back at this line?  After a jump, lines continue in order from the earlier
  * time.  Lines that are merely late are few, and then the stamps return in one step. */
 static bool jumps(const struct builder *self, size_t index) {
-    const struct span first = self->lines.at[index].at;
+    const struct span first = self->lines.data[index].at;
     if (!self->settled || first.to_us >= self->last.from_us - JUMP_US ||
         self->segments.count == SEGMENTS_MAX)
         return false;
@@ -432,7 +443,7 @@ static bool jumps(const struct builder *self, size_t index) {
     struct span reached = first;
     int following = 1;
     for (size_t i = index + 1; i < self->lines.count && i <= index + AHEAD; i++) {
-        const struct queued_line *line = &self->lines.at[i];
+        const struct queued_line *line = &self->lines.data[i];
         if (!line->stamped)
             continue;
 
@@ -470,6 +481,7 @@ static struct span narrowed(const struct queued_line *line, const struct span *b
         return (struct span){ before->from_us, after->to_us };
     }
 
+    /* Neighbours that are out of order with this line tell nothing about it. */
     if ((before != NULL && before->from_us > at.to_us) ||
         (after != NULL && after->to_us < at.from_us))
         return at;
@@ -489,16 +501,18 @@ static bool needs_neighbours(const struct queued_line *line) {
 /* The first line from `index` on with a stamp (a precise one if `fine`), or `end`. */
 static size_t next_stamped(const struct builder *self, size_t index, size_t end, bool fine) {
     while (index < end &&
-           (fine ? needs_neighbours(&self->lines.at[index]) : !self->lines.at[index].stamped))
+           (fine ? needs_neighbours(&self->lines.data[index]) : !self->lines.data[index].stamped))
         index++;
     return index;
 }
 
-/* Narrows the lines [from, to), looking ahead to `end`.  Returns whether they are in order. */
+/* Narrows the times of the queued lines [from, to) by their neighbours, looking ahead to `end`,
+ * and sets their sort keys.  `before` is the last stamp before them, or NULL.  Returns whether
+ * they are in order already. */
 static bool narrow(struct builder *self, size_t from, size_t to, size_t end,
                    const struct span *before) {
-    struct queued_line *lines = self->lines.at;
-    size_t fine = from, stamped = from;
+    struct queued_line *lines = self->lines.data;
+    size_t fine = from, stamped = from; /* the next line with a precise stamp; with any stamp */
     int64_t order_us = TIME_PAST;
     bool sorted = true;
 
@@ -535,12 +549,12 @@ static int by_order(const void *left, const void *right) {
                                       : compare(a->number, b->number);
 }
 
-/* Adds the facts and the time of a line that leaves the queue to the current segment.  False: no
- * memory. */
+/* Adds the facts and the time of a line that leaves the queue to the current segment.  Returns
+ * false if memory runs out. */
 static bool add_line(struct builder *self, const struct queued_line *line, struct pool *texts) {
-    struct segment *segment = &self->segments.at[self->segments.count - 1];
+    struct segment *segment = &self->segments.data[self->segments.count - 1];
     for (uint32_t i = 0; i < line->facts; i++) {
-        struct queued_fact *queued = &self->queued.at[line->first + i];
+        struct queued_fact *queued = &self->queued.data[line->first + i];
         queued->fact.at = line->at;
         queued->fact.last_us = line->at.from_us;
         queued->fact.text = queued->text;
@@ -552,7 +566,7 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         bool known = false;
         for (size_t k = count > RECENT_FACTS ? count - RECENT_FACTS : 0; line->late && k < count;
              k++)
-            known |= is_same_line(&segment->facts.at[k], &queued->fact);
+            known |= is_same_line(&segment->facts.data[k], &queued->fact);
         if (!known && !add_fact(segment, &queued->fact, texts))
             return false;
     }
@@ -565,11 +579,11 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
     return !line->stamped || add_span(segment, line->at);
 }
 
-/* Moves the first `count` lines from the queue into segments, in order of time.  False: no
- * memory. */
+/* Moves the first `count` lines from the queue into segments, in order of time.  Returns false if
+ * memory runs out. */
 static bool release(struct builder *self, size_t count, struct direction *direction,
                     struct pool *texts) {
-    struct queued_line *lines = self->lines.at;
+    struct queued_line *lines = self->lines.data;
 
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
@@ -627,12 +641,15 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     }
 
     for (size_t i = 0; i < self->queued.count; i++)
-        self->queued.at[i] = self->queued.at[i + facts];
+        self->queued.data[i] = self->queued.data[i + facts];
     return true;
 }
 
 /* ---- the builder ----------------------------------------------------------------------------- */
 
+/* Queues a line with the time `at` (NULL if it has no stamp), whose `facts` are the last ones in
+ * self->queued.  Counts in `direction` whether the stamps rise or fall, and releases most of the
+ * queue when it is full.  Returns false if memory runs out. */
 bool builder_add(struct builder *self, struct slice text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts) {
     if (at == NULL && facts == 0)
@@ -657,11 +674,13 @@ bool builder_add(struct builder *self, struct slice text, const struct span *at,
     return self->lines.count < QUEUE_MAX || release(self, QUEUE_MAX - AHEAD, direction, texts);
 }
 
+/* Releases all queued lines into segments, and frees the queue.  Returns false if memory runs
+ * out. */
 bool builder_flush(struct builder *self, struct direction *direction, struct pool *texts) {
     const bool good = release(self, self->lines.count, direction, texts);
     const struct builder empty = { 0 };
-    free(self->lines.at);
-    free(self->queued.at);
+    free(self->lines.data);
+    free(self->queued.data);
     self->lines = empty.lines;
     self->queued = empty.queued;
     return good;
@@ -671,26 +690,29 @@ static void move(struct span *span, int64_t by_us) {
     *span = (struct span){ span->from_us + by_us, span->to_us + by_us };
 }
 
+/* Adds by_us to every time so far, when a later line has revealed the true year or zone.  Times
+ * that are stored negated, in a log with the newest line first, move the other way. */
 void builder_shift(struct builder *self, int64_t by_us, const struct direction *direction) {
     const int64_t kept_us = direction->newest_first ? -by_us : by_us;
     for (size_t i = 0; i < self->lines.count; i++)
-        move(&self->lines.at[i].at, i < self->negated ? kept_us : by_us);
+        move(&self->lines.data[i].at, i < self->negated ? kept_us : by_us);
     move(&self->newest, by_us);
     move(&self->last, kept_us);
     self->high_us += kept_us;
 
     for (size_t s = 0; s < self->segments.count; s++) {
-        struct segment *segment = &self->segments.at[s];
+        struct segment *segment = &self->segments.data[s];
         for (size_t i = 0; i < segment->spans.count; i++)
-            move(&segment->spans.at[i], kept_us);
+            move(&segment->spans.data[i], kept_us);
 
         for (size_t i = 0; i < segment->facts.count; i++) {
-            move(&segment->facts.at[i].at, kept_us);
-            segment->facts.at[i].last_us += kept_us;
+            move(&segment->facts.data[i].at, kept_us);
+            segment->facts.data[i].last_us += kept_us;
         }
     }
 }
 
+/* Makes a deep copy.  Returns false if memory runs out; the copy must be freed either way. */
 bool builder_copy(struct builder *out, const struct builder *self) {
     *out = *self;
     bool good = list_detach(&out->lines);
@@ -698,8 +720,8 @@ bool builder_copy(struct builder *out, const struct builder *self) {
     good &= list_detach(&out->segments);
 
     for (size_t i = 0; i < out->segments.count; i++) {
-        good &= list_detach(&out->segments.at[i].facts);
-        good &= list_detach(&out->segments.at[i].spans);
+        good &= list_detach(&out->segments.data[i].facts);
+        good &= list_detach(&out->segments.data[i].spans);
     }
 
     return good;
@@ -707,6 +729,8 @@ bool builder_copy(struct builder *out, const struct builder *self) {
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
+/* Orders facts for qsort() by time, then by their line in the log, then by the line of their
+ * rule. */
 static int by_time(const void *left, const void *right) {
     const struct fact *a = left, *b = right;
     if (a->at.from_us != b->at.from_us)
@@ -716,16 +740,19 @@ static int by_time(const void *left, const void *right) {
     return compare(a->rule->line, b->rule->line);
 }
 
+/* Moves the segment with this index, counted from the oldest, into `out`, which then owns its
+ * facts and spans.  A log with the newest line first is turned round, and its times are negated
+ * back. */
 void builder_take(struct builder *self, size_t index, const struct direction *direction,
                   struct log *out) {
     struct segment *segment =
-        &self->segments.at[direction->newest_first ? self->segments.count - 1 - index : index];
+        &self->segments.data[direction->newest_first ? self->segments.count - 1 - index : index];
     out->resumes = index > 0;
     out->echoes = segment->echoes && !direction->newest_first;
     out->newest_first = direction->newest_first;
-    out->facts = segment->facts.at;
+    out->facts = segment->facts.data;
     out->fact_count = segment->facts.count;
-    out->spans = segment->spans.at;
+    out->spans = segment->spans.data;
     out->span_count = segment->spans.count;
     if (segment->late)
         qsort(out->facts, out->fact_count, sizeof *out->facts, by_time);
@@ -762,12 +789,12 @@ void builder_take(struct builder *self, size_t index, const struct direction *di
 
 void builder_free(struct builder *self) {
     for (size_t i = 0; i < self->segments.count; i++) {
-        free(self->segments.at[i].facts.at);
-        free(self->segments.at[i].spans.at);
+        free(self->segments.data[i].facts.data);
+        free(self->segments.data[i].spans.data);
     }
 
-    free(self->segments.at);
-    free(self->lines.at);
-    free(self->queued.at);
+    free(self->segments.data);
+    free(self->lines.data);
+    free(self->queued.data);
     *self = (struct builder){ 0 };
 }

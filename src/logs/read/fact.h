@@ -19,7 +19,7 @@ struct span {
 
 /* A growable array, for the macros of list.h. */
 typedef struct {
-    struct span *at;
+    struct span *data;
     size_t count, capacity;
 } span_list;
 

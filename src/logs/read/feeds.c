@@ -1,3 +1,8 @@
+/* Follows logs that are still being written, for `replay --follow`.
+ *
+ * A feed is one such log: a file (followed with `tail -F`), a pipe, or the output of a shell
+ * command such as `ssh a journalctl -f`.  Each feed is named after the member, the node of the
+ * cluster, whose log it probably is. */
 #include "logs/read/feeds.h"
 
 #include <dirent.h>
@@ -22,7 +27,10 @@
 
 #define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
 #define REFILL_NS INT64_C(2000000) /* time for the writer of a full pipe to refill it */
-enum { READ_BYTES = 1 << 16, FULL_BYTES = 1 << 13 };
+enum {
+    READ_BYTES = 1 << 16,
+    FULL_BYTES = 1 << 13, /* a read of this size suggests that more is waiting */
+};
 
 /* ---- guessing member names; a host in the lines themselves takes precedence ------------------ */
 
@@ -31,10 +39,11 @@ enum { COMMAND_WORDS_MAX = 64 };
 /* The words of a command up to its first pipe or redirection.  Quotes count as blanks. */
 struct command_words {
     char text[PROGRAM_COMMAND_BYTES];
-    const char *at[COMMAND_WORDS_MAX];
+    const char *word[COMMAND_WORDS_MAX];
     int count;
 };
 
+/* Splits a command into words at any of the characters in `blanks`. */
 static void split(const char *command, const char *blanks, struct command_words *out) {
     char *rest = NULL;
     text_copy(out->text, sizeof out->text, command);
@@ -42,48 +51,58 @@ static void split(const char *command, const char *blanks, struct command_words 
     out->count = 0;
     for (const char *word = strtok_r(out->text, blanks, &rest);
          word != NULL && out->count < COMMAND_WORDS_MAX; word = strtok_r(NULL, blanks, &rest))
-        out->at[out->count++] = word;
+        out->word[out->count++] = word;
 }
 
-static const char *after_last(const char *word, char sign) {
-    const char *at = strrchr(word, sign);
+/* Returns what follows the last `separator` in the word, or all of it if there is none. */
+static const char *after_last(const char *word, char separator) {
+    const char *at = strrchr(word, separator);
     return at != NULL ? at + 1 : word;
 }
 
-/* Each word in `list` has a blank on both sides. */
+/* Is the word in `list`?  Each word there has a blank on both sides, as in " ssh autossh ". */
 static bool is_among(const char *word, const char *list) {
     struct text padded = text_local(40);
     text_addf(&padded, " %s ", word);
     return !padded.cut && strstr(list, padded.data) != NULL;
 }
 
-/* The index of the first word from `from` on that is in the list, or words->count. */
+/* Returns the index of the first word from `from` on that is in the list, ignoring its folders
+ * (/usr/bin/ssh is ssh); or words->count. */
 static int find(const struct command_words *words, int from, const char *list) {
-    while (from < words->count && !is_among(after_last(words->at[from], '/'), list))
+    while (from < words->count && !is_among(after_last(words->word[from], '/'), list))
         from++;
     return from;
 }
 
-/* The first word after `at` that is neither an option nor an option's value.  `letters` and `names`
- * are the short and long options that take a value. */
+/* Returns the first word after the one with index `at` that is neither an option nor an option's
+ * value, or NULL.  `letters` and `names` are the short and long options that take a value. */
 static const char *operand(const struct command_words *words, int at, const char *letters,
                            const char *names) {
     while (++at < words->count) {
-        const char *word = words->at[at], *letter = strpbrk(word, letters);
+        const char *word = words->word[at], *letter = strpbrk(word, letters);
         if (word[0] != '-')
             return word;
-        at += word[1] == '-' ? is_among(word + 2, names) : letter != NULL && letter[1] == '\0';
+
+        /* The value is the next word, unless it is attached to the option, as in -p22. */
+        const bool value_follows =
+            word[1] == '-' ? is_among(word + 2, names) : letter != NULL && letter[1] == '\0';
+        if (value_follows)
+            at++;
     }
 
     return NULL;
 }
 
+/* Returns NAME of a command `PROGRAM ... logs [OPTIONS] NAME`, where PROGRAM is in the list
+ * `programs`: the pod or container whose log is shown.  Returns NULL for any other command. */
 static const char *logs_operand(const struct command_words *words, const char *programs) {
     return operand(words, find(words, find(words, 0, programs), " logs "), "cn",
                    " container context namespace since since-time tail until ");
 }
 
-/* Uses the base name up to its first dot, or all of an address. */
+/* Names the feed after a path or a host: its base name up to the first dot, or all of it if it
+ * is an IPv4 address. */
 static void set_name(struct feed *self, const char *word) {
     const char *name = after_last(word, '/');
     const bool address = name[strspn(name, "0123456789.")] == '\0';
@@ -91,11 +110,14 @@ static void set_name(struct feed *self, const char *word) {
     text_add_n(&text, name, address ? strlen(name) : strcspn(name, "."));
 }
 
+/* Names a feed that is a command after the first of these that it has: the pod of `kubectl
+ * logs`, the host of `ssh`, the container of `docker logs`, a file. */
 static void name_command(struct feed *self) {
     struct command_words words;
     split(self->path, " \t\n;&'\"", &words);
+    const char *const ssh_options_with_value = "BbcDEeFIiJLlMmOoPpQRSWw";
     const char *host =
-        operand(&words, find(&words, 0, " ssh autossh "), "BbcDEeFIiJLlMmOoPpQRSWw", "");
+        operand(&words, find(&words, 0, " ssh autossh "), ssh_options_with_value, "");
     const char *word = logs_operand(&words, " kubectl oc ");
     if (word == NULL && host != NULL)
         word = after_last(host, '@');
@@ -105,7 +127,7 @@ static void name_command(struct feed *self) {
     /* Else the last word that names a log, or the last that is neither an option nor a sleep. */
     const char *last = "";
     for (int i = 0; i < words.count; i++) {
-        const char *each = words.at[i];
+        const char *each = words.word[i];
         if (text_equal(each, "sleep") && *last != '\0')
             i++;
         else if (each[0] != '-' && !text_equal(each, "2") && /* 2>&1 */
@@ -116,6 +138,8 @@ static void name_command(struct feed *self) {
     set_name(self, word != NULL ? word : last);
 }
 
+/* Guesses each feed's member from its command or path.  Feeds that would all get the same name
+ * are told apart by their paths, and one without a name is numbered. */
 void feeds_name(struct feeds *self) {
     bool all_same = self->count > 1;
     for (int i = 0; i < self->count; i++) {
@@ -135,12 +159,13 @@ void feeds_name(struct feeds *self) {
             struct command_words own, other;
             int same = 0;
             split(feed->path, " \t\n;&'\"/", &own);
-            split(self->feed[i == 0].path, " \t\n;&'\"/", &other);
+            const struct feed *another = &self->feed[i == 0 ? 1 : 0];
+            split(another->path, " \t\n;&'\"/", &other);
             while (same < own.count && same < other.count &&
-                   text_equal(own.at[same], other.at[same]))
+                   text_equal(own.word[same], other.word[same]))
                 same++;
             if (same < own.count)
-                set_name(feed, own.at[same]);
+                set_name(feed, own.word[same]);
         }
 
         if (feed->name[0] == '\0')
@@ -150,6 +175,8 @@ void feeds_name(struct feeds *self) {
 
 /* ---- opening --------------------------------------------------------------------------------- */
 
+/* Appends a feed without starting it.  `path` is a file, a pipe ("-" is stdin), or a shell
+ * command if no such file exists.  Fails with ERR_USAGE if it cannot be followed. */
 static enum err add_feed(struct feeds *self, const char *path, struct err_info *info) {
     struct stat about;
     if (self->count == FEEDS_MAX)
@@ -169,6 +196,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
                                            : FEED_PIPE;
     text_copy(feed->path, sizeof feed->path, path);
 
+    /* A single word that is no program either is probably a mistyped file name. */
     const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
     if (feed->kind == FEED_COMMAND && is_word && !self->shell->has_command(path))
         return err_describe(info, ERR_USAGE, "--follow: there is no file and no command %.200s",
@@ -176,12 +204,15 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
     return ERR_NONE;
 }
 
-/* Rotated parts do not grow. */
+/* The filter for scandir() that keeps visible files named *.log.  Rotated parts, such as
+ * a.log.1, no longer grow. */
 static int is_growing(const struct dirent *file) {
     const char *dot = strrchr(file->d_name, '.');
     return file->d_name[0] != '.' && dot != NULL && text_equal(dot, ".log");
 }
 
+/* Appends a feed for each file *.log directly in the folder, in alphabetical order.  It is an
+ * error if there is none. */
 static enum err add_folder(struct feeds *self, const char *folder, struct err_info *info) {
     struct dirent **files = NULL;
     enum err err = ERR_NONE;
@@ -207,6 +238,9 @@ static enum err add_folder(struct feeds *self, const char *folder, struct err_in
     return err;
 }
 
+/* Starts the process that writes a feed: its command, or for a file `tail -F`, which reads it
+ * from its first line and survives rotation.  The process has no input, and its stderr counts as
+ * log, too. */
 static enum err start_command(struct feed *self, const struct feed_shell *shell,
                               struct err_info *info) {
     struct text line = text_local(4 * PROGRAM_COMMAND_BYTES);
@@ -221,7 +255,8 @@ static enum err start_command(struct feed *self, const struct feed_shell *shell,
     return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.data, info) : err;
 }
 
-/* Stdin may be shared with the shell, so it stays blocking.  It is only read after poll(). */
+/* Opens a feed that is a named pipe or stdin ("-"), and refuses a terminal.  Stdin may be shared
+ * with the shell, so it stays blocking; it is only read after poll(). */
 static enum err open_pipe(struct feed *self, struct err_info *info) {
     const bool is_stdin = text_equal(self->path, "-");
     self->process.out = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
@@ -236,6 +271,7 @@ static enum err open_pipe(struct feed *self, struct err_info *info) {
     return err_describe(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
 }
 
+/* Makes feeds of the operands, names them, and then starts each and connects it to the reader. */
 enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct feed_shell *shell,
                     char *const *operands, int count, struct err_info *info) {
     enum err err = ERR_NONE;
@@ -243,14 +279,15 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
     for (int i = 0; err == ERR_NONE && i < count; i++) {
         struct stat about;
         const bool folder = stat(operands[i], &about) == 0 && S_ISDIR(about.st_mode);
-        err = (folder ? add_folder : add_feed)(self, operands[i], info);
+        err = folder ? add_folder(self, operands[i], info) : add_feed(self, operands[i], info);
     }
 
     feeds_name(self);
     for (struct feed *feed = self->feed; err == ERR_NONE && feed < self->feed + self->count;
          feed++) {
         err = feed->kind == FEED_PIPE ? open_pipe(feed, info) : start_command(feed, shell, info);
-        /* files are named as they are without --follow */
+
+        /* A file gets no name here, so that the reader names it as it does without --follow. */
         feed->input =
             log_input_open(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
         if (feed->input == NULL && err == ERR_NONE)
@@ -270,6 +307,8 @@ void feeds_close(struct feeds *self) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
+/* Reads once from a feed that poll() has found ready, and passes the bytes to the log reader.
+ * Closes the feed's output at its end or on an error of read(); neither is an error here. */
 static enum err read_one(struct feeds *self, struct feed *feed, struct err_info *info) {
     static char bytes[READ_BYTES];
     const ssize_t got = read(feed->process.out, bytes, sizeof bytes);
@@ -282,6 +321,7 @@ static enum err read_one(struct feeds *self, struct feed *feed, struct err_info 
     self->news = true;
     self->behind |= length >= FULL_BYTES;
 
+    /* Keep the most recent bytes, so that feeds_describe_end() can quote the last line. */
     const size_t taken = length < FEED_TAIL_BYTES ? length : FEED_TAIL_BYTES;
     const size_t kept =
         feed->tail_bytes + taken < FEED_TAIL_BYTES ? feed->tail_bytes : FEED_TAIL_BYTES - taken;
@@ -291,6 +331,8 @@ static enum err read_one(struct feeds *self, struct feed *feed, struct err_info 
     return log_input_feed(feed->input, bytes, length, info);
 }
 
+/* Reads from every feed that has data, and notes those that have ended.  Repeats that while more
+ * seems to be waiting, but for at most TURN_NS. */
 enum err feeds_read(struct feeds *self, struct err_info *info) {
     const int64_t until_ns = sys_real_ns() + TURN_NS;
     struct pollfd fds[FEEDS_MAX];
@@ -315,13 +357,15 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
             if (feed->process.pid != 0)
                 continue;
 
-            feed->ended = self->news = true;
+            feed->ended = true;
+            self->news = true;
             err = log_input_end(feed->input, info);
         }
     } while (err == ERR_NONE && self->behind && sys_real_ns() < until_ns);
     return err;
 }
 
+/* Describes why a feed has ended, with the last line that it wrote. */
 void feeds_describe_end(const struct feed *self, struct text *out) {
     /* What ssh and sudo print when they cannot prompt, and what to do about it. */
     static const char *const remedies[][2] = {

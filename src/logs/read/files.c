@@ -1,4 +1,8 @@
-/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs. */
+/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs.
+ *
+ * Each file becomes an input of the log reader, which parses the bytes that it is fed.  An input's
+ * `refusal` says why it is not a log.
+ */
 #include "logs/read/files.h"
 
 #include <dirent.h>
@@ -48,7 +52,8 @@ static ssize_t read_some(int fd, char *buffer, size_t bytes) {
     }
 }
 
-/* Reads until `least` bytes are available or the source ends. */
+/* Reads until `least` bytes are in self->unused or the source ends.  The bytes of self->head
+ * come before those of the descriptor. */
 static enum err fill(struct source *self, size_t least, struct err_info *info) {
     struct slice *head = &self->head;
     if (self->unused.length == 0)
@@ -145,7 +150,8 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
 
 /* ---- external decompressors ------------------------------------------------------------------ */
 
-/* Starts `PROGRAM -dc` with the socket as stdin and stdout.  Returns an errno. */
+/* Starts `PROGRAM -dc` with the socket as stdin and stdout, and stores its process id in `out`.
+ * Returns 0 or an errno. */
 static int spawn(const char *program, int socket, pid_t *out) {
     char name[8], option[] = "-dc";
     char *const arguments[] = { name, option, NULL };
@@ -256,12 +262,14 @@ static bool has_other_extension(const char *path) {
                                           "py sh ring logs ");
 }
 
+/* Reads a descriptor to its end as a new input named `path`.  `head` is what the caller has read
+ * from it already.  Of a damaged archive, what could be unpacked is kept. */
 enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
                                    const char *head, size_t head_bytes, struct err_info *info) {
     struct stat file;
     const bool is_file = fstat(fd, &file) == 0 && S_ISREG(file.st_mode);
     for (size_t i = 0; is_file && i < self->inputs.count; i++) { /* read each file only once */
-        const struct log_input *known = self->inputs.at[i];
+        const struct log_input *known = self->inputs.data[i];
         if (known->inode == file.st_ino && known->device == file.st_dev)
             return ERR_NONE;
     }
@@ -310,6 +318,7 @@ static enum err cannot_open(const char *path, struct err_info *info) {
     return err_describe(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
 }
 
+/* Opens a file and reads it as a new input. */
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
@@ -380,6 +389,7 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
     return err;
 }
 
+/* Reads a file, all logs in and below a folder, or stdin if the path is "-". */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info) {
     if (text_equal(path, "-"))
         return log_files_read_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);

@@ -1,4 +1,10 @@
-/* Cuts an input's bytes into lines, and finds the origin, time and facts of each. */
+/* Cuts an input's bytes into lines, and finds the origin, time and facts of each.
+ *
+ * An input is one file, pipe or command.  A row is the text between two line breaks, and usually
+ * one line.  An origin is one process whose lines are in the input, known by its `source` (host or
+ * container) and `part` (the file that grep or tail names); its builder collects its log.  A fact
+ * is what is kept of a log line that matches a rule.
+ */
 #include "logs/read/input.h"
 
 #include <stdlib.h>
@@ -33,7 +39,7 @@ static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
 }
 
-/* Allocates what parsing needs, the first time.  False: no memory. */
+/* Allocates what parsing needs, the first time.  Returns false if memory runs out. */
 static bool prepare(struct log_reader *self) {
     if (self->buffers == NULL)
         self->buffers = malloc(sizeof *self->buffers);
@@ -48,13 +54,13 @@ static bool is_origin(const struct origin *origin, struct slice part, struct sli
 }
 
 /* Finds or adds the line's origin: which of the processes in this input wrote it.  A line without
- * stamp and host continues the previous one.  NULL: no memory. */
+ * stamp and host continues the previous one.  Returns NULL if memory runs out. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
     struct slice part = line->part.length > 0 ? line->part : slice_of(self->tail_file);
     struct slice source = line->source;
     const size_t count = self->origins.count;
     if (count > 0) {
-        struct origin *last = &self->origins.at[self->last];
+        struct origin *last = &self->origins.data[self->last];
         const bool continues = line->stamp_count == 0 && source.length == 0;
         if (is_origin(last, part, continues ? slice_of(last->source) : source))
             return last;
@@ -69,7 +75,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     /* Look for it; if there is no space for another, then for the unnamed one. */
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last = 0; self->last < count; self->last++) {
-            struct origin *origin = &self->origins.at[self->last];
+            struct origin *origin = &self->origins.data[self->last];
             if (is_origin(origin, part, source))
                 return origin;
         }
@@ -88,11 +94,11 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     if (origin.part == NULL || origin.source == NULL || !list_add(&self->origins, origin))
         return NULL;
 
-    return &self->origins.at[count];
+    return &self->origins.data[count];
 }
 
 /* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
- * line->rest.  False: no memory. */
+ * line->rest.  Returns false if memory runs out. */
 static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     if (line->kind == LINE_TAIL_HEADER)
@@ -145,7 +151,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         if (!list_grow(&builder->queued))
             return false;
 
-        struct queued_fact *queued = &builder->queued.at[builder->queued.count++];
+        struct queued_fact *queued = &builder->queued.data[builder->queued.count++];
         if (!matcher_fact(reader->matcher, &reader->pool, &queued->fact))
             return false;
 
@@ -160,7 +166,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 }
 
 /* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
- * missing.  After a power cut, NULs stand for lost data and separate lines.  False: no memory. */
+ * missing.  After a power cut, NULs stand for lost data and separate lines.  Returns false if
+ * memory runs out. */
 static bool parse_row(struct log_input *self, struct slice row, bool cut) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
@@ -201,8 +208,8 @@ struct fragment {
     bool of_stderr, is_last;
 };
 
-/* Is the row in the kubelet's format, `STAMP stderr P text`?  The last fragment of a line has F for
- * P. */
+/* Is the row in the kubelet's format, `STAMP stderr P text`?  If so, fills in `out`.  The last
+ * fragment of a line has F in place of P. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
     if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
@@ -222,8 +229,9 @@ static bool is_cri_fragment(struct slice row, struct fragment *out) {
     return true;
 }
 
-/* `{"log":"text","stream":"stderr",…`; the last fragment ends with \n.  Docker splits at 16 KiB, so
- * a shorter text without \n is complete: a collector has stripped it. */
+/* Is the row a fragment in Docker's format, `{"log":"text","stream":"stderr",…`?  If so, fills
+ * in `out`.  The last fragment ends with an escaped line break.  Docker splits at 16 KiB, so a
+ * shorter text without one is complete, too: a collector has stripped it. */
 static bool is_docker_fragment(const struct log_input *self, struct slice row,
                                struct fragment *out) {
     enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
@@ -244,22 +252,23 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
     return true;
 }
 
-/* Parses the fragments collected so far as one row, under the line number of the first.  False: no
- * memory. */
+/* Parses the fragments collected so far as one row, under the line number of the first.  Returns
+ * false if memory runs out. */
 static bool take_joined(struct log_input *self, struct split_line *line, bool cut) {
     if (line->bytes.count == 0)
         return true;
 
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
-    const bool good = parse_row(self, (struct slice){ line->bytes.at, line->bytes.count }, cut);
+    const bool good = parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, cut);
     self->line_no = line_no;
     line->bytes.count = 0;
     return good;
 }
 
-/* A row is the text between two line breaks.  Fragments are joined into one row, which has the
- * prefix of the first and the suffix of the last. */
+/* Parses a row, or collects it if it is a fragment of a line that a container runtime has split.
+ * Fragments are joined into one row, which has the prefix of the first and the suffix of the
+ * last.  `cut` says that the row's end is missing.  Returns false if memory runs out. */
 static bool take_row(struct log_input *self, struct slice row, bool cut) {
     struct fragment fragment;
     self->line_no++;
@@ -285,11 +294,12 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
 
 /* ---- bytes ----------------------------------------------------------------------------------- */
 
-/* Buffers an unfinished line.  Runs of NULs are collapsed. */
+/* Buffers the bytes of a row whose line break has not arrived yet, up to LOG_LINE_BYTES.  Runs
+ * of NULs are collapsed.  Returns false if memory runs out. */
 static bool keep_partial(struct log_input *self, const char *at, const char *end) {
     for (; at < end && !self->partial_is_cut; at++) {
         const size_t count = self->partial.count;
-        if (*at == '\0' && (count == 0 || self->partial.at[count - 1] == '\0'))
+        if (*at == '\0' && (count == 0 || self->partial.data[count - 1] == '\0'))
             continue;
         if (count == LOG_LINE_BYTES)
             self->partial_is_cut = true;
@@ -300,9 +310,9 @@ static bool keep_partial(struct log_input *self, const char *at, const char *end
     return true;
 }
 
-/* Takes the buffered bytes as a row.  False: no memory. */
+/* Takes the buffered bytes as a row.  Returns false if memory runs out. */
 static bool take_partial(struct log_input *self) {
-    const struct slice row = { self->partial.count > 0 ? self->partial.at : "",
+    const struct slice row = { self->partial.count > 0 ? self->partial.data : "",
                                self->partial.count };
     const bool cut = self->partial_is_cut;
     self->partial.count = 0;
@@ -310,6 +320,7 @@ static bool take_partial(struct log_input *self) {
     return take_row(self, row, cut);
 }
 
+/* Parses the complete rows in these bytes, and keeps an unfinished one for the next call. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info) {
     REQUIRE(!self->ended);
@@ -319,37 +330,45 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 
     /* A stream is current, unless a 29 February has shown that it is from an earlier year. */
     for (size_t i = 0; self->written_us == 0 && i < self->origins.count; i++) {
-        struct date_state *dates = &self->origins.at[i].dates;
+        struct date_state *dates = &self->origins.data[i].dates;
         if (now_us() - dates->written_us < STREAM_AGE_MAX_US)
             dates->written_us = now_us();
     }
 
     const char *at = bytes, *end = bytes + length;
     bool good = prepare(self->reader);
-    for (const char *next; good && (next = memchr(at, '\n', (size_t)(end - at))) != NULL;
-         at = next + 1) {
+    while (good) {
+        const char *next = memchr(at, '\n', (size_t)(end - at));
+        if (next == NULL)
+            break;
+
         if (self->partial.count == 0)
             good = take_row(self, slice_between(at, next), false);
         else
             good = keep_partial(self, at, next) && take_partial(self);
+        at = next + 1;
     }
 
     return good && keep_partial(self, at, end) ? ERR_NONE : logs_no_memory(info);
 }
 
+/* Ends the input: parses what is left of an unfinished row or a split line, and empties the
+ * queues. */
 enum err log_input_end(struct log_input *self, struct err_info *info) {
     bool good = self->partial.count == 0 || take_partial(self);
     good = good && take_joined(self, &self->split[0], true) &&
            take_joined(self, &self->split[1], true);
     self->ended = true;
     for (size_t i = 0; good && i < self->origins.count; i++)
-        good = builder_flush(&self->origins.at[i].builder, &self->direction, &self->reader->pool);
+        good = builder_flush(&self->origins.data[i].builder, &self->direction, &self->reader->pool);
 
     return good ? ERR_NONE : logs_no_memory(info);
 }
 
 /* ---- the input ------------------------------------------------------------------------------- */
 
+/* Adds an empty input, which the reader owns.  `stem` names its member, or is NULL if the path
+ * shall.  Returns NULL if memory runs out. */
 struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem) {
     struct log_input *input = calloc(1, sizeof *input);
     if (input == NULL)
@@ -369,6 +388,8 @@ struct log_input *log_input_open(struct log_reader *self, const char *path, cons
 
 /* ---- one line, explained --------------------------------------------------------------------- */
 
+/* Parses, dates and matches one line on its own, without adding it to any log, to show the user
+ * how it is understood. */
 enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
                            struct err_info *info) {
     *out = (struct log_explanation){ .source = "", .text = "" };
@@ -397,13 +418,17 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return logs_no_memory(info);
 
     matcher_begin(self->matcher, read.text);
-    for (const struct slice *match;
-         out->fact_count < LOG_FITS_MAX && (match = matcher_next(self->matcher)) != NULL;) {
+    while (out->fact_count < LOG_FITS_MAX) {
+        const struct slice *match = matcher_next(self->matcher);
+        if (match == NULL)
+            break;
+
         struct fact *fact = &out->facts[out->fact_count++];
         char text[FACT_TEXT_BYTES];
         line_excerpt(&read, *match, text);
         if (!matcher_fact(self->matcher, &self->pool, fact))
             return logs_no_memory(info);
+
         fact->at = out->at;
         fact->last_us = fact->at.from_us;
         fact->line_no = 1;

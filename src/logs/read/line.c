@@ -1,5 +1,13 @@
 /* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
- * and may be wrapped by syslog, journald, a container runtime, grep or tail. */
+ * and may be wrapped by syslog, journald, a container runtime, grep or tail.
+ *
+ * A stamp is a time stamp as it is written.  The source is the host or container that wrote the
+ * line.  A wrapper is what a tool puts around a program's line, often with a stamp of its own.
+ * A record is a line in JSON; its fields other than the message and the time are flattened into
+ * pairs, " key=value key=value".  The resulting `text` is what the patterns of the rules are
+ * matched against; in a plain line a `|` takes the place of the stamp.  A slice is a pointer and
+ * a length.  Every line ends with a NUL and LOG_SLACK_BYTES of slack, so looking a few bytes
+ * ahead is safe. */
 #include "logs/read/line.h"
 
 #include <string.h>
@@ -13,8 +21,9 @@
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
 
-/* Not base/json.c, which validates first: records may be truncated or invalid UTF-8, and there are
- * millions of them.  The pieces point into the buffers or the line. */
+/* A parsed JSON line.  base/json.c is not used because it validates first: records may be
+ * truncated or invalid UTF-8, and there are millions of them.  The slices point into the buffers
+ * or the line. */
 struct record {
     bool stamped;
     struct stamp stamp;
@@ -26,8 +35,8 @@ struct record {
 };
 
 struct json_parser {
-    const char *at;
-    char *to; /* in the pairs */
+    const char *at; /* the next byte to read */
+    char *to;       /* the end of the pairs written so far */
     struct record_buffers *buffers;
     struct record *out;
 };
@@ -58,7 +67,8 @@ static bool is_code(const char *at) {
     return at[0] == '\\' && at[1] == 'u' && strspn(at + 2, "0123456789abcdefABCDEF") >= 4;
 }
 
-/* Decodes one escape, which never makes it longer.  A line break becomes a blank. */
+/* Decodes the escape at self->at into `to`, and returns the end of what it wrote, which is never
+ * longer than the escape.  Control characters such as a line break or a tab become a blank. */
 static char *unescape(struct json_parser *self, char *to) {
     enum { CODE_BYTES = 6 };
     const char *at = self->at;
@@ -68,6 +78,7 @@ static char *unescape(struct json_parser *self, char *to) {
         return to + 1;
     }
 
+    /* A code from D800 on begins a UTF-16 surrogate pair, whose halves are decoded together. */
     const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
     const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
     char string[2 * CODE_BYTES + 3] = "\"";
@@ -79,7 +90,8 @@ static char *unescape(struct json_parser *self, char *to) {
     return to + meant.length;
 }
 
-/* Copies a string and returns the end of the copy; NULL if it is not terminated. */
+/* Consumes the JSON string whose opening quote is at self->at, and copies it unescaped to `to`.
+ * Returns the end of the copy, or NULL if the line ends before the closing quote. */
 static inline char *copy_string(struct json_parser *self, char *to) {
     for (self->at++;; to = unescape(self, to)) {
         const size_t length = copy_plain(self->at, to);
@@ -109,14 +121,12 @@ static bool take(struct json_parser *self, char c) {
     return true;
 }
 
-/* Reads a JSON object, after its `{`.  False: it is truncated or malformed. */
+/* Objects, arrays and values call each other; `depth` counts how deeply they are nested. */
 static bool read_members(struct json_parser *self, int depth);
-/* Reads a JSON value into the pairs, as " key=value".  The key is already there, one byte past
- * their end.  False: it is truncated, and dropped. */
 static bool read_value(struct json_parser *self, struct slice key, int depth);
 
 /* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
- * that leaves space for a whole line.  False: it is truncated or malformed. */
+ * that leaves space for a whole line.  Returns false if it is truncated or malformed. */
 static bool read_list(struct json_parser *self, struct slice key, int depth) {
     char name[64];
     if (key.length > sizeof name)
@@ -136,7 +146,9 @@ static bool read_list(struct json_parser *self, struct slice key, int depth) {
     return take(self, ']');
 }
 
-/* The key is already in the pairs, one byte past their end.  A truncated value is dropped. */
+/* Reads a JSON value and appends " key=value" to the pairs; objects and arrays are flattened.
+ * The key has been copied there already, one byte past their end.  Returns false, and drops the
+ * value, if it is truncated or nested too deeply. */
 static bool read_value(struct json_parser *self, struct slice key, int depth) {
     char *to = self->to + 1 + key.length;
     self->at = skip_blanks(self->at);
@@ -166,8 +178,9 @@ static bool read_value(struct json_parser *self, struct slice key, int depth) {
 
 /* ---- the message and the time ---------------------------------------------------------------- */
 
-/* Reads the value that is the record's message.  False: it is truncated, and keeps only its whole
- * words.  journald writes coloured messages as lists of bytes. */
+/* Reads the value that is the record's message: a string, or a list of bytes, as journald writes
+ * coloured messages.  Returns false if it is truncated; a string then keeps only its whole
+ * words. */
 static bool read_message(struct json_parser *self) {
     char *message = self->buffers->message, *end = message;
     bool whole;
@@ -196,7 +209,7 @@ static bool read_message(struct json_parser *self) {
     ((key).length == sizeof(word) - 1 && memcmp((key).data, word, (key).length) == 0)
 
 /* Reads a value of the outermost object, where the message, the time and journald's fields are.
- * False: it is truncated or malformed. */
+ * Returns false if it is truncated or malformed. */
 static bool read_top_value(struct json_parser *self, struct slice key) {
     struct record *out = self->out;
     const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
@@ -240,6 +253,8 @@ static bool read_top_value(struct json_parser *self, struct slice key) {
     return true;
 }
 
+/* Reads the members of a JSON object, after its `{`; `depth` is 1 for the outermost.  Returns
+ * false if it is truncated or malformed. */
 static bool read_members(struct json_parser *self, int depth) {
     if (take(self, '}'))
         return true;
@@ -267,7 +282,12 @@ static void record_read(const char *at, struct record_buffers *buffers, struct r
     out->pairs = slice_between(buffers->pairs, json_parser.to);
 }
 
-enum { NAME_BYTES_MAX = 253, LABEL_BYTES_MAX = 100, OUTER_LABELS = 3, INNER_LABELS = 1 };
+enum {
+    NAME_BYTES_MAX = 253,  /* the longest name in the DNS */
+    LABEL_BYTES_MAX = 100, /* a label is a word before a stamp, such as "[main]" or "INFO" */
+    OUTER_LABELS = 3,      /* so many may precede the first stamp of a line */
+    INNER_LABELS = 1,      /* so many may precede a further stamp */
+};
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
@@ -282,6 +302,7 @@ static struct slice clean(char *at, char *end) {
                 continue;
             }
 
+            /* Skip the escape sequence: ESC, `[`, parameters, and a final letter. */
             for (from += 2; from < end && *from >= '0' && *from <= '?';)
                 from++;
             if (from < end && is_letter(*from))
@@ -304,6 +325,7 @@ struct slice line_load(struct line_buffers *buffers, struct slice bytes) {
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
+/* Returns the end of the host or file name that begins at `at`; `at` itself if there is none. */
 static const char *skip_name(const char *at) {
     const char *first = at;
     while ((is_word_char(*at) || *at == '.' || *at == '-') && at - first < NAME_BYTES_MAX)
@@ -311,6 +333,7 @@ static const char *skip_name(const char *at) {
     return at;
 }
 
+/* Returns the end of the names separated by slashes that begin at `at`. */
 static const char *skip_path(const char *at) {
     const char *first = at;
     while (*(at = skip_name(at)) == '/' && at - first < 4 * NAME_BYTES_MAX)
@@ -343,14 +366,17 @@ static bool is_level(struct slice word) {
 
 /* ---- prefixes added by tools ----------------------------------------------------------------- */
 
-/* Does the text before a colon look like the path of a log, as grep puts it before a line? */
+/* Does the text before a colon look like the path of a log, as grep puts it before a line?  The
+ * colon and the rest of the line follow `path` in memory. */
 static bool is_file(struct slice path) {
     const char *slash = memrchr(path.data, '/', path.length), *end = path.data + path.length;
     const char *at = slash != NULL ? slash + 1 : path.data;
+    /* A path without an extension counts, unless it is a sentence, a URL or a date. */
     if (slash != NULL && !is_blank(end[1]) && end[1] != '/' && !is_digit(*path.data) &&
         memchr(at, '.', (size_t)(end - at)) == NULL)
         return true;
 
+    /* Otherwise the name must be a system log's, or have a log's extension, as a.log.1 has. */
     for (bool first = true; at < end; first = false) {
         const char *word = at;
         while (at < end && *at != '.' && *at != '-')
@@ -365,7 +391,8 @@ static bool is_file(struct slice path) {
     return false;
 }
 
-/* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`. */
+/* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`, and
+ * notes the names in out->source and out->part.  Returns where the line proper begins. */
 static const char *skip_prefix(const char *at, struct log_line *out) {
     if (*at == '[' && text_starts(at, "[pod/")) {
         const char *name = at + strlen("[pod/"), *end = skip_path(name);
@@ -376,6 +403,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
         return end + 1 + (end[1] == ' ');
     }
 
+    /* Most lines begin with a record or with a date such as "2024-03-05T", and have no prefix. */
     const bool is_date = skip_digits(at) == at + 4 && at[4] != '\0' &&
                          skip_digits(at + 5) == at + 7 && at[7] == at[4] &&
                          skip_digits(at + 8) == at + 10 && (at[10] == 'T' || at[10] == ' ');
@@ -415,7 +443,8 @@ static bool leads_to_stamp(struct slice start) {
     return last == 't' && slice_is(start, "raft");
 }
 
-/* The host name in a line's first word, as in `web-1 2024/03/05 …`, if there is one. */
+/* Returns the host name or IPv4 address that a line's first word holds, as in `web-1 2024/03/05
+ * …`, `[db2]` or `db2:`; or an empty slice. */
 static struct slice name_in(struct slice word) {
     const bool bracketed =
         word.length > 2 && *word.data == '[' && word.data[word.length - 1] == ']';
@@ -429,6 +458,7 @@ static struct slice name_in(struct slice word) {
     const bool is_address =
         is_digit(*word.data) && memchr(word.data, '.', word.length) != NULL &&
         memchr(word.data, '.', word.length) != memrchr(word.data, '.', word.length);
+    /* Without a digit, "[main]" is rather a thread and "Starting" the beginning of a sentence. */
     const bool is_name =
         is_letter(*word.data) &&
         (has_digit(word) || (!bracketed && (is_lower(*word.data) || word.length == 1)));
@@ -437,16 +467,19 @@ static struct slice name_in(struct slice word) {
 
 struct found_stamp {
     const char *start, *end;
-    struct slice name;
+    struct slice name; /* the host name before it, or empty */
 };
 
-/* Looks for a stamp in one word.  If there is none, out->end is the end of the word. */
+/* Looks for a stamp that begins within `word`, and returns whether there is one; `out` then has
+ * its bounds.  Otherwise out->end is the end of the word.  A time of day without a date counts
+ * only at the beginning of the `first` word, for elsewhere it is part of a message. */
 static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
                           struct found_stamp *out) {
     const char *at = word;
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
         if (!is_digit(*at) && !is_upper(*at))
             continue;
+        /* Within a word a stamp needs a known lead-in; the `t` is that of "raft2024/03/05". */
         if (at > word &&
             ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(slice_between(word, at))))
             continue;
@@ -461,12 +494,13 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
     return false;
 }
 
-/* Looks for a stamp at `at` or after a few labels.  Before the `outermost` stamp of a line, the
- * first word may be a host name. */
+/* Looks for a stamp at `at` or after a few labels, and returns whether there is one.  Before the
+ * `outermost` stamp of a line, the first word may be a host name. */
 static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
                        struct found_stamp *out) {
     out->name = (struct slice){ 0 };
     out->start = at;
+    /* Seconds since 1970 count only with a fraction, since a whole number may be anything. */
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
         out->end = timestamp_read_epoch(at, stamp);
         if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S)
@@ -543,7 +577,8 @@ static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     self->at = end + 1;
 }
 
-/* Copies at most `most` bytes, and returns the end of the copy. */
+/* Copies at most `most` bytes of the text to `to`, without a NUL, and returns the end of the
+ * copy. */
 static char *put(char *to, struct slice text, size_t most) {
     const size_t length = text.length < most ? text.length : most;
     if (length > 0)
@@ -551,7 +586,9 @@ static char *put(char *to, struct slice text, size_t most) {
     return to + length;
 }
 
-/* Continues in the line that a record carries, prefixed with its sender in syslog's style. */
+/* Makes the parser continue in the line that a record carries as its message.  That line is
+ * copied behind its sender in syslog's style, "HOST TAG[PID]: ", so that rules see the same text
+ * either way. */
 static void unwrap(struct parser *self, const struct record *record) {
     char *start = self->buffers->wrapped, *to = start;
     to = put(to, record->host, NAME_BYTES_MAX);
@@ -578,7 +615,7 @@ static void unwrap(struct parser *self, const struct record *record) {
     self->unwrapped = true;
 }
 
-/* The next field of an RFC 5424 header; empty if that is "-". */
+/* Consumes and returns the next field of an RFC 5424 (syslog) header; it is empty if it is "-". */
 static struct slice take_word(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
@@ -586,7 +623,7 @@ static struct slice take_word(const char **at) {
 }
 
 /* If the stamp just read is that of `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` (RFC 5424),
- * continues in the message. */
+ * continues in the message and returns true. */
 static bool pass_rfc5424(struct parser *self) {
     const struct slice before = self->before;
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
@@ -598,7 +635,9 @@ static bool pass_rfc5424(struct parser *self) {
     record.host = take_word(&at);
     record.tag = take_word(&at);
     record.pid = take_word(&at);
-    (void)take_word(&at);
+    (void)take_word(&at); /* the ID */
+
+    /* Skip the structured data, which is "-" or a number of [...]. */
     at = skip_blanks(at);
     if (*at == '-')
         at++;
@@ -610,8 +649,8 @@ static bool pass_rfc5424(struct parser *self) {
     return true;
 }
 
-/* Reads the next stamp, and passes the header of the wrapper that it belongs to.  False: there is
- * none. */
+/* Reads the next stamp, and passes the header of the wrapper that it belongs to.  Returns false if
+ * there is none. */
 static bool pass_stamp(struct parser *self) {
     struct log_line *out = self->out;
     struct stamp *stamp = &out->stamps[out->stamp_count];
@@ -657,7 +696,7 @@ static const char *record_at(const char *at) {
 }
 
 /* Makes the line's text from the JSON record at `start`: its message, then its other fields as
- * key=value.  False: the record wraps another line, which is parsed next. */
+ * key=value.  Returns false if the record wraps another line, which is parsed next. */
 static bool read_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
@@ -705,6 +744,8 @@ static bool read_record(struct parser *self, const char *start) {
     return true;
 }
 
+/* Parses a line into `out`: strips the prefixes of tools, collects the stamps of all wrappers,
+ * and builds the text for the patterns. */
 void line_read(struct line_buffers *buffers, struct slice line, struct log_line *out) {
     out->part = out->source = out->rest = (struct slice){ 0 };
     out->stamp_count = 0;
@@ -713,6 +754,7 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     out->plain = line;
     out->kind = LINE_MESSAGE;
 
+    /* Some lines are a tool's own: `--`, `-- Boot … --`, `==> a.log <==`. */
     const char *end = line.data + line.length;
     if (*line.data == '-' && text_starts(line.data, "--") &&
         (line.length == 2 || (line.data[2] == ' ' && text_equal(end - 3, " --")))) {
@@ -735,6 +777,7 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
             break;
     }
 
+    /* The line is no record.  Its text is what precedes the last stamp, `|`, and the message. */
     char *to = put(buffers->text, parser.before, SIZE_MAX);
     if (out->stamp_count > 0) {
         out->bar = parser.before.length;
@@ -759,6 +802,9 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     out->text = slice_between(buffers->text, to);
 }
 
+/* Finds where another line begins in the middle of this one, as after a write that was cut
+ * short: a second stamp of the same year or month and precision, glued to a word.  Returns NULL
+ * if there is none.  "raft2024/03/05" is etcd's normal format, and does not count. */
 const char *line_splice(const struct log_line *self) {
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
     if (self->plain.length == 0)
@@ -782,6 +828,9 @@ const char *line_splice(const struct log_line *self) {
 
 /* ---- excerpts -------------------------------------------------------------------------------- */
 
+/* Writes to `out`, which has FACT_TEXT_BYTES, the line as it is quoted to the user: all of it if
+ * it is plain and short, else a part of its text that includes `match`, with "…" where it is
+ * cut. */
 void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
     enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots };
@@ -800,6 +849,7 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     }
 
     const char *to = end - from > TEXT_BYTES ? from + TEXT_BYTES : end;
+    /* Do not cut within a UTF-8 character. */
     while (to > from && (*to & 0xC0) == 0x80)
         to--;
     out = put(out, slice_between(from, to), SIZE_MAX);

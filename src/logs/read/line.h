@@ -31,7 +31,8 @@ enum line_kind {
     LINE_REMARK,      /* journalctl's `-- Boot … --`, grep's `--` */
 };
 
-/* Points into the buffers; valid until the next line is read.  Absent pieces are empty. */
+/* A parsed line.  It points into the buffers, and is valid until the next line is read.  Absent
+ * parts are empty. */
 struct log_line {
     enum line_kind kind;
     struct slice part;               /* the file or container named by grep, tail or kubectl */

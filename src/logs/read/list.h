@@ -5,10 +5,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A growable array; zeroed, it is empty.  Its owner frees `at`. */
+/* A growable array; zeroed, it is empty.  Its owner frees `data`. */
 #define LIST(type)                                                                                 \
     struct {                                                                                       \
-        type *at;                                                                                  \
+        type *data;                                                                                \
         size_t count, capacity;                                                                    \
     }
 
@@ -16,21 +16,21 @@
 /* Makes space for one more.  False: no memory; the list is unchanged. */
 #define list_grow(list)                                                                            \
     ((list)->count < (list)->capacity ||                                                           \
-     list_reserve(&(list)->at, &(list)->capacity, sizeof *(list)->at))
+     list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data))
 
-/* Appends a row.  False: no memory. */
+/* Appends a row.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
-    (list_grow(list) ? ((list)->at[(list)->count++] = __VA_ARGS__, true) : false)
+    (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
 
 /* Turns a shallow copy of a list into a deep one.  False: no memory; the copy is empty. */
 #define list_detach(list)                                                                          \
-    list_clone(&(list)->at, &(list)->count, &(list)->capacity, sizeof *(list)->at)
+    list_clone(&(list)->data, &(list)->count, &(list)->capacity, sizeof *(list)->data)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
-/* Behind list_grow().  `pointer` is the address of the list's `at`. */
+/* Behind list_grow().  `pointer` is the address of the list's `data`. */
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
 
-/* Behind list_detach().  `pointer` is the address of the list's `at`. */
+/* Behind list_detach().  `pointer` is the address of the list's `data`. */
 bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes);
 
 /* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us. */

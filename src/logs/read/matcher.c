@@ -1,4 +1,9 @@
-/* Matches a line against the rules of all systems, and makes facts of the matches. */
+/* Matches a line against the rules of all systems, and makes facts of the matches.
+ *
+ * A rule gives lines that match its pattern a meaning, and belongs to a system such as etcd.  A
+ * fact is the rule with the fields that the pattern has captured.  The prefilter finds the few
+ * rules that are worth trying on a line.
+ */
 #include "logs/read/matcher.h"
 
 #include <stdlib.h>
@@ -44,13 +49,15 @@ void matcher_close(struct matcher *self) {
         return;
 
     for (size_t i = 0; i < self->files.count; i++)
-        rules_free(self->files.at[i]);
-    free(self->files.at);
-    free(self->rules.at);
+        rules_free(self->files.data[i]);
+    free(self->files.data);
+    free(self->rules.data);
     prefilter_free(&self->prefilter);
     free(self);
 }
 
+/* Parses a file of rules and adds its system, which replaces an earlier one of the same name.
+ * It must come before matcher_compile(). */
 enum err matcher_add_rules(struct matcher *matcher, const char *path, const char *text,
                            size_t length, struct err_info *info) {
     REQUIRE(matcher->prefilter.candidates == NULL);
@@ -67,26 +74,28 @@ enum err matcher_add_rules(struct matcher *matcher, const char *path, const char
 
     size_t i = 0;
     while (i < matcher->files.count &&
-           !text_equal(matcher->files.at[i]->system.name, file->system.name))
+           !text_equal(matcher->files.data[i]->system.name, file->system.name))
         i++;
     if (i < matcher->files.count)
-        rules_free(matcher->files.at[i]);
+        rules_free(matcher->files.data[i]);
     else
         matcher->files.count++;
 
-    matcher->files.at[i] = file;
+    matcher->files.data[i] = file;
     return ERR_NONE;
 }
 
+/* Lists the rules of all files and builds the prefilter from their literals, unless that is
+ * done.  Returns false if memory runs out. */
 bool matcher_compile(struct matcher *self) {
     if (self->prefilter.candidates != NULL)
         return true;
 
     for (size_t f = 0; f < self->files.count; f++) {
-        const struct rule_file *file = self->files.at[f];
+        const struct rule_file *file = self->files.data[f];
 
         for (size_t i = 0; i < file->rules.count; i++) {
-            const struct compiled_rule rule = { &file->rules.at[i], &file->patterns.at[i] };
+            const struct compiled_rule rule = { &file->rules.data[i], &file->patterns.data[i] };
             struct slice literals[CHOICES_MAX];
 
             for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
@@ -102,6 +111,7 @@ bool matcher_compile(struct matcher *self) {
     return prefilter_finish(&self->prefilter, self->rules.count);
 }
 
+/* Starts matching a line: finds the rules that are worth trying. */
 void matcher_begin(struct matcher *self, struct slice line) {
     self->line = line;
     self->decided = NULL;
@@ -109,6 +119,9 @@ void matcher_begin(struct matcher *self, struct slice line) {
     prefilter_scan(&self->prefilter, line);
 }
 
+/* Returns the text of the next match in the current line, or NULL.  Of each system only the
+ * first matching rule counts, apart from rules that merely declare names or settings.  A `same`
+ * rule may match several times, as in a list of members. */
 const struct slice *matcher_next(struct matcher *self) {
     struct slice *whole = &self->match.whole;
     if (self->repeats_left > 0) {
@@ -120,7 +133,7 @@ const struct slice *matcher_next(struct matcher *self) {
     }
 
     for (size_t number; prefilter_next(&self->prefilter, &number);) {
-        self->matched = &self->rules.at[number];
+        self->matched = &self->rules.data[number];
         const struct log_rule *rule = self->matched->rule;
         const bool declares = rule_only_declares(rule);
         if (!declares && rule->system == self->decided)
@@ -137,6 +150,8 @@ const struct slice *matcher_next(struct matcher *self) {
     return NULL;
 }
 
+/* Makes a fact, as yet without time or text, of the last match.  Its names are interned in
+ * `pool`.  Returns false if memory runs out. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     const struct match *match = &self->match;
     const struct slice *field = match->field;

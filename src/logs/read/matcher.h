@@ -11,13 +11,13 @@
 
 struct matcher;
 
-/* A matcher without rules.  NULL: no memory. */
+/* A matcher without rules.  Returns NULL if memory runs out. */
 struct matcher *matcher_open(void);
 
 /* NULL is allowed. */
 void matcher_close(struct matcher *self);
 
-/* Call before matching; afterwards no rules can be added.  False: no memory. */
+/* Call before matching; afterwards no rules can be added.  Returns false if memory runs out. */
 bool matcher_compile(struct matcher *self);
 
 /* Starts on the `text` of a parsed line. */
@@ -27,7 +27,8 @@ void matcher_begin(struct matcher *self, struct slice line);
  * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
 const struct slice *matcher_next(struct matcher *self);
 
-/* The fact for that match, without time, line number and text.  False: no memory. */
+/* The fact for that match, without time, line number and text.  Returns false if memory runs
+ * out. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out);
 
 /* Adds the rules of one system, replacing any with the same name.  Errors as of rules_read(). */

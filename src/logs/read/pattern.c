@@ -1,4 +1,9 @@
-/* Parses patterns, and matches lines against them by backtracking. */
+/* Parses patterns, and matches lines against them by backtracking.
+ *
+ * A pattern is a sequence of tokens: plain text, a choice {a|b}, a gap `...` that matches anything,
+ * `$` for the end of the line, and fields such as {who} or {term}, which capture text of a certain
+ * shape.
+ */
 #include "logs/read/pattern.h"
 
 #include <string.h>
@@ -43,8 +48,8 @@ static struct slice text_of(const struct pattern *self, const struct pattern_tok
     return (struct slice){ self->text + token->at, token->length };
 }
 
-/* Removes the first alternative from a token's text; after the last, rest->at is NULL.  Plain text
- * is a choice of one. */
+/* Removes the first alternative from `rest`, what is left of a token's text, and returns it.
+ * After the last one, rest->data is NULL.  Plain text is a choice of one. */
 static struct slice next_choice(const struct pattern_token *token, struct slice *rest) {
     const struct slice all = *rest;
     const char *bar = token->shape == CAPTURE_CHOICE ? memchr(all.data, '|', all.length) : NULL;
@@ -52,7 +57,7 @@ static struct slice next_choice(const struct pattern_token *token, struct slice 
     return bar != NULL ? slice_between(all.data, bar) : all;
 }
 
-/* {w} and {n} match a word or a number that nobody needs. */
+/* Is the text of this field kept?  {w} and {n} match a word or a number that nobody needs. */
 static bool is_captured(unsigned field) {
     return field != PATTERN_W && field != PATTERN_N;
 }
@@ -102,7 +107,8 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
     return 0;
 }
 
-/* Appends a token, merging adjacent text and adjacent gaps.  False: there are too many. */
+/* Appends a token, merging adjacent text and adjacent gaps.  Returns false if there are too
+ * many. */
 static bool add_token(struct pattern *self, struct pattern_token token) {
     struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
     if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP))
@@ -123,6 +129,8 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
     return true;
 }
 
+/* Finds texts of which every matching line must contain one, for the prefilter.  Returns their
+ * number, or 0 if the pattern has none. */
 int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
     /* Take the token whose shortest alternative is longest. */
     size_t longest = 0;
@@ -131,6 +139,7 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
          token++) {
         if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
             continue;
+
         struct slice rest = text_of(self, token), literals[CHOICES_MAX];
         size_t shortest = rest.length;
         int count = 0;
@@ -139,8 +148,10 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
             if (literals[count].length < shortest)
                 shortest = literals[count].length;
         }
+
         if (rest.data != NULL || shortest <= longest)
             continue;
+
         longest = shortest;
         best_count = count;
         memcpy(out, literals, (size_t)count * sizeof *out);
@@ -149,6 +160,8 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
     return best_count;
 }
 
+/* Parses a pattern, whose text it borrows.  On an error it returns false, with the offset in
+ * *wrong and the reason in `message`. */
 bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
     *self = (struct pattern){ .text = text.data };
     *wrong = 0;
@@ -192,6 +205,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
         return false;
     }
 
+    /* A phrase needs something behind it to end it, so at the end it is one word. */
     struct pattern_token *last = &self->tokens[self->count - 1];
     if (last->shape == CAPTURE_PHRASE)
         last->shape = CAPTURE_WORD;
@@ -220,7 +234,7 @@ static bool in_shape(unsigned shape, char c) {
     }
 }
 
-/* Reads "12" or "12.5"; returns its end. */
+/* Reads a number such as "12" or "12.5" into *out, and returns its end; `at` if there is none. */
 static const char *read_number(const char *at, double *out) {
     double unit = 1;
     const char *first = at;
@@ -237,7 +251,8 @@ static const char *read_number(const char *at, double *out) {
     return at;
 }
 
-/* Reads "1m2.5s" as Go writes it. */
+/* Reads a duration as Go writes it, such as "1m2.5s", and returns its end; `at` if there is
+ * none. */
 static const char *read_duration(const char *at, double *out_us) {
     static const struct {
         const char *name;
@@ -314,7 +329,8 @@ static bool matches_text(struct backtracker *self, int index, const char *at, st
            matches(self, index + 1, at + text.length);
 }
 
-/* The earliest start of any alternative of a token, or NULL.  *end is the earliest end. */
+/* Searches `line` for the alternatives of the text or choice token at `index`.  Returns the
+ * earliest start of any, or NULL; *end becomes the earliest end. */
 static const char *find_texts(const struct pattern *pattern, int index, struct slice line,
                               const char **end) {
     const struct pattern_token *token = &pattern->tokens[index];
@@ -430,6 +446,8 @@ static bool matches(struct backtracker *self, int index, const char *at) {
     }
 }
 
+/* Does the pattern match anywhere in the line?  If so, `out` has the match and its fields.  A
+ * search that exceeds its budget of steps counts as no match. */
 bool pattern_find(const struct pattern *self, struct slice line, struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
     const char *from = line.data, *end = line.data + line.length;
@@ -453,6 +471,8 @@ bool pattern_find(const struct pattern *self, struct slice line, struct match *o
     return start != NULL;
 }
 
+/* Returns the value of a decimal or hexadecimal field, or `none` if it is absent or exceeds 32
+ * bits. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
@@ -469,6 +489,8 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
     return digits.length > 0 ? (uint32_t)value : none;
 }
 
+/* Returns the duration in the first of the fields {long}, {ns}, {ms} and {s} that the match has;
+ * -1 if there is none or it is absurdly long. */
 int64_t pattern_duration_us(const struct match *match) {
     const struct slice *field = match->field;
     static const struct {

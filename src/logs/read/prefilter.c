@@ -38,6 +38,8 @@ static uint32_t hash_in(struct slice text, size_t offset) {
     return hash_at(gram);
 }
 
+/* Registers a literal text, which is borrowed: lines that contain it may match the rule with
+ * this number.  Returns false if memory runs out. */
 bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     if (text.length < GRAM + STRIDE - 1 || self->literals.count + STRIDE > LITERALS_MAX)
         return list_add(&self->short_literals, (struct literal){ .text = text, .rule = rule });
@@ -67,6 +69,7 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     return true;
 }
 
+/* Allocates the set of candidates, one bit for each rule.  Returns false if memory runs out. */
 bool prefilter_finish(struct prefilter *self, size_t rule_count) {
     self->word_count = rule_count / 64 + 1;
     self->candidates = calloc(self->word_count, sizeof *self->candidates);
@@ -78,13 +81,14 @@ static void add_candidate(struct prefilter *self, uint32_t rule) {
     self->word = 0;
 }
 
+/* Makes the candidates those rules of which the line contains a literal. */
 void prefilter_scan(struct prefilter *self, struct slice line) {
     while (self->word < self->word_count)
         self->candidates[self->word++] = 0;
 
     for (size_t at = 0; at + GRAM <= line.length; at += STRIDE) {
         for (unsigned next = self->first[hash_at(line.data + at)]; next != 0;) {
-            const struct literal *literal = &self->literals.at[next - 1];
+            const struct literal *literal = &self->literals.data[next - 1];
             const size_t start = at - literal->offset;
             next = literal->next;
             if (at < literal->offset || line.data[start] != *literal->text.data ||
@@ -97,12 +101,14 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
     }
 
     for (size_t i = 0; i < self->short_literals.count; i++) {
-        const struct literal *literal = &self->short_literals.at[i];
+        const struct literal *literal = &self->short_literals.data[i];
         if (slice_find(line, literal->text) != NULL)
             add_candidate(self, literal->rule);
     }
 }
 
+/* Removes the candidate with the lowest number and stores it in *rule.  Returns false if none is
+ * left. */
 bool prefilter_next(struct prefilter *self, size_t *rule) {
     for (; self->word < self->word_count; self->word++) {
         uint64_t *bits = &self->candidates[self->word];
@@ -118,7 +124,7 @@ bool prefilter_next(struct prefilter *self, size_t *rule) {
 }
 
 void prefilter_free(struct prefilter *self) {
-    free(self->literals.at);
-    free(self->short_literals.at);
+    free(self->literals.data);
+    free(self->short_literals.data);
     free(self->candidates);
 }

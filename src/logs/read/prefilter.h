@@ -19,10 +19,12 @@ struct prefilter {
     size_t word;          /* the candidates before this word are all 0 */
 };
 
-/* A line that contains `text`, which is borrowed, may match this rule.  False: no memory. */
+/* A line that contains `text`, which is borrowed, may match this rule.  Returns false if memory
+ * runs out. */
 bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule);
 
-/* Call once, after the last literal and before the first line.  False: no memory. */
+/* Call once, after the last literal and before the first line.  Returns false if memory runs
+ * out. */
 bool prefilter_finish(struct prefilter *self, size_t rule_count);
 
 /* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */

@@ -1,5 +1,11 @@
 /* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
- * and drops copies and overlaps. */
+ * and drops copies and overlaps.
+ *
+ * An input is one file, pipe or command, and an origin one process whose lines are in it.  A stem
+ * is the part of a path that names the member, the node of the cluster, that wrote it.  A fact is
+ * what is kept of a log line that matches a rule.  A log's spans are the stretches of time in which
+ * it has lines.  Names are interned, so they are compared as pointers.
+ */
 #include "logs/read/reader.h"
 
 #include <stdlib.h>
@@ -44,8 +50,8 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
 /* Frees what the last log_reader_facts() returned. */
 static void free_result(struct log_reader *self) {
     for (size_t i = 0; i < self->logs.count; i++) {
-        free(self->logs.at[i].facts);
-        free(self->logs.at[i].spans);
+        free(self->logs.data[i].facts);
+        free(self->logs.data[i].spans);
     }
 
     self->logs.count = self->skipped.count = 0;
@@ -59,23 +65,23 @@ void log_reader_close(struct log_reader *self) {
 
     free_result(self);
     for (size_t i = 0; i < self->inputs.count; i++) {
-        struct log_input *input = self->inputs.at[i];
+        struct log_input *input = self->inputs.data[i];
         for (size_t a = 0; a < input->origins.count; a++)
-            builder_free(&input->origins.at[a].builder);
+            builder_free(&input->origins.data[a].builder);
 
-        free(input->origins.at);
-        free(input->partial.at);
-        free(input->samples.at);
-        free(input->split[0].bytes.at);
-        free(input->split[1].bytes.at);
+        free(input->origins.data);
+        free(input->partial.data);
+        free(input->samples.data);
+        free(input->split[0].bytes.data);
+        free(input->split[1].bytes.data);
         free(input);
     }
 
     matcher_close(self->matcher);
     pool_free(&self->pool);
-    free(self->inputs.at);
-    free(self->logs.at);
-    free(self->skipped.at);
+    free(self->inputs.data);
+    free(self->logs.data);
+    free(self->skipped.data);
     free(self->buffers);
     free(self);
 }
@@ -92,24 +98,27 @@ static const char *why_no_log(const struct log_input *self) {
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }
 
+/* Succeeds if at least one input is a log.  Otherwise fails with ERR_TRACE and says why the
+ * first is none. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {
-        if (why_no_log(self->inputs.at[i]) == NULL)
+        if (why_no_log(self->inputs.data[i]) == NULL)
             return ERR_NONE;
     }
 
     if (count == 0)
         return err_describe(info, ERR_TRACE, "there is no log");
 
-    return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.at[0]->path,
-                        why_no_log(self->inputs.at[0]),
+    return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.data[0]->path,
+                        why_no_log(self->inputs.data[0]),
                         count > 1 ? ", and no other file is a log" : "");
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* Replaces each path by its stem, the part that tells it from the others.  False: no memory. */
+/* Replaces each path by its stem, the part that tells it from the others.  Returns false if memory
+ * runs out. */
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool good = stems != NULL;
@@ -126,9 +135,10 @@ static bool to_stems(struct log_reader *self, const char **paths, size_t count) 
 }
 
 /* For each process whose lines are in the input, its name: the host or container in its lines, else
- * the file that grep or tail named.  The caller frees the array.  NULL: no memory. */
+ * the file that grep or tail named.  The caller frees the array.  Returns NULL if memory runs
+ * out. */
 static const char **sources_of(struct log_reader *self, const struct log_input *input) {
-    const struct origin *origins = input->origins.at;
+    const struct origin *origins = input->origins.data;
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
     size_t parts = 0;
 
@@ -158,8 +168,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 /* Is `a` the older part of a rotated log?  Compares the second in which they end, then the one in
  * which they begin, then their names. */
 static bool is_older(const struct log_input *a, const struct log_input *b) {
-    const int64_t a_us = a->origins.count > 0 ? a->origins.at[a->last].dates.last_us : TIME_PAST;
-    const int64_t b_us = b->origins.count > 0 ? b->origins.at[b->last].dates.last_us : TIME_PAST;
+    const int64_t a_us = a->origins.count > 0 ? a->origins.data[a->last].dates.last_us : TIME_PAST;
+    const int64_t b_us = b->origins.count > 0 ? b->origins.data[b->last].dates.last_us : TIME_PAST;
     if (a_us / US_PER_S != b_us / US_PER_S)
         return a_us < b_us;
     if (a->first_us / US_PER_S != b->first_us / US_PER_S)
@@ -170,7 +180,7 @@ static bool is_older(const struct log_input *a, const struct log_input *b) {
 
 /* Groups the parts of a rotated log, oldest first.  This order decides between equal times. */
 static void order_parts(struct log_reader *self) {
-    struct log_input **inputs = self->inputs.at;
+    struct log_input **inputs = self->inputs.data;
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         size_t to = i;
@@ -192,20 +202,20 @@ static void order_parts(struct log_reader *self) {
 /* Does another input of the same member (an equal stem) contain all lines of this one, judging by
  * samples?  Of equal ones the first is kept. */
 static bool is_copy(const struct log_reader *self, const char *const *stems, size_t index) {
-    const struct log_input *input = self->inputs.at[index];
-    const struct sample *samples = input->samples.at;
+    const struct log_input *input = self->inputs.data[index];
+    const struct sample *samples = input->samples.data;
     const size_t count = input->samples.count;
 
     for (size_t i = 0; i < self->inputs.count; i++) {
-        const struct log_input *other = self->inputs.at[i];
+        const struct log_input *other = self->inputs.data[i];
         const bool has_more =
             other->lines != input->lines ? other->lines > input->lines : i < index;
         if (!has_more || stems[i] != stems[index] || count == 0 || count > other->samples.count)
             continue;
 
         size_t same = 0;
-        while (same < count && samples[same].text == other->samples.at[same].text &&
-               samples[same].stamp_us == other->samples.at[same].stamp_us)
+        while (same < count && samples[same].text == other->samples.data[same].text &&
+               samples[same].stamp_us == other->samples.data[same].stamp_us)
             same++;
         if (same < count)
             continue;
@@ -225,7 +235,7 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
 /* Removes the lines that two logs of one writer share, and logs that are then empty.  Overlaps come
  * from two exports of a journal, a tail next to the whole, or concatenated files. */
 static void cut_overlaps(struct log_reader *self) {
-    struct log *logs = self->logs.at;
+    struct log *logs = self->logs.data;
     size_t kept = 0;
     for (size_t i = 0; i < self->logs.count; i++) {
         for (size_t j = 0; j < i && logs[i].span_count > 0; j++) {
@@ -287,9 +297,9 @@ static void join_parts(struct log *older, struct log *newer) {
  * year; or 0. */
 static int64_t better_year_us(const struct log_reader *self, const struct date_state *guessed) {
     for (size_t i = 0; !guessed->dated && i < self->inputs.count; i++) {
-        const struct log_input *input = self->inputs.at[i];
+        const struct log_input *input = self->inputs.data[i];
         for (size_t a = 0; why_no_log(input) == NULL && a < input->origins.count; a++) {
-            const struct date_state *known = &input->origins.at[a].dates;
+            const struct date_state *known = &input->origins.data[a].dates;
             if (!known->dated)
                 continue;
             const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
@@ -302,7 +312,7 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
 }
 
 /* Adds what one process wrote into one input to the result; `log` has its names.  Flushes a copy of
- * the builder, because the original may still receive lines.  False: no memory. */
+ * the builder, because the original may still receive lines.  Returns false if memory runs out. */
 static bool add_logs(struct log_reader *self, const struct origin *origin,
                      struct direction direction, struct log log) {
     struct builder copy;
@@ -316,10 +326,10 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
      * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
     const struct date_state *sibling = NULL;
     for (size_t i = 0; !origin->dates.zoned && i < self->inputs.count; i++) {
-        const struct log_input *input = self->inputs.at[i];
+        const struct log_input *input = self->inputs.data[i];
 
         for (size_t a = 0; sibling == NULL && a < input->origins.count; a++) {
-            const struct origin *other = &input->origins.at[a];
+            const struct origin *other = &input->origins.data[a];
             if (other->dates.knows_local && other->source == origin->source &&
                 stems_same_rotation(input->path, log.path))
                 sibling = &other->dates;
@@ -331,7 +341,7 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
     log.zoned = origin->dates.zoned || sibling != NULL;
     log.dated = origin->dates.dated;
 
-    /* the zone in which most of its stamps are written */
+    /* The log's zone is the one in which most of its stamps are written. */
     log.zone_s = origin->dates.unzoned_lead > 0 ? origin->dates.local_zone_s : origin->dates.zone_s;
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
@@ -339,25 +349,26 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
     for (size_t i = 0; good && i < copy.segments.count; i++) {
         good = list_add(&self->logs, log);
         if (good)
-            builder_take(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);
+            builder_take(&copy, i, &direction, &self->logs.data[self->logs.count - 1]);
     }
 
     builder_free(&copy);
     return good;
 }
 
-/* The stem of each input, or NULL for one that is not a log.  The caller frees the array. */
+/* Returns an array with the stem of each input, or NULL for one that is not a log.  The caller
+ * frees it.  Returns NULL if memory runs out. */
 static const char **stems_of(struct log_reader *self) {
     const size_t inputs = self->inputs.count;
     const char **stems = calloc(2 * inputs + 1, sizeof *stems);
     if (stems == NULL)
         return NULL;
 
-    const char **found = stems + inputs;
+    const char **found = stems + inputs; /* the second half is scratch space */
     size_t count = 0;
 
     for (size_t i = 0; i < inputs; i++) {
-        const struct log_input *input = self->inputs.at[i];
+        const struct log_input *input = self->inputs.data[i];
         if (why_no_log(input) == NULL && input->stem == NULL)
             found[count++] = input->path;
     }
@@ -368,7 +379,7 @@ static const char **stems_of(struct log_reader *self) {
     }
 
     for (size_t i = 0; i < inputs; i++) {
-        const struct log_input *input = self->inputs.at[i];
+        const struct log_input *input = self->inputs.data[i];
         if (why_no_log(input) == NULL)
             stems[i] = input->stem != NULL ? input->stem : *found++;
     }
@@ -376,6 +387,8 @@ static const char **stems_of(struct log_reader *self) {
     return stems;
 }
 
+/* Builds the facts anew from all that the inputs have read so far, which invalidates the
+ * previous result.  Returns NULL if memory runs out. */
 const struct facts *log_reader_facts(struct log_reader *self) {
     free_result(self);
     order_parts(self);
@@ -383,7 +396,7 @@ const struct facts *log_reader_facts(struct log_reader *self) {
     bool good = stems != NULL;
 
     for (size_t i = 0; good && i < self->inputs.count; i++) {
-        const struct log_input *input = self->inputs.at[i];
+        const struct log_input *input = self->inputs.data[i];
         if (stems[i] == NULL && input->ended)
             good = list_add(&self->skipped, input->path);
         if (stems[i] == NULL || is_copy(self, stems, i))
@@ -394,7 +407,7 @@ const struct facts *log_reader_facts(struct log_reader *self) {
 
         for (size_t a = 0; good && a < input->origins.count; a++) {
             const struct log log = { .path = input->path, .stem = stems[i], .source = sources[a] };
-            good = add_logs(self, &input->origins.at[a], input->direction, log);
+            good = add_logs(self, &input->origins.data[a], input->direction, log);
         }
 
         free(sources);
@@ -407,11 +420,11 @@ const struct facts *log_reader_facts(struct log_reader *self) {
     if (good)
         cut_overlaps(self);
     for (size_t i = 1; good && i < self->logs.count; i++)
-        join_parts(&self->logs.at[i - 1], &self->logs.at[i]);
+        join_parts(&self->logs.data[i - 1], &self->logs.data[i]);
 
-    self->facts.logs = self->logs.at;
+    self->facts.logs = self->logs.data;
     self->facts.log_count = self->logs.count;
-    self->facts.skipped = self->skipped.at;
+    self->facts.skipped = self->skipped.data;
     self->facts.skipped_count = self->skipped.count;
     return good ? &self->facts : NULL;
 }

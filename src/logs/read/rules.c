@@ -1,4 +1,10 @@
-/* Parses files of rules, as assets/manual/logs.md describes them. */
+/* Parses files of rules, as assets/manual/logs.md describes them.
+ *
+ * Each file describes the logs of one system, such as etcd.  A rule gives lines that match a
+ * pattern a meaning, such as `leader`, and perhaps a delay: how long before the line its event
+ * happened, in terms of the election timeout T.  `words` is always the tokenizer for the current
+ * line, and holds its error.
+ */
 #include "logs/read/rules.h"
 
 #include <stdlib.h>
@@ -66,7 +72,8 @@ static bool parse_end(struct slice text, struct delay_end *out) {
     return true;
 }
 
-/* Reads a delay.  If `fixed`, it must not mention T. */
+/* Reads a delay, one value or a range such as "0.9T..2T".  If `fixed`, it must be positive and
+ * must not mention T.  Returns false with the error in `words`. */
 static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
     const char *from = words->text + words->at, *to = words->text + words->end;
     const char *dots = memmem(from, (size_t)(to - from), "..", 2);
@@ -255,6 +262,8 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
                                                                               : ERR_NO_MEMORY;
 }
 
+/* Parses a file of rules line by line.  The system is named after the file.  An error says
+ * PATH:LINE:COLUMN. */
 enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
                     struct err_info *info) {
     const char *name = pool_copy(&self->pool, path);
@@ -301,18 +310,19 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     if (self->rules.count == 0)
         return err_describe(info, ERR_USAGE,
                             "%s:1:1: there is no rule, such as `leader  I lead now`", name);
-    system->rules = self->rules.at;
+    system->rules = self->rules.data;
     system->rule_count = (int)self->rules.count;
     return ERR_NONE;
 }
 
 void rules_free(struct rule_file *self) {
-    free(self->rules.at);
-    free(self->patterns.at);
+    free(self->rules.data);
+    free(self->patterns.data);
     pool_free(&self->pool);
     free(self);
 }
 
+/* Does any rule of the system have one of these meanings, a set of MEANS() bits? */
 bool rules_have_meaning(const struct log_system *system, uint32_t meanings) {
     for (int i = 0; i < system->rule_count; i++) {
         if ((system->rules[i].means & meanings) != 0)

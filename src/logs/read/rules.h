@@ -58,7 +58,7 @@ enum meaning {
 
 #define MEANS(symbol) (UINT32_C(1) << MEANS_##symbol)
 
-/* One bound of a delay: thousandths of the time-out T plus a fixed time, as in "2T" or "T-2s". */
+/* One bound of a delay: thousandths of the timeout T plus a fixed time, as in "2T" or "T-2s". */
 struct delay_end {
     int32_t permille;
     int64_t plus_us;

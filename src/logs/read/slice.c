@@ -1,4 +1,4 @@
-/* Searching in pieces of text. */
+/* Searching in slices of text. */
 #include "logs/read/slice.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* What the path of a log tells: whose log it is, and which part of a rotated log. */
+/* What the path of a log tells: whose log it is, and which part of a rotated log.
+ *
+ * The stem of a path is the part that tells it from the others and so names the member, the node of
+ * the cluster: "a" of logs/a.log.1 or of a/etcd.log.
+ */
 #include "logs/read/stems.h"
 
 #include <stdlib.h>
@@ -159,6 +163,8 @@ static void strip_common_start(struct slice *texts, size_t count, char separator
         texts[i] = (struct slice){ texts[i].data + length, texts[i].length - length };
 }
 
+/* Stores in out[i] the stem of paths[i], as a slice of that path: from the file names if they
+ * tell the members apart, else from the folders.  A kubelet's log is named after its pod. */
 void stems_find(const char *const *paths, size_t count, struct slice *out) {
     bool all_equal = true;
     for (size_t i = 0; i < count; i++) {

@@ -15,6 +15,8 @@ struct pool_block {
     char bytes[];
 };
 
+/* Returns a copy of the text with a NUL, which lives as long as the pool; NULL if memory runs
+ * out. */
 char *pool_copy(struct pool *self, struct slice text) {
     struct pool_block *block = self->block;
     if (block == NULL || block->capacity - block->used <= text.length) {
@@ -46,6 +48,8 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
     return &names[i];
 }
 
+/* Interns a text: equal texts give the same pointer.  The table doubles when it is half full.
+ * Returns NULL if memory runs out. */
 const char *pool_name(struct pool *self, struct slice text) {
     static const char none[] = "";
     if (text.length == 0)

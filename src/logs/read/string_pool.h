@@ -12,10 +12,10 @@ struct pool {
     size_t name_count, name_capacity;
 };
 
-/* A NUL-terminated copy, valid until pool_free().  NULL: no memory. */
+/* A NUL-terminated copy, valid until pool_free().  Returns NULL if memory runs out. */
 char *pool_copy(struct pool *self, struct slice text);
 
-/* An interned copy: equal texts give the same pointer.  NULL: no memory. */
+/* An interned copy: equal texts give the same pointer.  Returns NULL if memory runs out. */
 const char *pool_name(struct pool *self, struct slice text);
 
 /* Frees all its strings, and leaves it empty. */

@@ -1,5 +1,10 @@
 /* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
- * line's other stamps or from earlier lines, or else guessed. */
+ * line's other stamps or from earlier lines, or else guessed.
+ *
+ * A stamp is a time as it is written, and its grain is its precision.  A wall time is what a stamp
+ * shows, in microseconds since 1970 as if it were UTC.  A line has several stamps if a wrapper such
+ * as syslog has added its own.  `struct date_state` is what the earlier lines of a log have shown.
+ */
 #include "logs/read/timestamp.h"
 
 #include <stdlib.h>
@@ -23,7 +28,7 @@ static bool take(const char **at, char c) {
     return true;
 }
 
-/* Exactly so many digits, whose value is from `least` to `most`. */
+/* Consumes exactly so many digits into *out, if their value is from `least` to `most`. */
 static bool take_number(const char **at, int digits, int least, int most, int *out) {
     int value = 0;
     for (int i = 0; i < digits; i++) {
@@ -66,8 +71,8 @@ static int take_name(const char **at, const char *names) {
 
 /* ---- times of day and zones ------------------------------------------------------------------ */
 
-/* "07:08:09", "07:08:09.250".  Like all read functions here it returns the end of what it has read,
- * or NULL. */
+/* Reads a time of day such as "07:08:09" or "07:08:09.250".  Like all read functions here it
+ * returns the end of what it has read, or NULL. */
 static const char *read_clock(const char *at, struct stamp *out) {
     int hour, minute, second;
     if (!take_number(&at, 2, 0, 23, &hour) || !take(&at, ':') ||
@@ -91,7 +96,8 @@ static const char *read_clock(const char *at, struct stamp *out) {
     return skip_digits(at);
 }
 
-/* A zone as a number: "+01:00", "-0700", "+03". */
+/* Reads a zone as a number, from its sign on: "+01:00", "-0700", "+03".  Returns its end, or
+ * NULL. */
 static const char *read_offset(const char *at, struct stamp *out) {
     const int sign = *at++ == '-' ? -1 : 1;
     int hours, minutes = 0;
@@ -109,8 +115,8 @@ static const char *read_offset(const char *at, struct stamp *out) {
     return at;
 }
 
-/* A zone as a name: "UTC", "CEST".  Ambiguous names (CST, IST, BST) are skipped without setting a
- * zone. */
+/* Reads a zone as a name, such as "UTC" or "CEST", and returns its end or NULL.  An ambiguous
+ * name (CST, IST, BST), or one after a numeric zone, is skipped without setting the zone. */
 static const char *read_zone_name(const char *at, struct stamp *out) {
     enum { SEVERAL = 99 };
     static const struct {
@@ -143,7 +149,8 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
     return NULL;
 }
 
-/* Skips the zone, if there is one. */
+/* Reads the zone after a time: "Z", or an offset, a name or both.  Returns its end, or `at` if
+ * there is none. */
 static const char *read_zone(const char *at, struct stamp *out) {
     if (*at == 'Z') {
         out->zoned = true;
@@ -160,7 +167,8 @@ static const char *read_zone(const char *at, struct stamp *out) {
 
 /* ---- stamp formats --------------------------------------------------------------------------- */
 
-/* "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09", "2024-03-05 @ 07:08:09.250" */
+/* Reads a stamp such as "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09" or "2024-03-05 @
+ * 07:08:09.250".  Returns its end, or NULL. */
 static const char *read_year_first(const char *at, struct stamp *out) {
     if (!take_year(&at, out))
         return NULL;
@@ -185,7 +193,8 @@ static const char *read_year_first(const char *at, struct stamp *out) {
     return read_zone(at, out);
 }
 
-/* "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024", "Mar 5, 2024 @ 07:08:09.250" */
+/* Reads a stamp such as "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024" or "Mar 5, 2024 @
+ * 07:08:09.250".  Returns its end, or NULL. */
 static const char *read_month_first(const char *at, struct stamp *out) {
     out->month = take_name(&at, MONTHS);
     if (out->month == 0)
@@ -217,6 +226,8 @@ static const char *read_month_first(const char *at, struct stamp *out) {
     return year;
 }
 
+/* Reads a stamp that begins exactly at `at`; its first characters tell the format.  Returns its
+ * end, or NULL. */
 const char *timestamp_read(const char *at, struct stamp *out) {
     if (!is_digit(*at) && !is_upper(*at))
         return NULL;
@@ -256,6 +267,9 @@ const char *timestamp_read(const char *at, struct stamp *out) {
     return at != NULL && *at != ':' ? at : NULL;
 }
 
+/* Reads a time since 1970 in seconds, milliseconds, microseconds or nanoseconds, perhaps with a
+ * fraction or an exponent.  The number of whole digits (10, 13, 16 or 19) tells the unit, and a
+ * first digit from 1 to 4 means the years 2001 to 2128.  Returns its end, or NULL. */
 const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
     const char *point = skip_digits(at);
@@ -332,6 +346,8 @@ static int64_t rounded(int64_t value, int64_t unit) {
     return (value + (value < 0 ? -unit : unit) / 2) / unit * unit;
 }
 
+/* Returns the shift by whole calendar years that brings time_us closest to near_us.  It is
+ * measured from 1 January or 1 March, so that a leap day does not change the date. */
 int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
     const int year = year_of(time_us);
     const int64_t year_us = 365 * US_PER_DAY + US_PER_DAY / 4;
@@ -369,7 +385,9 @@ static void move(struct date_state *self, int64_t by_us, int64_t *moved_us) {
     *moved_us += by_us;
 }
 
-/* Guesses the year or date: near the previous line, else as late as the file's age allows. */
+/* Returns the wall time of a stamp that lacks its year or its whole date.  The guess is near the
+ * previous line, or else as late as the file's age allows.  If that corrects earlier lines,
+ * their shift is added to *moved_us. */
 static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, int64_t *moved_us) {
     const int64_t latest_us = self->written_us + (stamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
     if (stamp->month == 0)
@@ -458,6 +476,9 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
     self->local_zone_s = (int32_t)(zone_us / US_PER_S);
 }
 
+/* Turns the stamps of one line, the outermost first, into the span in which it was written.
+ * *moved_us is what the caller must add to the times of all earlier lines, if this one reveals
+ * their year or zone.  Returns false if the line has no usable stamp. */
 bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;

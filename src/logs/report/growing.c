@@ -1,4 +1,9 @@
-/* A recording of logs that still grow.  Members may appear, and inferences may be withdrawn. */
+/* Turns logs that still grow into trace events, for `replay --follow`.
+ *
+ * Whenever lines arrive, everything is analysed again and the events begin anew, so members may
+ * appear and inferences may be withdrawn.  A member is a node of the cluster.  A source is a
+ * file, pipe or command that is followed.  The facts are what reading keeps of the logs, and an
+ * entry is a line that matches a rule. */
 #include "logs/report/growing.h"
 
 #include <stdlib.h>
@@ -28,15 +33,15 @@
 struct growing {
     struct log_reader *reader;
     struct analysis_options options;
-    int64_t ended_us[LOG_SOURCES_MAX]; /* 0: not yet */
+    int64_t ended_us[LOG_SOURCES_MAX]; /* when each source ended; 0: not yet */
     bool waits;                        /* no line is about an election yet … */
     struct err_info why;               /* … and the error message for that */
     int64_t newest_us;                 /* of all lines */
     int64_t ahead_us;                  /* the logs' clock minus real time */
-    /* ---- the current recording */
+                                       /* ---- the result of the last rebuild */
     struct analysis analysis;
     struct analysis shown; /* a shallow copy, with silent members added */
-    struct log_events recording;
+    struct log_events events;
     struct {
         int64_t ends_us; /* when its last source ended; TIME_NEVER */
         enum member_status status;
@@ -55,13 +60,15 @@ static int64_t now_us(const struct growing *self) {
     return clock_now_us() + self->ahead_us;
 }
 
+/* Returns the present as a time of the trace, which counts from the beginning of the logs. */
 int64_t growing_now_us(const struct growing *self) {
-    const int64_t t_us = now_us(self) - self->recording.header.logs.began_us;
+    const int64_t t_us = now_us(self) - self->events.header.logs.began_us;
     return time_max(0, time_min(t_us, TRACE_TIME_MAX_US));
 }
 
 /* ---- members --------------------------------------------------------------------------------- */
 
+/* Returns the index of the member with this name, or NODE_NONE. */
 static uint8_t find_member(const struct analysis *analysis, const char *name) {
     for (uint8_t i = 0; i < analysis->members; i++) {
         if (text_equal(analysis->member[i].name, name))
@@ -79,7 +86,8 @@ static void add_member(struct analysis *analysis, const char *name, bool has_log
     text_copy(member->name, sizeof member->name, name);
 }
 
-/* Until a line is about an election, show only who is logging and when. */
+/* Fills self->shown with a stand-in for the analysis, which shows only who is logging and when.
+ * It serves until some line is about an election. */
 static void wait_for_election(struct growing *self, const struct facts *facts) {
     static const struct log_system unknown = { .term = "term" };
     struct analysis *shown = &self->shown;
@@ -111,6 +119,7 @@ static void wait_for_election(struct growing *self, const struct facts *facts) {
  * others mention. */
 static void add_silent(struct growing *self, const struct facts *facts,
                        const struct log_source *sources, int count) {
+    /* Each member without a log may be one of the silent sources under another name. */
     int unlogged = 0;
     for (uint8_t i = 0; i < self->shown.members; i++)
         unlogged += !self->shown.member[i].has_log;
@@ -141,12 +150,13 @@ static void find_ends(struct growing *self, const struct log_source *sources, in
     for (int i = 0; any && i < count; i++) {
         const struct log_source *source = &sources[i];
 
+        /* Date the end when it is first seen, and again if the logs have since moved past it. */
         if (source->ended && self->ended_us[i] <= self->shown.logs.from_us)
             self->ended_us[i] = now_us(self);
         const int64_t ends_us = source->ended ? self->ended_us[i] : TIME_NEVER;
 
         for (size_t k = 0; k < self->shown.entries.count; k++) {
-            const struct entry *entry = &self->shown.entries.at[k];
+            const struct entry *entry = &self->shown.entries.data[k];
             int64_t *member_us = &self->member[entry->member].ends_us;
             if (text_equal(entry->log->path, source->path))
                 *member_us = time_max(*member_us, ends_us);
@@ -159,14 +169,18 @@ static void find_ends(struct growing *self, const struct log_source *sources, in
     }
 }
 
-/* ---- a recording ----------------------------------------------------------------------------- */
+/* ---- rebuilding ------------------------------------------------------------------------------ */
 
+/* Analyses all lines read so far, restarts the events and fills in their `header`.  Logs without
+ * an election are no error: it then waits for one. */
 enum err growing_rebuild(struct growing *self, const struct log_source *sources, int count,
                          struct trace_header *header) {
     const bool waited = self->waits;
-    self->has_event = self->over = false;
-    self->added = self->seq = 0;
-    to_events_close(&self->recording);
+    self->has_event = false;
+    self->over = false;
+    self->added = 0;
+    self->seq = 0;
+    to_events_close(&self->events);
     analysis_close(&self->analysis);
     memset(&self->analysis, 0, sizeof self->analysis);
 
@@ -199,15 +213,15 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     self->newest_us = newest_us;
 
     find_ends(self, sources, count);
-    if (to_events_open(&self->recording, &self->shown, true) != ERR_NONE)
+    if (to_events_open(&self->events, &self->shown, true) != ERR_NONE)
         return ERR_NO_MEMORY;
 
-    *header = self->recording.header;
+    *header = self->events.header;
     text_copy(header->program, sizeof header->program, program_version);
     return ERR_NONE;
 }
 
-/* ---- its events ------------------------------------------------------------------------------ */
+/* ---- the events ------------------------------------------------------------------------------ */
 
 /* When a log stops because its command ended, that says nothing about the member.  So an event that
  * calls it dead or frozen is changed to say that nothing is known. */
@@ -216,7 +230,7 @@ static void soften_ending(struct growing *self, struct event *event) {
         return;
 
     struct logged *logged = &event->logged;
-    const int64_t at_us = event->latest_us + self->recording.header.logs.began_us;
+    const int64_t at_us = event->latest_us + self->events.header.logs.began_us;
     const bool last = self->member[event->node].ends_us != TIME_NEVER &&
                       at_us >= self->shown.member[event->node].logs.to_us;
     const bool down = logged->status == MEMBER_DEAD || logged->status == MEMBER_FROZEN;
@@ -229,13 +243,15 @@ static void soften_ending(struct growing *self, struct event *event) {
     self->member[event->node].status = logged->status;
 }
 
+/* Returns the events of the analysis in order, and inserts one wherever a member's sources have
+ * ended; later sequence numbers move up.  Returns false when there are no more. */
 bool growing_next(struct growing *self, struct event *out) {
     if (!self->has_event && !self->over) {
-        self->has_event = to_events_next(&self->recording, &self->event);
+        self->has_event = to_events_next(&self->events, &self->event);
         self->over = !self->has_event;
     }
 
-    const int64_t began_us = self->recording.header.logs.began_us;
+    const int64_t began_us = self->events.header.logs.began_us;
 
     /* The end of a member's log comes first if it is earlier than the next event. */
     int64_t before_us = self->has_event ? began_us + self->event.t_us : TIME_NEVER;
@@ -286,6 +302,8 @@ uint8_t growing_member(const struct growing *self, const char *name) {
     return find_member(&self->shown, name);
 }
 
+/* While no line is about an election, describes what is awaited and returns true.  If the user
+ * has chosen a system or a group, the analysis's own error says it best. */
 bool growing_describe_waiting(const struct growing *self, struct text *out) {
     const uint64_t lines = self->shown.facts->lines;
     const bool chosen = self->options.system != NULL || self->options.group != NULL;
@@ -313,7 +331,7 @@ struct growing *growing_open(struct log_reader *reader, const struct analysis_op
 void growing_close(struct growing *self) {
     if (self == NULL)
         return;
-    to_events_close(&self->recording);
+    to_events_close(&self->events);
     analysis_close(&self->analysis);
     free(self);
 }

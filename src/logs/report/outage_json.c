@@ -1,4 +1,9 @@
-/* The report of `outage`: all of an analysis as JSON, or only its story as text. */
+/* The report of `outage`: all of an analysis of logs as JSON, or only its story as text.
+ *
+ * The writer decides which: in text mode it ignores keys and values.  A span is a range that
+ * contains a time which is not known exactly.  A tenure is a period in which one member could
+ * act as the leader, a gap one in which none could, and an overlap one in which two claimed to
+ * lead.  An entry is a log line that matches a rule. */
 #include "logs/report/outage_json.h"
 
 #include "base/calendar.h"
@@ -13,7 +18,7 @@
 #include "logs/report/outage_text.h"
 #include "trace/logged.h"
 
-/* In UTC, to the millisecond: 2024-03-05T07:08:09.250Z. */
+/* Writes a time in UTC, to the millisecond: 2024-03-05T07:08:09.250Z. */
 static void put_time(struct writer *out, const char *key, int64_t t_us) {
     struct text text = text_local(40);
     calendar_add_date(&text, t_us, true);
@@ -23,7 +28,8 @@ static void put_time(struct writer *out, const char *key, int64_t t_us) {
     writer_put(out, key, text.data);
 }
 
-/* KEY is the best guess, KEY_earliest and KEY_latest what is sure. */
+/* Writes an uncertain time as three keys: KEY is the best guess t_us, and KEY_earliest and
+ * KEY_latest are the ends of the span, rounded outwards to milliseconds. */
 static void put_span(struct writer *out, const char *key, struct span span, int64_t t_us) {
     struct text earliest = text_local(32), latest = text_local(32);
     text_addf(&earliest, "%s_earliest", key);
@@ -46,7 +52,7 @@ static void put_from_until(struct writer *out, struct span from, struct span unt
     put_span(out, "until", until, best_guess_us(until) > from_us ? best_guess_us(until) : from_us);
 }
 
-/* To the millisecond: 2.301. */
+/* Writes microseconds as a number of seconds, cut to the millisecond: 2.301. */
 static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const int64_t ms = us / US_PER_MS;
     struct text digits = text_local(32);
@@ -56,13 +62,15 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     writer_literal(out, key, digits.data, NULL);
 }
 
+/* Writes the bounds of a duration, rounded outwards, and whether they rest on the assumption
+ * that the members' clocks agree. */
 static void put_length(struct writer *out, struct duration_range length) {
     put_seconds(out, "least_s", length.least_us);
     put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
     writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
 }
 
-/* The log line that is the evidence for something, unless `entry` is NULL. */
+/* Writes the log line that is the evidence for something, unless `entry` is NULL. */
 static void put_line(struct writer *out, const char *key, const struct entry *entry) {
     if (entry == NULL)
         return;
@@ -74,10 +82,12 @@ static void put_line(struct writer *out, const char *key, const struct entry *en
     writer_end(out);
 }
 
+/* Writes the array "leaders", with one object for each tenure: who led when, how that ended, and
+ * the lines that show it. */
 static void put_leaders(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "leaders", '[');
     for (size_t i = 0; i < analysis->tenures.count; i++) {
-        const struct tenure *tenure = &analysis->tenures.at[i];
+        const struct tenure *tenure = &analysis->tenures.data[i];
         writer_begin(out, NULL, '{');
         writer_put(out, "node", analysis->member[tenure->member].name);
         if (tenure->term != FACT_NO_TERM)
@@ -98,10 +108,12 @@ static void put_leaders(struct writer *out, const struct analysis *analysis) {
     writer_end(out);
 }
 
+/* Writes the array "outages", with one object for each gap.  It is "open" if the logs begin or
+ * end within it, and "one_side" if it only affected those who could not reach the old leader. */
 static void put_outages(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "outages", '[');
     for (size_t i = 0; i < analysis->gaps.count; i++) {
-        const struct gap *gap = &analysis->gaps.at[i];
+        const struct gap *gap = &analysis->gaps.data[i];
         writer_begin(out, NULL, '{');
         put_from_until(out, gap->from, gap->until);
         put_length(out, gap->length);
@@ -113,10 +125,12 @@ static void put_outages(struct writer *out, const struct analysis *analysis) {
     writer_end(out);
 }
 
+/* Writes the array "two_leaders", with one object for each overlap; the older leader is named
+ * first. */
 static void put_two_leaders(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "two_leaders", '[');
     for (size_t i = 0; i < analysis->overlaps.count; i++) {
-        const struct overlap *overlap = &analysis->overlaps.at[i];
+        const struct overlap *overlap = &analysis->overlaps.data[i];
         writer_begin(out, NULL, '{');
         writer_begin(out, "nodes", '[');
         writer_put(out, NULL, analysis->member[overlap->older->member].name);
@@ -132,7 +146,9 @@ static void put_two_leaders(struct writer *out, const struct analysis *analysis)
     writer_end(out);
 }
 
-/* How far each member's clock is ahead.  A clock of which nothing is known gets no number. */
+/* Writes how far each member's clock is ahead of the reference clock, to within what error, and
+ * its largest jump.  Members whose offset has no bounds are listed under "clocks_unknown"
+ * instead. */
 static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks", '[');
     for (const struct member *member = analysis->member;
@@ -142,13 +158,14 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
         writer_begin(out, NULL, '{');
         writer_put(out, "node", member->name);
         put_seconds(out, "ahead_s", member->ahead_us);
-        put_seconds(out, "within_s",
-                    clocks_error_us(member) +
-                        (clocks_error_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
-        if (member->jump_us != 0)
+
+        /* Both numbers are cut to milliseconds, so the error grows by up to two. */
+        const int64_t error_us = clocks_error_us(member);
+        put_seconds(out, "within_s", error_us + (error_us > 0 ? 2 * US_PER_MS - 1 : 0));
+        if (member->jump_us != 0) {
             put_seconds(out, "jumped_s", member->jump_us);
-        if (member->jump_us != 0)
             put_time(out, "jumped_near", member->jumped_us);
+        }
         writer_end(out);
     }
 
@@ -170,10 +187,12 @@ struct line_writer {
     struct writer *writer;
 };
 
+/* Writes one line of the story: a string in JSON, a line in text. */
 static void put_story_line(struct line_sink *sink, const char *line) {
     writer_show(((struct line_writer *)sink)->writer, NULL, line, "%s\n");
 }
 
+/* Writes the whole report.  With `all`, the story tells every tenure, not only the main ones. */
 void outage_json_write(const struct analysis *analysis, bool all, struct writer *out) {
     struct line_writer lines = { { put_story_line }, out };
     writer_begin(out, NULL, '{');
@@ -183,20 +202,24 @@ void outage_json_write(const struct analysis *analysis, bool all, struct writer 
     put_time(out, "until", analysis->logs.to_us);
     writer_bool(out, "zone_known", analysis->zoned, NULL);
     writer_bool(out, "year_known", analysis->dated, NULL);
+
     put_leaders(out, analysis);
     put_outages(out, analysis);
     put_two_leaders(out, analysis);
     put_clocks(out, analysis);
+
     writer_begin(out, "lines", '{');
     writer_put(out, "read", analysis->facts->lines);
     writer_put(out, "understood", analysis_lines(analysis));
     writer_put(out, "without_time", analysis->facts->unstamped);
     writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
+
     writer_begin(out, "story", '[');
     outage_text_story(analysis, all, &lines.sink);
     writer_end(out);
     writer_text(out, "\n");
+
     writer_begin(out, "limits", '[');
     outage_text_limits(analysis, &lines.sink);
     writer_end(out);

@@ -2,6 +2,15 @@
  *
  * Times are on the reference member's clock.  What is inferred has "probably" or "about" before it,
  * and a duration that is not known exactly is a range.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
+ * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
+ * A gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
+ * failure of any member.  A watcher is a process beside a member that watches the leader and
+ * chooses the next, as Redis Sentinel does.
  */
 #include "logs/report/outage_text.h"
 
@@ -67,7 +76,8 @@ struct report {
     int64_t last_us; /* the last time printed; a time on another day gets its date */
 };
 
-#define SAY(self, ...) text_addf(&(self)->line, __VA_ARGS__)
+/* Appends formatted text to the current line of the report. */
+#define PRINT(self, ...) text_addf(&(self)->line, __VA_ARGS__)
 
 /* ---- names, times and durations -------------------------------------------------------------- */
 
@@ -81,10 +91,11 @@ static const char *name_of(const struct report *self, uint8_t member) {
     return self->analysis->member[member].name;
 }
 
+/* Prints the names of these members as a list: "A, B and C". */
 static void describe_names(struct report *self, struct node_set set) {
     for (int i = 0, count = set_count(set); i < count; i++) {
         text_add_separator(&self->line, i, count, " and ");
-        SAY(self, "%s", name_of(self, set_first(set)));
+        PRINT(self, "%s", name_of(self, set_first(set)));
         set = set_without(set, set_first(set));
     }
 }
@@ -99,11 +110,11 @@ static int64_t local_us(const struct analysis *analysis, int64_t t_us) {
 static void describe_instant(struct report *self, const char *prefix, int64_t utc_us, int digits) {
     const int64_t t_us = local_us(self->analysis, utc_us);
     const int64_t last_us = local_us(self->analysis, self->last_us);
-    SAY(self, "%s", prefix);
+    PRINT(self, "%s", prefix);
     if (t_us - calendar_time_of_day(t_us) != last_us - calendar_time_of_day(last_us)) {
         const bool year = calendar_date(t_us).year != calendar_date(last_us).year;
         calendar_add_date(&self->line, t_us, year && self->analysis->dated);
-        SAY(self, " ");
+        PRINT(self, " ");
     }
 
     calendar_add_time(&self->line, t_us, digits);
@@ -114,7 +125,7 @@ static void describe_instant(struct report *self, const char *prefix, int64_t ut
  * "about 22:03:11", or a range. */
 static void describe_time(struct report *self, const char *prefix, struct span at) {
     const int64_t width_us = at.to_us - at.from_us;
-    SAY(self, "%s", prefix);
+    PRINT(self, "%s", prefix);
     if (width_us > RANGE_FROM_US) {
         describe_instant(self, "some time between ", at.from_us, 0);
         describe_instant(self, " and ", at.to_us, 0);
@@ -127,10 +138,10 @@ static void describe_time(struct report *self, const char *prefix, struct span a
 
 /* Prints `prefix` and a range of durations.  A "*" marks one that assumes that clocks agree. */
 static void describe_length(struct report *self, const char *prefix, struct duration_range length) {
-    SAY(self, "%s", prefix);
+    PRINT(self, "%s", prefix);
     duration_range_describe(length, &self->line);
     if (length.assumed)
-        SAY(self, "*");
+        PRINT(self, "*");
 }
 
 /* Prints `prefix` and an exact duration. */
@@ -140,11 +151,12 @@ static void describe_duration(struct report *self, const char *prefix, int64_t u
 
 /* ---- tenures --------------------------------------------------------------------------------- */
 
-/* Was the member away until shortly before this line? */
+/* Was the member away until shortly before this line?  It was if one of its absences ended about
+ * then, or if it has just started, or if another member has just logged its names. */
 static bool has_just_returned(const struct analysis *analysis, uint8_t member,
                               const struct entry *line) {
     for (size_t i = 0; i < analysis->absences.count; i++) {
-        const struct absence *absence = &analysis->absences.at[i];
+        const struct absence *absence = &analysis->absences.data[i];
         const int64_t apart_us = time_min(absence->until_us, TIME_NEVER / 2) - line->at.to_us;
         if (absence->member == member && llabs(apart_us) < JUST_RETURNED_US)
             return true;
@@ -176,42 +188,42 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
     const char *other = tenure->other != NODE_NONE ? name_of(self, tenure->other) : NULL;
 
     if (ending == ENDING_GAVE_WAY && other == NULL) {
-        SAY(self, tenure->hearsay ? "was made to follow" : "stepped down");
+        PRINT(self, tenure->hearsay ? "was made to follow" : "stepped down");
     } else if (ending == ENDING_GAVE_WAY && reason != NULL && entry_means(reason, MEANS(HEARS))) {
-        SAY(self, "gave way to a higher %s from %s", system->term, other);
+        PRINT(self, "gave way to a higher %s from %s", system->term, other);
         if (has_just_returned(self->analysis, tenure->other, reason))
-            SAY(self, ", which had just come back");
+            PRINT(self, ", which had just come back");
     } else if (ending == ENDING_GAVE_WAY) {
-        SAY(self, "gave way to %s", other);
+        PRINT(self, "gave way to %s", other);
     } else if (ending == ENDING_RESIGNED) {
         if (other != NULL)
-            SAY(self, "handed over to %s", other);
+            PRINT(self, "handed over to %s", other);
         else
-            SAY(self, "stepped down (%s)", words);
+            PRINT(self, "stepped down (%s)", words);
     } else if (ending == ENDING_REPLACED && system->leading == LEADS_WATCHED &&
                tenure->ended->watcher) {
-        SAY(self, "was replaced, probably on request");
+        PRINT(self, "was replaced, probably on request");
     } else if (logged_down(tenure)) {
-        SAY(self, "lost contact with %s", words[0] != '\0' ? words : "the majority");
+        PRINT(self, "lost contact with %s", words[0] != '\0' ? words : "the majority");
     } else {
-        SAY(self, "%s", ending_table[ending].words);
+        PRINT(self, "%s", ending_table[ending].words);
     }
 
     if (ending == ENDING_STOPPED && other != NULL)
-        SAY(self, ", handing over");
+        PRINT(self, ", handing over");
     if (ending == ENDING_PAUSED && reason != NULL)
         describe_duration(self, " for ", reason->fact->long_us);
 }
 
 /* The period without a leader that begins when the tenure ends; or with `during`, the one in which
- * it led on while the others could not reach it.  NULL: there is none. */
+ * it led on while the others could not reach it.  Returns NULL if there is none. */
 static const struct gap *gap_of(const struct analysis *analysis, const struct tenure *tenure,
                                 bool during) {
-    size_t i = list_count_before(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap),
+    size_t i = list_count_before(analysis->gaps.data, analysis->gaps.count, sizeof(struct gap),
                                  offsetof(struct gap, from.to_us), tenure->from.from_us);
-    for (; i < analysis->gaps.count && analysis->gaps.at[i].from.to_us <= tenure->until.to_us;
+    for (; i < analysis->gaps.count && analysis->gaps.data[i].from.to_us <= tenure->until.to_us;
          i++) {
-        const struct gap *gap = &analysis->gaps.at[i];
+        const struct gap *gap = &analysis->gaps.data[i];
         if (gap->before == tenure && (gap->from.to_us != tenure->until.to_us) == during)
             return gap;
     }
@@ -219,23 +231,26 @@ static const struct gap *gap_of(const struct analysis *analysis, const struct te
     return NULL;
 }
 
+/* Prints `prefix` and how long there was no leader in this gap.  The words are weaker if a
+ * member whose log is missing may have led (`unsure`), or if the old leader may have served some
+ * (`one_side`). */
 static void describe_gap(struct report *self, const char *prefix, const struct gap *gap) {
-    SAY(self, "%s", prefix);
+    PRINT(self, "%s", prefix);
     if (gap->after == NULL && gap->unsure) {
-        SAY(self, "the logs name no other");
+        PRINT(self, "the logs name no other");
         return;
     }
 
     const char *nobody = gap->unsure ? "no known leader for " : "no leader for ";
     describe_length(self, gap->one_side ? "the others had no leader for " : nobody, gap->length);
     if (gap->after == NULL)
-        SAY(self, ", until the logs end");
+        PRINT(self, ", until the logs end");
 }
 
 /* Prints who led from when to when, how that ended, and how long there was no leader then. */
 static void describe_tenure(struct report *self, const struct tenure *tenure) {
-    SAY(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
-        tenure->resumed ? "led on" : "led");
+    PRINT(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
+          tenure->resumed ? "led on" : "led");
 
     /* Of a leader whose election is not logged, a beginning is told only if it says something.
      * Case: etcd, tests/logs/cases/etcd-13352. */
@@ -250,18 +265,18 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
 
         if (tenure->ready.from_us - tenure->from.to_us >= WORTH_TELLING_US) {
             describe_time(self, " (writes from ", tenure->ready);
-            SAY(self, ")");
+            PRINT(self, ")");
         }
     }
 
     if (tenure->ending == ENDING_NONE) {
-        SAY(self, " until the logs end");
+        PRINT(self, " until the logs end");
     } else if (tenure->ending == ENDING_UNKNOWN) {
         describe_instant(self, "; after ", tenure->until.to_us - 1, 0);
-        SAY(self, " no log says who led");
+        PRINT(self, " no log says who led");
     } else {
         describe_time(self, " until ", tenure->until);
-        SAY(self, ": it ");
+        PRINT(self, ": it ");
         describe_ending(self, tenure);
     }
 
@@ -280,7 +295,7 @@ static void describe_tenure(struct report *self, const struct tenure *tenure) {
  * the longest gaps.  -1: it only resumes beside another leader, which the line on overlaps
  * covers. */
 static int64_t weight_of(const struct analysis *analysis, size_t index) {
-    const struct tenure *tenure = &analysis->tenures.at[index];
+    const struct tenure *tenure = &analysis->tenures.data[index];
     for (size_t back = 1; tenure->resumed && back <= index && back <= NODES_MAX; back++) {
         const struct tenure *other = tenure - back;
         if (other->member != tenure->member &&
@@ -298,7 +313,8 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
                        : 0;
 }
 
-/* The most important tenures in at most so many lines.  The last line is left open. */
+/* Prints the most important tenures, in order of time and in at most so many lines; the last of
+ * them counts those left out, if any.  That line is not ended, so that the caller can add to it. */
 static void describe_main_tenures(struct report *self, size_t lines) {
     struct {
         size_t index;
@@ -323,13 +339,13 @@ static void describe_main_tenures(struct report *self, size_t lines) {
     }
 
     for (size_t i = 0; i < count; i++) {
-        describe_tenure(self, &self->analysis->tenures.at[kept[i].index]);
+        describe_tenure(self, &self->analysis->tenures.data[kept[i].index]);
         if (i + 1 < total)
             end_line(self);
     }
 
     if (total > count)
-        SAY(self, "%zu more led in between (--all lists them)", total - count);
+        PRINT(self, "%zu more led in between (--all lists them)", total - count);
 }
 
 /* One line for each tenure if `all`, else at most so many `lines`; then the total time without a
@@ -339,7 +355,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
     for (size_t i = 0; all && i < analysis->tenures.count; i++) {
         if (i > 0)
             end_line(self);
-        describe_tenure(self, &analysis->tenures.at[i]);
+        describe_tenure(self, &analysis->tenures.data[i]);
     }
 
     if (!all)
@@ -347,20 +363,20 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
 
     struct duration_range sum = { 0 };
     for (size_t i = 0; i < analysis->gaps.count; i++) {
-        sum.least_us += analysis->gaps.at[i].length.least_us;
-        sum.most_us += analysis->gaps.at[i].length.most_us;
-        sum.assumed |= analysis->gaps.at[i].length.assumed;
+        sum.least_us += analysis->gaps.data[i].length.least_us;
+        sum.most_us += analysis->gaps.data[i].length.most_us;
+        sum.assumed |= analysis->gaps.data[i].length.assumed;
     }
 
     /* an outage that is not over has no total */
-    if (analysis->gaps.count > 1 && analysis->gaps.at[analysis->gaps.count - 1].after != NULL)
+    if (analysis->gaps.count > 1 && analysis->gaps.data[analysis->gaps.count - 1].after != NULL)
         describe_length(self, "; in total nobody could act for ", sum);
     end_line(self);
 }
 
 /* ---- the other lines of the story ------------------------------------------------------------ */
 
-/* The first line: the system, whose logs these are, their date and zone. */
+/* Prints the first line: the system, whose logs these are, their date and zone. */
 static void report_heading(struct report *self) {
     const struct analysis *analysis = self->analysis;
     const char *title = analysis->system->title;
@@ -368,20 +384,21 @@ static void report_heading(struct report *self) {
     while (logs < analysis->members && analysis->member[logs].has_log)
         logs++;
     if (!text_starts(analysis->group, title))
-        SAY(self, "%s%s", title, analysis->group[0] != '\0' ? ", " : "");
+        PRINT(self, "%s%s", title, analysis->group[0] != '\0' ? ", " : "");
 
-    SAY(self, "%.80s: the log%s of ", analysis->group, plural(logs));
+    PRINT(self, "%.80s: the log%s of ", analysis->group, plural(logs));
     describe_names(self, set_all(logs));
-    SAY(self, ", ");
+    PRINT(self, ", ");
     calendar_add_date(&self->line, local_us(analysis, analysis->logs.from_us), analysis->dated);
-    SAY(self, analysis->zoned ? ", times in " : ", times as logged (no zone)");
+    PRINT(self, analysis->zoned ? ", times in " : ", times as logged (no zone)");
     if (analysis->zoned)
         calendar_add_zone(&self->line, analysis->zone_s);
 
     end_line(self);
 }
 
-/* A possible cause: a warning shortly before the incident, or another member's recent failure. */
+/* Prints a possible cause of the incident, the first failure of a leader, if there is one: a
+ * warning shortly before it, or else a recent failure of a member other than `leader`. */
 static void describe_precursor(struct report *self, uint8_t leader, int64_t incident_us) {
     const struct analysis *analysis = self->analysis;
     const struct entry *entry = entries_from(analysis, incident_us - WARNING_BEFORE_US);
@@ -390,31 +407,33 @@ static void describe_precursor(struct report *self, uint8_t leader, int64_t inci
         if (!entry_means(entry, MEANS(TROUBLE)))
             continue;
 
-        SAY(self, "%s warned of %s", name_of(self, entry->member),
-            words[0] != '\0' ? words : "trouble");
+        PRINT(self, "%s warned of %s", name_of(self, entry->member),
+              words[0] != '\0' ? words : "trouble");
         describe_time(self, " at ", entry->at);
-        SAY(self, "; ");
+        PRINT(self, "; ");
         return;
     }
 
     for (size_t i = 0; i < analysis->absences.count; i++) {
-        const struct absence *absence = &analysis->absences.at[i];
+        const struct absence *absence = &analysis->absences.data[i];
         if (absence->member == leader || span_middle(absence->from) > incident_us ||
             absence->until_us < incident_us - JUST_RETURNED_US)
             continue;
 
-        SAY(self, "%s %s", name_of(self, absence->member), ending_table[absence->kind].words);
+        PRINT(self, "%s %s", name_of(self, absence->member), ending_table[absence->kind].words);
         describe_time(self, " at ", absence->from);
-        SAY(self, "; ");
+        PRINT(self, "; ");
         return;
     }
 }
 
-/* What went wrong first, if that is known. */
+/* Prints the line "First: ...": which leader failed first, when and how, and the log line that
+ * shows it.  Prints nothing if that is not known. */
 static void report_incident(struct report *self) {
     const struct analysis *analysis = self->analysis;
     const int64_t incident_us = analysis_incident_us(analysis);
-    const struct tenure *tenure = analysis->tenures.at, *end = tenure + analysis->tenures.count;
+    /* Find the tenure that ended then, or whose leader was cut off then and led on (`isolated`). */
+    const struct tenure *tenure = analysis->tenures.data, *end = tenure + analysis->tenures.count;
     while (tenure < end && span_middle(tenure->isolated) != incident_us &&
            span_middle(tenure->until) != incident_us)
         tenure++;
@@ -425,30 +444,31 @@ static void report_incident(struct report *self) {
     if (!isolated && tenure->ending == ENDING_UNKNOWN)
         return;
 
+    /* Choose the line to cite. */
     const struct entry *line = tenure->reason != NULL ? tenure->reason : tenure->ended;
     if (logged_down(tenure))
         line = tenure->quit;
 
     for (size_t i = analysis->absences.count; isolated && i-- > 0;) {
-        const struct absence *absence = &analysis->absences.at[i];
+        const struct absence *absence = &analysis->absences.data[i];
         if (absence->member == tenure->member && span_middle(absence->from) == incident_us)
             line = absence->evidence;
     }
 
-    SAY(self, "First: ");
+    PRINT(self, "First: ");
     describe_precursor(self, tenure->member, incident_us);
     describe_time(self, "at ", isolated ? tenure->isolated : tenure->until);
-    SAY(self, " the leader, %s, ", name_of(self, tenure->member));
+    PRINT(self, " the leader, %s, ", name_of(self, tenure->member));
     if (isolated)
-        SAY(self, "%s", ending_table[ENDING_CUT_OFF].words);
+        PRINT(self, "%s", ending_table[ENDING_CUT_OFF].words);
     else
         describe_ending(self, tenure);
 
     if (line != NULL) {
         const char *slash = strrchr(line->log->path, '/');
         const bool unique = slash != NULL && text_starts(slash + 1, line->log->stem);
-        SAY(self, " (see %s:%lu)", unique ? slash + 1 : line->log->path,
-            (unsigned long)line->fact->line_no);
+        PRINT(self, " (see %s:%lu)", unique ? slash + 1 : line->log->path,
+              (unsigned long)line->fact->line_no);
     }
 
     end_line(self);
@@ -457,13 +477,14 @@ static void report_incident(struct report *self) {
 /* The last attempt to elect a leader if the logs end without one, or NULL. */
 static const struct entry *last_attempt(const struct analysis *analysis) {
     const struct gap *gap =
-        analysis->gaps.count > 0 ? &analysis->gaps.at[analysis->gaps.count - 1] : NULL;
+        analysis->gaps.count > 0 ? &analysis->gaps.data[analysis->gaps.count - 1] : NULL;
     const struct entry *found = NULL;
     if (gap == NULL || gap->after != NULL)
         return NULL;
 
     for (const struct entry *entry = entries_from(analysis, gap->from.from_us);
          entry < entries_end(analysis); entry++) {
+        /* Once a watcher is elected to choose the leader, mere campaigns no longer count. */
         const bool elected = found != NULL && entry_means(found, MEANS(ELECTED));
         if (entry_means(entry, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN)))
             found = entry;
@@ -472,30 +493,32 @@ static const struct entry *last_attempt(const struct analysis *analysis) {
     return found;
 }
 
-/* The line about an election whose outcome the logs do not show. */
+/* Prints the line "Last: ..." about an election whose outcome the logs do not show.  If the
+ * `attempt` has no term, the last one that its writer logged is used. */
 static void report_attempt(struct report *self, const struct entry *attempt) {
     uint32_t term = attempt->term;
     for (const struct entry *entry = attempt;
-         term == FACT_NO_TERM && entry > self->analysis->entries.at;) {
-        if ((--entry)->member == attempt->member)
+         term == FACT_NO_TERM && entry > self->analysis->entries.data;) {
+        entry--;
+        if (entry->member == attempt->member)
             term = entry->term;
     }
 
-    SAY(self, "Last: %s %s", name_of(self, attempt->member),
-        entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
-                                             : "started an election");
+    PRINT(self, "Last: %s %s", name_of(self, attempt->member),
+          entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
+                                               : "started an election");
     if (term != FACT_NO_TERM)
-        SAY(self, " in %s %u", self->analysis->system->term, term);
+        PRINT(self, " in %s %u", self->analysis->system->term, term);
 
     describe_instant(self, " at ", attempt->last_us, 0);
-    SAY(self, "; the outcome is not in these logs");
+    PRINT(self, "; the outcome is not in these logs");
     end_line(self);
 }
 
 /* Prints the worst time in which two members claimed to lead, and how many were like it.  There
  * must be one. */
 static void describe_worst_overlap(struct report *self) {
-    const struct overlap *first = self->analysis->overlaps.at, *worst = first;
+    const struct overlap *first = self->analysis->overlaps.data, *worst = first;
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
 
@@ -523,29 +546,30 @@ static void describe_worst_overlap(struct report *self) {
                *newer = name_of(self, worst->newer->member);
     const bool sure = worst->length.least_us > 0;
     if (worst->can_have_acted)
-        SAY(self, "%s: %s and %s could both act", sure ? "TWO LEADERS" : "Perhaps two leaders",
-            older, newer);
+        PRINT(self, "%s: %s and %s could both act", sure ? "TWO LEADERS" : "Perhaps two leaders",
+              older, newer);
     else
-        SAY(self, "%s %s claimed to lead alongside %s", older, sure ? "still" : "possibly still",
-            newer);
+        PRINT(self, "%s %s claimed to lead alongside %s", older, sure ? "still" : "possibly still",
+              newer);
 
     describe_time(self, " from ", worst->from);
     describe_length(self, " for ", worst->length);
     if (!worst->can_have_acted)
-        SAY(self, ", but could not act");
+        PRINT(self, ", but could not act");
     if (similar > 1)
-        SAY(self, "; the longest of %zu such times", similar);
+        PRINT(self, "; the longest of %zu such times", similar);
 }
 
-/* The line about the members whose clocks have `jumped`, or are `off`. */
+/* Prints the line about the members whose clocks have `jumped`, or are `off` against the
+ * reference clock. */
 static void report_clocks(struct report *self, struct node_set jumped, struct node_set off) {
     const char *separator = ": ";
-    SAY(self, "Times are by %s's clock", name_of(self, self->analysis->reference));
+    PRINT(self, "Times are by %s's clock", name_of(self, self->analysis->reference));
     for (uint8_t i = 0; i < self->analysis->members; i++) {
         const struct member *member = &self->analysis->member[i];
         if (set_has(jumped, i)) {
-            SAY(self, "%s%s's moved %s", separator, member->name,
-                member->jump_us > 0 ? "ahead" : "back");
+            PRINT(self, "%s%s's moved %s", separator, member->name,
+                  member->jump_us > 0 ? "ahead" : "back");
             describe_duration(self, " by some ", llabs(member->jump_us));
             describe_instant(self, " near ", member->jumped_us, 0);
             separator = "; ";
@@ -555,24 +579,26 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
             continue;
 
         const int64_t off_us = llabs(member->ahead_us), within_us = clocks_error_us(member);
-        SAY(self, "%s%s is ", separator, member->name);
+        PRINT(self, "%s%s is ", separator, member->name);
         separator = "; ";
         describe_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
-        SAY(self, member->ahead_us > 0 ? " fast" : " slow");
+        PRINT(self, member->ahead_us > 0 ? " fast" : " slow");
         if (off_us > ZONES_APART_US &&
             (off_us + ZONE_WITHIN_US) % (HOUR_US / 2) < 2 * ZONE_WITHIN_US)
-            SAY(self, ", as in another zone");
+            PRINT(self, ", as in another zone");
         if (within_us == TIME_NEVER)
             continue;
 
         describe_duration(self, " (to within ",
                           time_max(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
-        SAY(self, ")");
+        PRINT(self, ")");
     }
 
     end_line(self);
 }
 
+/* Tells the story in a few lines: the heading, what went wrong first, the tenures (`all`, or the
+ * main ones), an open election, whether two led at once, and the clocks. */
 void outage_text_story(const struct analysis *analysis, bool all, struct line_sink *to) {
     struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct entry *attempt = last_attempt(analysis);
@@ -588,25 +614,27 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
     const bool clocks = !set_is_empty(set_or(jumped, off));
 
     report_heading(&self);
-    const struct gap *gap = analysis->gaps.at;
+    const struct gap *gap = analysis->gaps.data;
     if (analysis->gaps.count > 0 && gap->before == NULL) {
         describe_time(&self, "An election has been running since ", gap->from);
         describe_gap(&self, " at the latest: ", gap);
         if (gap->after != NULL)
-            SAY(&self, " or more");
+            PRINT(&self, " or more");
         end_line(&self);
     } else {
         report_incident(&self);
     }
 
+    /* The heading, the incident and the line on two leaders are always allowed for. */
+    const int other_lines = 3 + clocks + (attempt != NULL);
     if (analysis->tenures.count > 0)
-        report_tenures(&self, all, (size_t)(STORY_LINES_MAX - 3 - clocks - (attempt != NULL)));
+        report_tenures(&self, all, (size_t)(STORY_LINES_MAX - other_lines));
     if (attempt != NULL)
         report_attempt(&self, attempt);
     if (analysis->tenures.count == 0)
-        SAY(&self, "No line says who leads");
+        PRINT(&self, "No line says who leads");
     else if (analysis->overlaps.count == 0)
-        SAY(&self, "These logs show no two leaders at once");
+        PRINT(&self, "These logs show no two leaders at once");
     else
         describe_worst_overlap(&self);
 
@@ -617,18 +645,20 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
 
 /* ---- what the logs cannot tell --------------------------------------------------------------- */
 
-/* One item about these members, unless there are none. */
+/* Prints one item of the list of what the logs cannot tell: the names of `who` between two
+ * texts.  Prints nothing if the set is empty. */
 static void report_limit(struct report *self, const char *before, struct node_set who,
                          const char *after) {
     if (set_is_empty(who))
         return;
-    SAY(self, "- %s", before);
+    PRINT(self, "- %s", before);
     describe_names(self, who);
-    SAY(self, "%s", after);
+    PRINT(self, "%s", after);
     end_line(self);
 }
 
-/* The items about what happened that only other logs could answer. */
+/* Prints the questions that only other logs could answer, each with where to look.  Which they
+ * are depends on whose logs are missing and on how the tenures ended. */
 static void report_open_questions(struct report *self) {
     const struct analysis *analysis = self->analysis;
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
@@ -639,15 +669,15 @@ static void report_open_questions(struct report *self) {
     }
 
     for (size_t i = 0; i < analysis->tenures.count; i++) {
-        const struct tenure *tenure = &analysis->tenures.at[i];
+        const struct tenure *tenure = &analysis->tenures.data[i];
         ended[tenure->ending] = set_with(ended[tenure->ending], tenure->member);
     }
 
     bool acted = false, unsure = !set_is_empty(ended[ENDING_UNKNOWN]);
     for (size_t i = 0; i < analysis->overlaps.count; i++)
-        acted |= analysis->overlaps.at[i].can_have_acted;
+        acted |= analysis->overlaps.data[i].can_have_acted;
     for (size_t i = 0; i < analysis->gaps.count; i++)
-        unsure |= analysis->gaps.at[i].unsure || analysis->gaps.at[i].after == NULL;
+        unsure |= analysis->gaps.data[i].unsure || analysis->gaps.data[i].after == NULL;
 
     report_limit(self, "what ", unlogged,
                  set_count(unlogged) > 1 ? " did: see their own logs" : " did: see its own log");
@@ -670,20 +700,22 @@ static void report_open_questions(struct report *self) {
     if (analysis->system->leading == LEADS_UNATTENDED)
         report_limit(self, "whether what ", set_or(ended[ENDING_DIED], ended[ENDING_PAUSED]),
                      " had set up kept working alongside the next leader: see the clients' logs");
-    SAY(self, "- %s",
-        acted    ? "whether clients used both leaders, and what is lost: see the clients' logs"
-        : unsure ? "who led where they show no leader: get more of each member's log"
-                 : "how much longer clients needed to find a new leader: see their logs");
+    PRINT(self, "- %s",
+          acted    ? "whether clients used both leaders, and what is lost: see the clients' logs"
+          : unsure ? "who led where they show no leader: get more of each member's log"
+                   : "how much longer clients needed to find a new leader: see their logs");
     end_line(self);
 }
 
-/* Members with an unknown clock whose log lies far from those of several others that agree. */
+/* Returns the members whose logs may be in another time zone: the stamps have no zone, the
+ * member's clock is unknown, and its log lies far from all others while some of those lie
+ * together. */
 static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
     struct node_set apart = SET_EMPTY;
     bool some_agree = false;
     for (uint8_t i = 0; i < analysis->members && analysis->member[i].has_log; i++) {
         const struct span own = analysis->member[i].logs;
-        int near = 0;
+        int near = 0; /* logs near this one, including itself */
 
         for (uint8_t k = 0; k < analysis->members && analysis->member[k].has_log; k++) {
             const struct span other = analysis->member[k].logs;
@@ -700,6 +732,8 @@ static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
     return some_agree && !analysis->zoned ? apart : SET_EMPTY;
 }
 
+/* Lists what these logs cannot tell and what was assumed, what else they contain, and how many
+ * lines were understood. */
 void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
     struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct facts *facts = analysis->facts;
@@ -716,36 +750,36 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
         timeout[0] != '\0') {
         const struct duration_range range = { analysis->timeout.from_us, analysis->timeout.to_us,
                                               false };
-        SAY(&self, "- %s", timeout);
+        PRINT(&self, "- %s", timeout);
         describe_length(&self, ", taken as ", range);
-        SAY(&self, ": see the configuration, and give it as --timeout");
+        PRINT(&self, ": see the configuration, and give it as --timeout");
         end_line(&self);
     }
 
     if (analysis->other_groups > 0) {
-        SAY(&self, "They also contain %.80s", analysis->other_group);
+        PRINT(&self, "They also contain %.80s", analysis->other_group);
         if (analysis->other_groups > 1)
-            SAY(&self, " and %d more", analysis->other_groups - 1);
-        SAY(&self, ": choose with --group");
+            PRINT(&self, " and %d more", analysis->other_groups - 1);
+        PRINT(&self, ": choose with --group");
         end_line(&self);
     }
 
     if (analysis->also != NULL) {
-        SAY(&self, "They also contain %s: --system %s", analysis->also->title,
-            analysis->also->name);
+        PRINT(&self, "They also contain %s: --system %s", analysis->also->title,
+              analysis->also->name);
         end_line(&self);
     }
 
-    SAY(&self, "Of %lu lines %lu are about this election", (unsigned long)facts->lines,
-        (unsigned long)analysis_lines(analysis));
+    PRINT(&self, "Of %lu lines %lu are about this election", (unsigned long)facts->lines,
+          (unsigned long)analysis_lines(analysis));
     if (facts->unstamped > 0)
-        SAY(&self, "; %lu have no time stamp", (unsigned long)facts->unstamped);
+        PRINT(&self, "; %lu have no time stamp", (unsigned long)facts->unstamped);
     if (facts->damaged > 0)
-        SAY(&self, "; %lu damaged", (unsigned long)facts->damaged);
+        PRINT(&self, "; %lu damaged", (unsigned long)facts->damaged);
     if (facts->skipped_count > 0)
-        SAY(&self, "; not a log: %.80s", facts->skipped[0]);
+        PRINT(&self, "; not a log: %.80s", facts->skipped[0]);
     if (facts->skipped_count > 1)
-        SAY(&self, " and %zu more", facts->skipped_count - 1);
+        PRINT(&self, " and %zu more", facts->skipped_count - 1);
 
     end_line(&self);
 }

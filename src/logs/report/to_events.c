@@ -3,6 +3,16 @@
  * First everything in the analysis becomes an item in one list, sorted by time.  What is only known
  * as a span gets one moment in it, chosen so that two leaders act at once only where the analysis
  * has found an overlap.  Then each item becomes an event, with the state of its member after it.
+ *
+ * A member is a node of the cluster.  An entry is a log line that matches a rule;
+ * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
+ * about.  A span is a range of time, often one that contains a moment which is not known exactly.
+ * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
+ * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
+ * Its spans are `from` (elected), `ready` (can act), `until` (can no longer act) and `claimed`.  A
+ * gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
+ * failure of any member.  A watcher is a process beside a member that watches the leader and
+ * chooses the next, as Redis Sentinel does.
  */
 #include "logs/report/to_events.h"
 
@@ -123,7 +133,7 @@ static struct span in_logs(const struct log_player *self, struct span span) {
 
 /* Where an entry, a log line that matches a rule, has been placed in time. */
 static struct placed_line *line_of(const struct log_player *self, const struct entry *entry) {
-    return &self->lines[entry - self->analysis->entries.at];
+    return &self->lines[entry - self->analysis->entries.data];
 }
 
 /* The moment of the entry if there is one and it is in the span, or else the middle. */
@@ -133,8 +143,8 @@ static int64_t moment_in(const struct log_player *self, struct span span,
     return t_us >= span.from_us && t_us <= span.to_us ? t_us : span_middle(in_logs(self, span));
 }
 
-/* Moves a line behind an `earlier` one (or NULL), as far as its stamp allows.  True: it had to
- * move. */
+/* Moves a line behind an `earlier` one (or NULL), as far as its stamp allows.  Returns true if it
+ * had to move. */
 static bool place_after(struct log_player *self, const struct entry *entry,
                         const struct entry *earlier) {
     if (earlier == NULL)
@@ -151,7 +161,7 @@ static void place_lines(struct log_player *self) {
     enum { ROUNDS = 8 };
     const struct analysis *analysis = self->analysis;
     for (size_t i = 0; i < analysis->entries.count; i++)
-        self->lines[i].t_us = span_middle(in_logs(self, analysis->entries.at[i].at));
+        self->lines[i].t_us = span_middle(in_logs(self, analysis->entries.data[i].at));
     bool moved = true;
 
     for (int round = 0; round < ROUNDS && moved; round++) {
@@ -160,10 +170,10 @@ static void place_lines(struct log_player *self) {
         moved = false;
 
         for (size_t i = 0, next = 0; i < analysis->entries.count; i++) {
-            const struct entry *entry = &analysis->entries.at[i], *last = above[entry->member];
+            const struct entry *entry = &analysis->entries.data[i], *last = above[entry->member];
             while (next < analysis->tenures.count &&
-                   analysis->tenures.at[next].from.from_us <= entry->at.to_us)
-                tenure = &analysis->tenures.at[next++];
+                   analysis->tenures.data[next].from.from_us <= entry->at.to_us)
+                tenure = &analysis->tenures.data[next++];
 
             /* With coarse stamps a line stays after the one above it.
              * Case: etcd, tests/logs/cases/etcd-13352. */
@@ -189,7 +199,7 @@ static void place_lines(struct log_player *self) {
  * that. */
 static void place_end(struct log_player *self, size_t index) {
     const struct analysis *analysis = self->analysis;
-    const struct tenure *tenure = &analysis->tenures.at[index];
+    const struct tenure *tenure = &analysis->tenures.data[index];
     struct moments *own = &self->moments[index];
     const struct entry *ended = ending_table[tenure->ending].inferred ? NULL : tenure->ended;
     own->until_us = time_max(moment_in(self, tenure->until, ended), own->ready_us);
@@ -199,12 +209,12 @@ static void place_end(struct log_player *self, size_t index) {
     own->claimed_us = time_max(moment_in(self, tenure->claimed, tenure->quit), own->until_us);
     const int64_t least_us = clamp_us(tenure->until.from_us, own->from_us, own->until_us);
     for (size_t k = index + 1; k < analysis->tenures.count; k++) {
-        const struct tenure *later = &analysis->tenures.at[k];
+        const struct tenure *later = &analysis->tenures.data[k];
         struct moments *next = &self->moments[k];
         if (next->from_us >= own->claimed_us)
             break;
 
-        const struct overlap *overlap = analysis->overlaps.at,
+        const struct overlap *overlap = analysis->overlaps.data,
                              *end = overlap + analysis->overlaps.count;
         while (overlap < end && (overlap->older != tenure || overlap->newer != later))
             overlap++;
@@ -235,7 +245,7 @@ static void place_end(struct log_player *self, size_t index) {
 /* Chooses the moments of all tenures: first when each begins and can act, then when it ends. */
 static void place_tenures(struct log_player *self) {
     for (size_t i = 0; i < self->analysis->tenures.count; i++) {
-        const struct tenure *tenure = &self->analysis->tenures.at[i];
+        const struct tenure *tenure = &self->analysis->tenures.data[i];
         struct moments *own = &self->moments[i];
         own->from_us = moment_in(self, tenure->from, tenure->hearsay ? NULL : tenure->began);
         own->ready_us = span_middle(in_logs(self, tenure->ready));
@@ -250,7 +260,8 @@ static void place_tenures(struct log_player *self) {
 
 /* ---- making the items ------------------------------------------------------------------------ */
 
-/* Appends an item in the middle of its span.  There is always space for it. */
+/* Appends an item about `member` (or NODE_NONE), placed in the middle of the span `at`, and
+ * returns it for the caller to complete.  to_events_open() has allocated space for all items. */
 static struct item *add(struct log_player *self, enum item_kind kind, enum logged_kind what,
                         uint8_t member, struct span at) {
     struct item *item = &self->items[self->count];
@@ -313,7 +324,7 @@ static enum logged_kind event_kind_of(const struct entry *entry) {
 static void add_lines(struct log_player *self) {
     int64_t tenure_us = TIME_PAST; /* when the last one began */
     for (size_t i = 0; i < self->analysis->entries.count; i++) {
-        const struct entry *entry = &self->analysis->entries.at[i];
+        const struct entry *entry = &self->analysis->entries.data[i];
         const struct item *taken = self->lines[i].item;
         const enum logged_kind what = event_kind_of(entry);
         if (taken != NULL && taken->kind == ITEM_FROM)
@@ -347,6 +358,7 @@ static void set_evidence(struct log_player *self, struct item *item, const struc
 
     line->item = item;
     item->is_line = true;
+    /* An item at the very moment of its line also takes the line's place in the order. */
     if (item->kind == ITEM_FROM || item->t_us != line->t_us)
         return;
 
@@ -354,6 +366,7 @@ static void set_evidence(struct log_player *self, struct item *item, const struc
     item->order = (size_t)(line - self->lines);
 }
 
+/* Appends an item about a tenure's leader at the chosen moment t_us, and returns it. */
 static struct item *add_of_tenure(struct log_player *self, enum item_kind kind,
                                   enum logged_kind what, const struct tenure *tenure,
                                   struct span at, int64_t t_us) {
@@ -431,7 +444,7 @@ static void add_absence(struct log_player *self, const struct absence *absence) 
 /* Adds the beginning and the end of a period without a leader, at the moments of the tenures around
  * it. */
 static void add_gap(struct log_player *self, const struct gap *gap) {
-    const struct tenure *tenures = self->analysis->tenures.at;
+    const struct tenure *tenures = self->analysis->tenures.data;
     struct item *item =
         add(self, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
@@ -458,7 +471,7 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
 
 /* Adds that two members claim to lead at once. */
 static void add_overlap(struct log_player *self, const struct overlap *overlap) {
-    const struct moments *newer = &self->moments[overlap->newer - self->analysis->tenures.at];
+    const struct moments *newer = &self->moments[overlap->newer - self->analysis->tenures.data];
     const enum logged_kind unproven = overlap->can_have_acted ? LOGGED_TWO_MAY : LOGGED_TWO_SAY;
     struct item *item = add(self, ITEM_OVERLAP, overlap->proven ? LOGGED_TWO_ACT : unproven,
                             overlap->newer->member, overlap->from);
@@ -473,11 +486,10 @@ static void add_overlap(struct log_player *self, const struct overlap *overlap) 
 /* Adds when a member wrote lines, and unless the logs are `live`, from when nothing is known of
  * it. */
 static void add_member(struct log_player *self, uint8_t node, bool live) {
-
     const struct analysis *analysis = self->analysis;
     const struct member *member = &analysis->member[node];
     for (size_t i = 0; i < member->activity.count; i++) {
-        struct item *item = add(self, ITEM_ACTIVITY, LOGGED_WRITES, node, member->activity.at[i]);
+        struct item *item = add(self, ITEM_ACTIVITY, LOGGED_WRITES, node, member->activity.data[i]);
         item->t_us = item->at.from_us;
     }
 
@@ -486,12 +498,12 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
     if (live || !member->has_log)
         return;
 
-    /* its state is unknown once its log has ended and no one hears or follows it any more */
+    /* Its state is unknown once its log has ended and no one hears or follows it any more. */
     const uint32_t alive = MEANS(HEARS) | MEANS(FOLLOWS) | MEANS(COPIES) | MEANS(RIVAL);
     int64_t last_us = member->logs.to_us;
 
     for (size_t i = 0; i < analysis->entries.count; i++) {
-        const struct entry *entry = &analysis->entries.at[i];
+        const struct entry *entry = &analysis->entries.data[i];
         const bool heard = entry_means(entry, alive) || entry->fact->rule->receives[0] != '\0';
         if (entry->who == node && heard)
             last_us = time_max(last_us, entry->last_us);
@@ -502,6 +514,7 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
             (struct span){ last_us, last_us + TOGETHER_US });
 }
 
+/* Orders items for qsort(): by moment, then by rank, then by `order`. */
 static int by_time(const void *left, const void *right) {
     const struct item *a = left, *b = right;
     if (a->t_us != b->t_us)
@@ -510,9 +523,12 @@ static int by_time(const void *left, const void *right) {
                               : compare((int64_t)a->order, (int64_t)b->order);
 }
 
-/* An inferred item without evidence gets the next line that supports it. */
+/* Gives each item about a failure, a return, a new leader or an overlap that has no log line as
+ * its evidence the next line that supports it: for a failure one in which another member misses
+ * this one, else one of its own, or for a return or hearsay also one that mentions it. */
 static void find_evidence(struct log_player *self) {
     enum { NEAR = 200 }; /* items */
+    /* `moment` is the index of the first item with the same time as item i. */
     for (size_t i = 0, moment = 0; i < self->count; i++) {
         struct item *item = &self->items[i];
         if (self->items[moment].t_us < item->t_us)
@@ -545,9 +561,9 @@ static void make_items(struct log_player *self, bool live) {
     /* What the first lines are about may have begun before them. */
     int64_t began_us = analysis->logs.from_us;
     if (analysis->tenures.count > 0)
-        began_us = time_min(began_us, analysis->tenures.at->from.from_us);
+        began_us = time_min(began_us, analysis->tenures.data->from.from_us);
     if (analysis->absences.count > 0)
-        began_us = time_min(began_us, analysis->absences.at->from.from_us);
+        began_us = time_min(began_us, analysis->absences.data->from.from_us);
 
     self->began_us = time_max(began_us, analysis->logs.from_us - BEFORE_LOGS_US);
     place_lines(self);
@@ -555,7 +571,7 @@ static void make_items(struct log_player *self, bool live) {
 
     add(self, ITEM_FIRST, LOGGED_BEGIN, NODE_NONE, span_at(analysis->logs.from_us));
     for (size_t i = 0; i < analysis->tenures.count; i++) {
-        const struct tenure *tenure = &analysis->tenures.at[i];
+        const struct tenure *tenure = &analysis->tenures.data[i];
         add_tenure(self, tenure, &self->moments[i]);
         if (tenure->isolated.to_us == 0)
             continue;
@@ -564,11 +580,11 @@ static void make_items(struct log_player *self, bool live) {
 
     add_lines(self);
     for (size_t i = 0; i < analysis->absences.count; i++)
-        add_absence(self, &analysis->absences.at[i]);
+        add_absence(self, &analysis->absences.data[i]);
     for (size_t i = 0; i < analysis->gaps.count; i++)
-        add_gap(self, &analysis->gaps.at[i]);
+        add_gap(self, &analysis->gaps.data[i]);
     for (size_t i = 0; i < analysis->overlaps.count; i++)
-        add_overlap(self, &analysis->overlaps.at[i]);
+        add_overlap(self, &analysis->overlaps.data[i]);
     for (uint8_t i = 0; i < analysis->members; i++)
         add_member(self, i, live);
     if (!live)
@@ -637,7 +653,7 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
     state->cut_off = false;
 }
 
-/* Updates a member's state by a failure.  False: that was known already. */
+/* Updates a member's state by a failure.  Returns false if that was known already. */
 static bool apply_absence(struct member_state *state, enum logged_kind what) {
     static const enum member_status statuses[LOGGED_COUNT] = { [LOGGED_DIES] = MEMBER_DEAD,
                                                                [LOGGED_FREEZES] = MEMBER_FROZEN,
@@ -656,8 +672,8 @@ static bool apply_absence(struct member_state *state, enum logged_kind what) {
     return is_new && state->role != MEMBER_STOPPED;
 }
 
-/* Updates a member's state by an item about it.  False: the item changes nothing and makes no
- * event. */
+/* Updates a member's state by an item about it.  Returns false if the item changes nothing and
+ * makes no event. */
 static bool apply_item(struct member_state *state, const struct item *item) {
     const struct member_state before = *state;
 
@@ -707,9 +723,9 @@ static bool apply_item(struct member_state *state, const struct item *item) {
  * No test case needs this. */
 static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
     enum { NEAR = 1000 }; /* entries */
-    for (const struct entry *line = entry; line > analysis->entries.at && entry - line < NEAR;) {
-        if ((--line)->member != entry->member &&
-            line->fact->at.from_us == entry->fact->at.from_us &&
+    for (const struct entry *line = entry; line > analysis->entries.data && entry - line < NEAR;) {
+        line--;
+        if (line->member != entry->member && line->fact->at.from_us == entry->fact->at.from_us &&
             text_equal(line->fact->text, entry->fact->text))
             return true;
     }
@@ -717,13 +733,15 @@ static bool is_duplicate(const struct analysis *analysis, const struct entry *en
     return false;
 }
 
-/* Fills in what comes from the item's entry. */
+/* Fills in the parts of an event that come from the log line behind its item: the file, number
+ * and text, and if the item is that line itself, its term and the message that it sends or
+ * receives. */
 static void put_entry(const struct analysis *analysis, const struct item *item, struct event *out) {
     const struct entry *entry = item->entry;
     const struct fact *fact = entry->fact;
     const struct log_rule *rule = fact->rule;
 
-    /* a long path loses its folders, unless they tell whose log it is; then it loses its front */
+    /* A long path loses its folders, unless they tell whose log it is; then it loses its front. */
     const size_t fits = sizeof out->logged.file - 1;
     const char *path = entry->log->path, *slash = strrchr(path, '/');
     if (strlen(path) > fits && slash != NULL && text_starts(slash + 1, entry->log->stem))
@@ -736,7 +754,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
     out->log_line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
     out->logged.shifted = entry->at.from_us > fact->at.to_us || entry->at.to_us < fact->at.from_us;
 
-    /* for a failure that was inferred from a timeout: how long its writer waited */
+    /* For a failure that was inferred from a timeout, tell how long the line's writer waited. */
     const bool fails =
         item->kind == ITEM_UNTIL || item->kind == ITEM_ABSENT || item->kind == ITEM_GAP;
     const bool waited =
@@ -767,7 +785,8 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         text_copy(out->topic, sizeof out->topic, word);
 }
 
-/* The event for an item, with the state of its member after it. */
+/* Makes the event for an item, with the state of its member after it.  Times in events count
+ * from began_us. */
 static void make_event(const struct log_player *self, const struct item *item, struct event *out) {
     memset(out, 0, sizeof *out);
     out->kind = EVENT_LOG;
@@ -778,8 +797,10 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->most_us = time_max(item->length.most_us, 0);
     out->node = item->member;
     out->other_member = item->other;
-    out->from = out->follows = NODE_NONE;
-    out->term = out->term_after = TERM_NONE;
+    out->from = NODE_NONE;
+    out->follows = NODE_NONE;
+    out->term = TERM_NONE;
+    out->term_after = TERM_NONE;
     out->logged.what = (uint8_t)item->what;
     out->logged.inferred = item->inferred;
     out->logged.assumed = item->length.assumed;
@@ -803,6 +824,9 @@ static void queue_event(struct event_sink *sink, const struct event *event) {
     self->ready[self->ready_count++] = *event;
 }
 
+/* Returns the next event in `out`, or false at the end.  Each item's event passes through the
+ * monitor, which checks the safety properties and queues the event with any violations behind
+ * it. */
 bool to_events_next(struct log_events *self, struct event *out) {
     struct log_player *player = self->player;
     while (player->taken == player->ready_count) {
@@ -814,7 +838,8 @@ bool to_events_next(struct log_events *self, struct event *out) {
             continue;
 
         make_event(player, item, out);
-        player->taken = player->ready_count = 0;
+        player->taken = 0;
+        player->ready_count = 0;
         monitor_event(&player->monitor, out);
         self->verdict = player->monitor.verdict;
     }
@@ -823,6 +848,8 @@ bool to_events_next(struct log_events *self, struct event *out) {
     return true;
 }
 
+/* Fills in the header of the trace: the system, the members and their clocks, the time that the
+ * logs cover, and when the first thing went wrong. */
 static void make_header(const struct log_player *self, struct trace_header *out) {
     const struct analysis *analysis = self->analysis;
     struct logs_header *logs = &out->logs;
@@ -848,7 +875,7 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     logs->began_us = self->began_us;
     logs->last_us = analysis->logs.to_us - self->began_us;
 
-    /* the incident is shown at the moment that its item got */
+    /* The incident is shown at the moment that its item got. */
     int64_t t_us = analysis_incident_us(analysis);
     for (const struct item *item = self->items; item < self->items + self->count; item++) {
         const bool wrong =
@@ -862,13 +889,19 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     logs->incident_us = t_us == TIME_NEVER ? TIME_NEVER : time_max(t_us - self->began_us, 0);
 }
 
+/* Makes all items of the analysis, and the header.  If the logs are `live`, still growing, no
+ * events mark their end. */
 enum err to_events_open(struct log_events *self, const struct analysis *analysis, bool live) {
+    /* The most items there can be: the logs' two ends, two for each member, absence and gap, five
+     * for a tenure, and one for each entry, overlap and span of activity. */
     size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
                   2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
     for (uint8_t i = 0; i < analysis->members; i++)
         most += analysis->member[i].activity.count;
+
     memset(self, 0, sizeof *self);
-    struct log_player *player = self->player = calloc(1, sizeof *player);
+    struct log_player *player = calloc(1, sizeof *player);
+    self->player = player;
     if (player == NULL)
         return ERR_NO_MEMORY;
 
