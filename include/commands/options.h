@@ -64,8 +64,10 @@ struct options {
 
 /* Adds the value, or replaces the one of its name. */
 void options_set(struct options *self, struct option_value value);
+/* Was the option with this long name given? */
 bool options_has(const struct options *self, const char *name);
-const char *options_text(const struct options *self, const char *name); /* NULL: not given */
+/* Returns the value as it was typed, or NULL if the option was not given. */
+const char *options_text(const struct options *self, const char *name);
 
 /* The value of an option, or `otherwise` if it was not given.  Use the function that fits the
  * option's type: see struct option_value. */

@@ -4,5 +4,6 @@
 #include "base/error.h"
 #include "commands/options.h"
 
-/* Parses a command line; argv is permuted.  ERR_USAGE. */
+/* Parses a command line into *self, which borrows from argv; argv is permuted.  Returns ERR_USAGE,
+ * with a message in *info, if the line is not valid. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info);

@@ -19,9 +19,9 @@ struct trace_input {
 
 /* There is one input at a time.  After an error it has no more events. */
 struct trace_input *trace_input_open(const struct options *options);
-/* Reads the next event into self->event.  False: there is none. */
+/* Reads the next event into self->event.  Returns false if there is none. */
 bool trace_input_next(struct trace_input *self);
-/* The same, and adds it to self->history. */
+/* Reads the next event as trace_input_next() does, and also adds it to self->history. */
 bool trace_input_keep_next(struct trace_input *self);
 /* Was there an error so far?  A trace that is only cut short does not count. */
 bool trace_input_failed(const struct trace_input *self);

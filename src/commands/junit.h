@@ -1,4 +1,4 @@
-/* The pieces of JUnit's XML that the reports of `run`, `verify` and `sweep` share. */
+/* The parts of JUnit's XML that the reports of `run`, `verify` and `sweep` share. */
 #pragma once
 
 #include <stdio.h>

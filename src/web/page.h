@@ -1,4 +1,4 @@
-/* web/page.h - where the program ends and the page begins: functions of assets/web/system.js. */
+/* Where the program ends and the page begins: functions of assets/web/system.js. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,6 +18,7 @@
 OF_PAGE("wait") void page_wait(int ms);
 /* Takes the next key: its name (code_names, or "Click"), with a NUL.  False: none is there. */
 OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);
+/* Gives the size of the screen, in cells. */
 OF_PAGE("size") void page_size(int *rows, int *cols);
 /* what: "light", "contrast", "forced" (colours) or "calm" (reduced motion). */
 OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
@@ -25,6 +26,7 @@ OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
 OF_PAGE("ready") bool page_is_ready(void);
 /* json: see frame_write() in web_display.c. */
 OF_PAGE("frame") void page_frame(const char *json, size_t length);
+/* Hands the page the command line from which it makes a link to this run. */
 OF_PAGE("link") void page_link(const char *line, size_t length);
 
 /* ---- parts of a frame (web_controls.c) */
