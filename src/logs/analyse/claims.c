@@ -31,13 +31,13 @@ enum {
      * Case: etcd, tests/logs/cases/etcd-9668. */
     HEARD_WITHIN_US = 200000,
     /* A member may log "I lead" this long after it stepped down, and mean the old claim.
-     * No test case needs this. */
+     * Case: keepalived, tests/transcripts/logs_special.txt "A late line of a leader". */
     LATE_LEADS_US = 200000,
     /* Two members that first name a leader within this time have both seen its election.
      * Case: Patroni, tests/logs/series/patroni "without C". */
     NAMED_TOGETHER_US = 1000000,
     /* A winner that steps down within this time, and never logged `ready`, has not led.
-     * No test case needs this. */
+     * Case: ZooKeeper, tests/transcripts/logs_special.txt "A winner that never gets ready". */
     NEVER_READY_US = 60000000,
 };
 
@@ -114,7 +114,7 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
     const int64_t log_begins_us = self->analysis->member[revealing->member].logs.from_us;
 
     /* If its own log reaches back to the previous claim and shows no win, it is the older one.
-     * No test case needs this. */
+     * Case: keepalived, tests/transcripts/logs_special.txt "A leader whose log shows no win". */
     const bool is_older =
         previous != NULL && !claim->tenure.hearsay && log_begins_us <= previous->tenure.from.to_us;
     if (is_older)
@@ -165,7 +165,7 @@ static void on_became_leader(struct claim_finder *self, const struct entry *entr
     const uint32_t open_term = claim != NULL ? claim->tenure.term : FACT_NO_TERM;
 
     /* It may win again without having logged that it stepped down.  Another term shows that.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "Two wins in a row". */
     const bool new_term =
         open_term != entry->term && open_term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
 
@@ -180,7 +180,7 @@ static void on_became_leader(struct claim_finder *self, const struct entry *entr
         tenure->term = entry->term;
 
     /* If others merely logged the win first, its own line replaces their hearsay.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "A follower logs the win first". */
     if (!tenure->hearsay)
         return;
 
@@ -216,7 +216,8 @@ static void on_still_leads(struct claim_finder *self, const struct entry *entry)
     if (writer->last_role == NULL && !writer->start_logged)
         backdate(self, claim);
 
-    /* A leader that complains of a second one has not replaced it.  No test case needs this. */
+    /* A leader that complains of a second one has not replaced it.
+     * Case: keepalived, tests/transcripts/logs_special.txt "A second leader that complains". */
     if (entry_means(entry, MEANS(RIVAL)))
         claim->elected = false;
 
@@ -246,7 +247,7 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
     const struct entry *first_role = writer->first_role != NULL ? writer->first_role : entry;
 
     /* Not if the line also means `follower`: members that never led write those, too.
-     * No test case needs this. */
+     * Case: keepalived, tests/transcripts/logs_special.txt "A fault of a backup". */
     if (steps_down && never_claimed && !entry_means(entry, MEANS(FOLLOWER)) &&
         entry->at.from_us - first_role->at.to_us <= SAME_CHANGE_US) {
         struct claim *unseen = begin_claim(self, entry->member, entry);
@@ -449,7 +450,7 @@ static void remember(struct member_history *writer, const struct entry *entry) {
 
 /* If leaders in these logs say when they are `ready`, one that soon steps down without having said
  * so has never led.
- * No test case needs this. */
+ * Case: ZooKeeper, tests/transcripts/logs_special.txt "A winner that never gets ready". */
 static void drop_claims_never_ready(struct claims *claims) {
     bool any_ready = false;
     for (size_t i = 0; i < claims->list.count; i++)

@@ -350,7 +350,7 @@ static int64_t likely_offset_us(const struct traffic *traffic) {
     const int64_t single_pair_us = news_precedes_win(traffic) ? SINGLE_PAIR_US : 0;
 
     /* An offset must explain more than equal clocks with slow effects do.
-     * No test case needs this. */
+     * Case: NATS JetStream, tests/transcripts/logs_special.txt "News that is slow". */
     int best_fits = count_fits(traffic, 0, SLOW_EFFECT_US);
     int64_t best_us = 0;
     bool unique = true;
@@ -556,7 +556,8 @@ static void bound_by_terms(const struct analysis *analysis, struct clock_period 
 
     /* One of them may have been cut off.  So most terms must agree (case: Redis with Sentinel,
      * tests/logs/series/redis-clocks "servers alone"), and a single term does not prove that the
-     * clocks differ (no test case needs this). */
+     * clocks differ (case: Redis with Sentinel, tests/transcripts/logs_special.txt
+     * "One epoch that is learned late"). */
     if (2 * agreeing <= count || (agreeing == 1 && llabs(apart_us[0]) > news_us))
         return;
 
@@ -836,7 +837,7 @@ static void undo_steps_back(struct analyzer *self) {
 
         /* A step of 50 to 60 minutes is the end of daylight saving time, less the pause between two
          * lines.
-         * No test case needs this. */
+         * Case: etcd, tests/transcripts/logs_special.txt "The end of daylight saving time". */
         if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US)
             step_us = HOUR_US;
 

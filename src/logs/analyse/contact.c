@@ -23,7 +23,8 @@ enum {
      * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     HICCUP_US = 1000000,
     /* A leader that writes nothing for longer than this after it was missed is silent.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt
+     * "A leader that is silent while it is missed". */
     SILENT_AFTER_US = 1000000,
 };
 
@@ -36,7 +37,9 @@ static void suspect(struct suspicion *self, const struct analysis *analysis,
     if (is_old && !entry->watcher)
         self->count = 0;
 
-    /* A member that is asked to take over was in contact until then.  No test case needs this. */
+    /* A member that is asked to take over was in contact until then.
+     * Case: keepalived, tests/transcripts/logs_special.txt
+     * "A member that is asked to take over". */
     if (entry_means(entry, MEANS(HANDED)))
         self->count = 0;
     self->last_us = time_max(self->last_us, entry->last_us);

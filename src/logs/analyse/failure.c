@@ -142,8 +142,9 @@ static struct clue clue_of(const struct clues *self, const struct entry *entry) 
         return clue;
 
     /* The failure may be any time earlier if the writer's timer began with its own start (case:
-     * NATS JetStream, tests/transcripts/logs_story.txt "Nothing compares the clocks of NATS"), or
-     * if the line names a successor that had won some time before (no test case needs this). */
+     * NATS JetStream, tests/transcripts/logs_story.txt "Nothing compares the clocks of NATS"),
+     * or if the line names a successor that had won some time before (case: etcd,
+     * tests/transcripts/logs_special.txt "A successor that is only named later"). */
     if (has_just_started(self->analysis, entry, clue.at.from_us) ||
         (contact->won_before && entry_means(entry, MEANS_WON))) {
         clue.at.from_us = TIME_PAST;
@@ -284,7 +285,8 @@ static void add_missing_heartbeat(struct clues *self, const struct entry *heartb
 
     /* If the other clues put the failure before its last "I lead", they are wrong: it stepped down
      * without logging it, and no one waited for a timeout.
-     * No test case needs this. */
+     * Case: Patroni, tests/transcripts/logs_special.txt
+     * "A win soon after the leader's last line". */
     if (intersect(self->clue, self->count).to_us < clue.at.from_us)
         self->count = 0;
     add_if_it_fits(self, clue, intersect(self->clue, self->count));
@@ -359,8 +361,8 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     const bool lost = contact_is_lost(contact, analysis, until_us);
 
     /* The leader knows best how long it was paused (case: etcd, tests/logs/series/etcd
-     * "without A"), and when it lost contact unless the others show that (no test case needs
-     * this). */
+     * "without A"), and when it lost contact unless the others show that (case: etcd,
+     * tests/transcripts/logs_special.txt "Old suspicions do not date a failure"). */
     const bool leader_knows = own_report != NULL && (entry_means(own_report, MEANS(WOKE)) ||
                                                      (!lost && own_report->at.from_us <= until_us));
 
@@ -392,7 +394,8 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     onset.at.to_us = weak_witness ? until_us : time_min(onset.at.to_us, until_us);
 
     /* The last quarter of a span that rests on a guessed timeout is not to be trusted.
-     * No test case needs this. */
+     * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
+     * "A master that is missed soon after its promotion". */
     int64_t latest_us = onset.at.to_us;
 
     if (guessed && onset.at.from_us != TIME_PAST)
@@ -451,7 +454,7 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
     }
 
     /* Lines that mean nothing may be from other programs that write to the same log.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "Lines of other programs". */
     if (after->own == NULL)
         return until_heard(ENDING_SILENT, after->heard);
 
@@ -469,7 +472,8 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
         return cut_off;
 
     /* If it says "I lead" as though nothing had happened, it was frozen.
-     * No test case needs this. */
+     * Case: Patroni, tests/transcripts/logs_special.txt
+     * "A leader that goes on as if nothing had happened". */
     const bool unaware = entry_means(after->own, MEANS(LEADS));
     return until_running(unaware ? ENDING_FROZEN : ENDING_SILENT, after);
 }

@@ -93,7 +93,8 @@ static int count_leaderless(const struct analysis *analysis, const struct gap *g
 
     for (; entry < entries_end(analysis) && entry->at.from_us <= gap->until.to_us; entry++) {
         /* Watchers elect one of themselves only when they agree that there is no leader.
-         * No test case needs this. */
+         * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
+         * "A Sentinel that is elected". */
         if (entry_means(entry, MEANS(ELECTED)))
             return analysis->members;
         if (entry_means(entry, trouble) && entry->last_us >= gap->until.from_us - within_us)

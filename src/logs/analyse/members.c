@@ -91,11 +91,13 @@ static enum likeness match_score(const struct resolver *self, const struct alias
         return UNLIKE;
 
     /* A watcher may run on another member's host, so its host is only a last resort.
-     * No test case needs this. */
+     * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
+     * "A Sentinel on the host of a server". */
     if (alias->watcher && !self->by_watchers)
         return UNLIKE;
 
-    /* A host with several members tells nothing.  No test case needs this. */
+    /* A host with several members tells nothing.
+     * Case: Redis with Sentinel, tests/transcripts/logs_special.txt "Two servers on one host". */
     for (int i = 0; i < self->shared_count; i++) {
         if (same_host(self->shared[i], host))
             return UNLIKE;
@@ -226,7 +228,7 @@ static const char *writer_name(const struct resolver *self, size_t index) {
 
     /* In a pipe, or in files of several members that were concatenated, it is what the writer calls
      * itself.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "The writer of a piped log". */
     return me != NULL && (joined || piped) ? me->me : log->stem;
 }
 
@@ -266,7 +268,7 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
         return;
 
     /* Among a few logs, one that matches no rule at all is a member that had nothing to say.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "A log without a known line". */
     if (self->facts->log_count <= QUIET_MEMBERS_MAX)
         info->member = add_member(self, name, true);
 }
@@ -300,7 +302,7 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
     const bool mixed = only_log && is_mixed(info);
 
     /* Where stamps go back within a file, the same member goes on unless its name changes.
-     * No test case needs this. */
+     * Case: Patroni, tests/transcripts/logs_special.txt "A piped log whose clock is set back". */
     const bool continues = log->resumes && info[-1].count > 0 && !writers_differ(info, info - 1);
     const char *name = mixed ? first_me(info, NULL)->me : writer_name(self, index);
     uint8_t member = continues ? info[-1].member : add_member(self, name, true);
@@ -456,9 +458,8 @@ static void guess_names(struct resolver *self, enum guess guess) {
             break;
 
         /* A member that never logs its own name is recognised by when it led (case: keepalived,
-         * tests/logs/series/keepalived-2 "A ends early"), or by elimination (no test case needs
-         * this). */
-
+         * tests/logs/series/keepalived-2 "A ends early"), or by elimination (case: Patroni,
+         * tests/transcripts/logs_special.txt "A leader that never logs its name"). */
         uint8_t member;
         if (guess == BY_TIME)
             member = leader_by_time(self, entry);

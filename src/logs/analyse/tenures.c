@@ -286,7 +286,7 @@ static void interrupt(struct tracker *self, enum ending ending, struct onset ons
 /* For a leader that logs "I lead" at a fixed interval; `previous` and `entry` are two such lines in
  * a row.  If some are missing between them, but too few to cost it the leadership, and it logged
  * nothing else either, it was frozen.
- * No test case needs this. */
+ * Case: Patroni, tests/transcripts/logs_special.txt "A leader that skips a turn". */
 static void check_missing_heartbeats(struct tracker *self, const struct entry *previous,
                                      const struct entry *entry) {
     const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, previous);
@@ -414,7 +414,8 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     }
 
     /* It seemed cut off, but its lines end before the other has won: it may as well be dead.
-     * No test case needs this. */
+     * Case: keepalived, tests/transcripts/logs_special.txt
+     * "A leader whose log ends just before the next win". */
     if (how.ending == ENDING_CUT_OFF) {
         how.ending = ENDING_SILENT;
         onset->at = (struct span){ time_max(onset->at.from_us, last_alive_us), won_us };
@@ -489,7 +490,8 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
         return finish_leading_alone(self, &onset, how, end_us);
 
     /* A leader that needs no majority, and is only cut off, still leads when the logs end.
-     * No test case needs this. */
+     * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
+     * "A master that is cut off and not replaced". */
     if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_CUT_OFF) {
         finish_open(self);
         return true;
@@ -601,7 +603,8 @@ static bool track_to_successor(struct tracker *self) {
     }
 
     /* Stepping down in time is no orderly end if the majority had lost it before.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt
+     * "A leader that is silent while it is missed". */
     if (in_time && own_report == NULL &&
         (leads_alone(analysis) || stops_late ||
          !contact_is_lost(&self->contact, analysis, end_us))) {

@@ -68,7 +68,8 @@ int64_t timing_notices_within_us(const struct analysis *analysis) {
 
 int timing_quorum_loss(const struct analysis *analysis) {
     /* Where watchers choose the leader, a member that is only mentioned need not have a vote.
-     * No test case needs this. */
+     * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
+     * "Servers that are only mentioned". */
     const bool watched = analysis->system->leading == LEADS_WATCHED;
     int voters = 0;
     for (uint8_t i = 0; i < analysis->members; i++)

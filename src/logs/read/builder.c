@@ -76,7 +76,8 @@ enum {
      * lines.
      * Case: any system, tests/unit/logs_files.c "a_clock_that_jumps_back_begins_another_log". */
     JUMP_US = 2000000,
-    /* No line is written later than this after its stamp.  No test case needs this. */
+    /* No line is written later than this after its stamp.
+     * Case: etcd, tests/transcripts/logs_special.txt "Two last lines that are minutes early". */
     LATE_MAX_US = 60000000,
     /* A stamp whose precision is no better than this is narrowed by the lines around it.
      * Case: any system, tests/unit/logs_files.c

@@ -280,7 +280,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         return logs_no_memory(info);
     if (is_file) {
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.
-         * No test case needs this. */
+         * Case: keepalived, tests/transcripts/logs_special.txt "A file that is dated 1970". */
         const bool is_believable =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
         input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;

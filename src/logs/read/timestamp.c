@@ -308,7 +308,8 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
 #define QUARTER_US (900 * US_PER_S)
 
 /* A date without a year is in the year that brings it within this of a known time.
- * No test case needs this. */
+ * Case: Kubernetes leases, tests/transcripts/logs_special.txt
+ * "A date without a year after New Year's Eve". */
 #define HALF_YEAR_US (183 * US_PER_DAY)
 
 /* No time zone is further from UTC.
@@ -447,7 +448,7 @@ static struct moment joined(struct moment outer, struct moment inner) {
 
     /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
      * different ones.
-     * No test case needs this. */
+     * Case: etcd, tests/transcripts/logs_special.txt "Two stamps of a line in different zones". */
     if (outer.zoned && !inner.zoned)
         infer_zone(&inner, outer);
     else if (inner.zoned && !outer.zoned)
@@ -483,7 +484,9 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;
 
-    /* In a log with dates, a time of day alone is part of a message.  No test case needs this. */
+    /* In a log with dates, a time of day alone is part of a message.
+     * Case: Patroni, tests/transcripts/logs_special.txt
+     * "A time of day that begins a continued message". */
     if (count == 1 && stamps->month == 0 && self->has_days)
         return false;
 

@@ -59,7 +59,8 @@ enum {
     /* A jump of a clock is told from this size on.
      * Case: ZooKeeper, tests/logs/series/zookeeper-clocks "C jumps +90 s". */
     JUMP_TOLD_US = 100000,
-    /* The offset of a clock is told from this size on.  No test case needs this. */
+    /* The offset of a clock is told from this size on.
+     * Case: etcd, tests/transcripts/logs_special.txt "A clock that is 0.2 s fast". */
     OFFSET_TOLD_US = 50000,
     /* No two time zones are closer than this.
      * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */

@@ -720,7 +720,7 @@ static bool apply_item(struct member_state *state, const struct item *item) {
 /* ---- events ---------------------------------------------------------------------------------- */
 
 /* One log under two names: another member has the same line with the same stamp.
- * No test case needs this. */
+ * Case: etcd, tests/transcripts/logs_special.txt "One log under two names". */
 static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
     enum { NEAR = 1000 }; /* entries */
     for (const struct entry *line = entry; line > analysis->entries.data && entry - line < NEAR;) {
