@@ -3,7 +3,12 @@
  * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
  * one lane to another; a mark is any other event that is drawn.  An event's number is its index in
  * the history, and `end` is the number of events up to the moment shown.  Acknowledgements of hops
- * and routine packets, such as a real system's heartbeats, are left out unless `acks` is set. */
+ * and routine packets, such as a real system's heartbeats, are left out unless `acks` is set.
+ *
+ * A message keeps one `id` in its SEND, DELIVER and DROP events; `from` is its sender, and
+ * `node` of a DROP its receiver.  drop_table[].arrived says that a dropped message did arrive,
+ * but had no effect.  A new arrow has fate 0, FATE_UNDER_WAY.  history->first is the oldest
+ * event that is still kept.  `crowded` says that some arrows or marks did not fit. */
 #include "tui/pages/diagram.h"
 
 #include "base/node.h"
@@ -68,11 +73,13 @@ static bool is_across(const struct event *event) {
  * before it.  Where marks share a cell the heaviest glyph wins; one of weight 0 is not drawn. */
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
+    /* NODE_NONE makes it a line across all lanes. */
     const uint8_t node =
         !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
     struct glyph glyph = look_of_event(event);
     if (!is_across(event) && glyph.weight == 0)
         return;
+    /* `led`: the node has had a lease already since it became the leader. */
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
         glyph.weight = 1; /* a mere renewal must not hide other marks */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
@@ -85,6 +92,8 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
  * the next event.  Returns the first row that is not filled yet. */
 static int fill_rows(struct diagram *self, const struct state *state, int row, int64_t t_us) {
     for (; row < self->rows && self->top_us + (row + 1) * self->row_us <= t_us; row++) {
+        /* Take the row's last microsecond; nothing is known after now_us.  A node's vote is
+         * promised until its promise_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             self->cell[i][row].status = state_status(state, i, at_us);
@@ -103,6 +112,9 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     struct event event;
     const int64_t bottom_us = self->top_us + self->rows * self->row_us;
     REQUIRE(self->row_us > 0 && self->rows <= DIAGRAM_ROWS_MAX && end <= history->count);
+
+    /* Start from the state after all events before the window, with the messages that are under
+     * way then (its flights).  `cache` lets history_view() go on from its last call. */
     size_t at = history_until(history, self->top_us - 1);
     if (at > end)
         at = end;
@@ -120,6 +132,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
             add_arrow(self, state_flight_of(&event, at));
         end_arrow(self, &event);
         add_mark(self, &state, &event, at);
+        /* Only now does the state take in the event. */
         state_event(&state, &event);
     }
 

@@ -2,7 +2,14 @@
  *
  * The nodes run either the built-in election or foreign "programs", which only report their
  * roles.  In the built-in election a vote is also a promise not to vote for another node for some
- * time.  `need` is the number of votes that make a quorum; 0 means that none are needed. */
+ * time.  `need` is the number of votes that make a quorum; 0 means that none are needed.
+ *
+ * `self` is the scene: one cluster at the moment shown, now_us, with each node's status.  A
+ * pre-candidate is a follower whose pre-vote is under way.  A component is a set of awake nodes
+ * joined by links that work both ways: state_connected() returns the largest, and
+ * state_reaches_quorum() asks whether a node's own is a quorum.  state_votes() counts those of a
+ * set that may vote.  promise_us and lease_us are the times at which a node's promise and lease
+ * end.  TERM_NONE means that a program has reported no term. */
 #include "tui/pages/headline.h"
 
 #include <sys/stat.h>
@@ -24,6 +31,8 @@
  * an old leader has not yet heard of the newer term, which is no violation. */
 struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers) {
     const bool reports_roles = subject_info[state->subject].reports_roles;
+    /* A stalled program without a lease is among these only if no running node leads.
+     * leaders_conflict() means more than one. */
     const struct node_set leaders = situation_leaders(state, now_us);
     *lingers =
         reports_roles && leaders_conflict(leaders) && situation_old_leaders_linger(state, leaders);
@@ -57,6 +66,7 @@ static enum style describe_candidates(const struct scene *self, struct text *out
 static enum style describe_best_candidate(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     uint8_t best = NODE_NONE;
+    /* Below 0, so that a pre-candidate, who counts as having no votes, can be the best. */
     int most = -1;
 
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -114,6 +124,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     bool lingers;
     const struct node_set leaders = headline_leaders(state, self->now_us, &lingers);
+    /* availability.since_us is when the set of leaders that can act last changed. */
     struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
         const enum style style =
@@ -121,6 +132,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         text_addf(out, "no leader for %s\n", since.data);
         if (set_is_empty(state_live(state)))
             text_add(out, "all nodes are down\n");
+        /* STYLE_WARN means that no candidate was found. */
         else if (style == STYLE_WARN && !self->programs)
             describe_obstacle(self, out);
 
@@ -148,7 +160,8 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_WARN;
     }
 
-    /* One healthy leader: its term, and since when it leads. */
+    /* One healthy leader: its term, and since when it leads.  For the built-in election that is
+     * the term of its lease; a program has led since its last change of role or state. */
     const uint32_t term = self->programs ? node->term : node->lease_term;
     if (self->programs)
         since = figure_time(self->now_us - node->changed_us);

@@ -2,7 +2,11 @@
  *
  * An incident is a disturbance such as a fault and the election after it; its story is the short
  * list of steps that the main page shows.  A step's `first` is the number of its first event in
- * the history.  With "two worlds", a second cluster (d->second) runs beside the first. */
+ * the history.  With "two worlds", a second cluster (d->second) runs beside the first.
+ *
+ * d->story_cursor holds whether a step is `picked`, its index `at`, and a copy of the story.
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present. */
 #include "tui/pages/incident.h"
 
 #include "run/history.h"
@@ -17,6 +21,7 @@
  * the shared resource are left out: they would be mistaken for the clients' writes shown there. */
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
+    /* Add the steps that time alone has caused since the last event, such as a lease's end. */
     story_time(&story, view->state, now_us);
     const int count = story.count;
     story.count = 0;
@@ -39,10 +44,12 @@ static struct story logs_story(const struct dashboard *d) {
     static size_t end;   /* up to so many of its events */
     const struct history *history = &d->playhead->history;
     const struct story *begun = &d->view->story;
+    /* The number of events up to the moment shown. */
     const size_t shown = dashboard_shown_events(d);
     if (begun->count == 0)
         return *begun;
 
+    /* history->run is unique to each history, and an incident is known by its first event. */
     const bool is_cached =
         run == history->run && whole.step[0].first == begun->step[0].first && shown <= end;
     if (is_cached)
@@ -51,6 +58,7 @@ static struct story logs_story(const struct dashboard *d) {
     run = history->run;
     whole = *begun;
     for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
+        /* The story after event `end`; `moment` lets history_view() go on from its last call. */
         const struct story *later = &history_view(history, &moment, end + 1)->story;
         if (later->step[0].first != begun->step[0].first)
             break;
@@ -67,6 +75,7 @@ static struct story logs_story(const struct dashboard *d) {
 struct story incident_story(const struct dashboard *d) {
     if (d->story_cursor.picked)
         return d->story_cursor.story;
+    /* has_log_events: the run was reconstructed from log files. */
     return subject_info[d->view->header.subject].has_log_events
                ? logs_story(d)
                : incident_story_of(d, d->view, d->now_us);
@@ -76,6 +85,7 @@ struct story incident_story(const struct dashboard *d) {
  * The others have the newest steps, or begin at step `picked` (-1: none) if that would be
  * scrolled out. */
 int incident_step_in_row(const struct story *story, int picked, int rows, int row) {
+    /* The step for row 1: the newest steps fill the rows - 1 rows below the first. */
     int first = story->count > rows ? story->count - rows + 1 : 1;
     if (picked > 0 && picked < first)
         first = picked;

@@ -3,7 +3,17 @@
  * A lesson is a scenario that talks to its reader, one page at a time.  A page has a few lines
  * of text, perhaps numbered choices, and a request: what the reader should do to go on.  A
  * remark is the lesson's reaction to what the reader did.  On a detour the reader has left the
- * lesson's script. */
+ * lesson's script.
+ *
+ * The player runs the scenario.  A page's `wants` is what it waits for, and its `text` names
+ * that key, command or condition.  A riddle is a goal that the reader reaches with any keys. The
+ * playlist is the sequence of lessons, or of a lecture's acts.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A pen
+ * fills a rectangle with pieces of text: the last argument of pen_write() is the gap behind the
+ * piece, and pen_break() starts a new row unless this one is empty. */
 #include "tui/pages/lesson_pane.h"
 
 #include <string.h>
@@ -57,6 +67,7 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
     /* Each choice gets a row of its own if there are enough; a click on it presses its digit. */
     const bool row_each = pen.row + page->choice_count <= rect.rows;
     for (int i = 0; i < page->choice_count; i++) {
+        /* A choice has 4 columns before its text: an indent of 2, its digit and a blank. */
         if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols)
             pen_break(&pen);
         pen.col += 2;
@@ -77,11 +88,13 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
  * the screen does not jump from page to page, and two more rows for the title and the request. */
 int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
+    /* The text has a margin of one column on each side. */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
     struct player_page page;
     if (!dashboard_lesson_page(d, &page))
         return 0;
 
+    /* On a narrow screen: the rows that as much text takes there, rounded up. */
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
     int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
 
@@ -95,6 +108,8 @@ int lesson_pane_rows(const struct dashboard *d) {
  * and the text says how to return to it. */
 bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
                                   struct text *out) {
+    /* Each of these two adds its own request if it applies: the screen is not what the lesson
+     * expects, or this is the last page, where the playlist says what Enter does. */
     if (lesson_off_track(d, out))
         return true;
     if (playlist_describe_last_page(d, out))
@@ -141,12 +156,16 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     struct text text = text_local(TEXT_BYTES);
     const bool off_track = lesson_pane_describe_request(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
+    /* The request begins in column 3, behind the arrow, and has a right margin of 1.  The remark
+     * begins at `col`, 3 blanks behind it. */
     const int rows = spare > 0 && text_columns(text.data) > rect.cols - 4 ? 2 : 1;
     const int row = rect.rows - rows, col = 6 + text_columns(text.data);
     cells_text(cells, rect, row, 1, style, "▸");
     draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
                text.data);
 
+    /* Without a remark, warn if lesson.differs: the reader has changed the lesson's own ring,
+     * because no detour was possible.  `failed` says that the remark is about a failure. */
     const bool remarks = player->this_page.remark[0] != '\0';
     const char *remark =
         remarks ? player->this_page.remark : "you changed the ring: the text may be off";
@@ -173,6 +192,8 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
         return;
     if (rect.rows == lesson_pane_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
+        /* A scenario started with `:play` has no place in the playlist ("lesson 2 of 9"), and
+         * below 60 columns the place is left out to save space. */
         if (d->branch->played.scenario == NULL && rect.cols >= 60)
             playlist_describe_place(d, &title);
         text_addf(&title, "%s%s", title.length > 0 ? ": " : "", dashboard_scenario(d)->header.name);
@@ -180,6 +201,8 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }
 
+    /* The text gets all rows but the request's, within margins of one column.  On a detour it no
+     * longer describes the screen and is dim, except that of a riddle. */
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
     const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
@@ -212,6 +235,7 @@ void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, st
     for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;)
         *end = ' ';
 
+    /* The frame takes 2 rows; frame and margins take 4 columns. */
     const int rows = 2 + draw_wrapped_rows(notes.data, rect.cols - 4);
     if (rows < rect.rows)
         rect.rows = rows;

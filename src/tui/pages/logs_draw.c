@@ -1,7 +1,12 @@
 /* Drawing that is shared by the pages for log files, in which the election of a real cluster is
  * reconstructed from its logs.  The nodes of such a cluster are called members.  The weight of a
  * logged event is its importance: WEIGHT_STORY is a step of the story, WEIGHT_MARK also a mark
- * on the timeline. */
+ * on the timeline.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.
+ * text_in() starts an empty text in a buffer, so on a text's own buffer it clears it. */
 #include "tui/pages/logs_draw.h"
 
 #include "base/text.h"
@@ -49,6 +54,8 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
                      struct rect rect, struct cells *cells) {
     const struct names names = logs_names(d);
     struct text words = text_local(WORDS_BYTES);
+    /* The glyph and a blank take the first 2 columns.  The fourth argument asks for the brief
+     * form. */
     logged_describe(&d->view->header, &names, event, false, &words);
     if (text_columns(words.data) > rect.cols - 2) {
         words = text_in(words.data, words.bytes);
@@ -77,6 +84,8 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
  * Returns its number, or the history's count if there is none. */
 size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
     const struct history *history = &d->playhead->history;
+    /* HISTORY_TURNS leaves out only messages and other routine, so violations are passed over
+     * here.  Searching backward (false) finds the last event before `end`. */
     do {
         end = history_find(history, HISTORY_TURNS, end, false, out);
     } while (end < history->count && out->kind != EVENT_LOG);

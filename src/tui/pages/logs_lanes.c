@@ -4,7 +4,19 @@
  *
  * Events are known by their number in the history, and the history's count stands for "none".
  * An event's weight is its importance.  It is `caused` if the logs show the message behind it,
- * which is drawn as an arrow.  The functions in `keys` handle the key in d->key. */
+ * which is drawn as an arrow.  The functions in `keys` handle the key in d->key.
+ *
+ * The weights rise from WEIGHT_DETAIL over WEIGHT_STORY to WEIGHT_MARK.  An event's `node` is
+ * its member, and `from` the sender of the message behind it.  history_has() is false for "none"
+ * and for events that were dropped to save memory.  dashboard_shown_events() is the number of
+ * events up to the moment shown.  d->picked_in_lanes is kept in the dashboard because rereading
+ * the logs has to correct it.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there.
+ * text_in() starts an empty text in a buffer, so on a text's own buffer it clears it. */
 #include "tui/pages/logs_lanes.h"
 
 #include <sys/stat.h>
@@ -62,6 +74,8 @@ static bool is_shown(const struct event *event) {
 static size_t neighbour(const struct dashboard *d, size_t number, bool forward, struct event *out) {
     const struct history *history = &d->playhead->history;
     do {
+        /* history_find() includes `number` only when it searches forward, hence the + 1 then.
+         * HISTORY_TURNS are all events but the routine of messages. */
         number = history_find(history, HISTORY_TURNS, number + forward, forward, out);
     } while (number < history->count && !is_shown(out));
     return number;
@@ -81,6 +95,7 @@ static size_t cursor_of(const struct dashboard *d) {
 /* Returns the number of the event under the cursor of the event list, or SIZE_MAX if that list
  * is empty.  An event's `seq` is its number plus one. */
 static size_t picked_in_list(const struct dashboard *d) {
+    /* For log files, that sheet's `top` is the index of the line under its cursor. */
     const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     return at->top < list->count ? (size_t)list->line[at->top]->event.seq - 1 : SIZE_MAX;
@@ -143,6 +158,7 @@ static void draw_lanes(const struct lanes *lanes, const struct state *state, int
         (void)cells_text(lanes->cells, lanes->rect, row, col,
                          logs_member_looks[member->status].style,
                          logs_member_looks[member->status].lane);
+        /* `cut_off`, that the member probably reaches no others, is always inferred. */
         if (member_status_info[member->status].inferred || member->cut_off)
             cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
     }
@@ -161,6 +177,8 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
     }
 
     cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂', STYLE_PRE_VOTE);
+    /* `topic` is the message's name.  It needs 4 columns more: the sender's lane, a dash on each
+     * side, and the arrowhead.  It starts 2 columns from the sender's lane. */
     text_addf(&word, "%s", event->topic);
     const int cols = text_columns(word.data);
     if (cols + 4 > lanes->spacing)
@@ -177,6 +195,8 @@ static void draw_time(const struct lanes *lanes, const struct event *event, int 
     struct text time = text_local(LOGGED_TIME_COLS + 1);
     const struct rect rect = { lanes->rect.row + row, lanes->rect.col, 1, lanes->time_cols };
     logged_add_time(&lanes->d->view->header.logs, event, &time);
+    /* The first character is a blank, or ~ for an uncertain time, and is not compared.  If the
+     * columns cut both times to the same length, the difference does not show. */
     const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
                          text_starts(above->data + 1, time.data + 1);
     (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.data);
@@ -203,6 +223,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     const uint8_t node = of_other ? event->other_member : event->node;
     const bool changes =
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
+    /* A watcher only observes the others, and gets no glyph on its lane. */
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
                          logs_member_looks[after->logs.member[node].status].style,
@@ -235,6 +256,7 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
     history_get(history, number, &event);
 
     for (int row = 0; row < rows; row++) {
+        /* The state after this event; `moment` lets history_view() go on from its last call. */
         const struct state *after = history_view(history, &moment, number + 1)->state;
         const int64_t t_us = event.t_us;
         draw_event(lanes, after, &event, number, row, &above);
@@ -244,6 +266,7 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
         number = neighbour(d, number, true, &event);
         if (number == history->count)
             return;
+        /* A gap uses up the next row, if there is one. */
         if (!is_gap(d, t_us, event.t_us) || ++row == rows)
             continue;
 
@@ -262,6 +285,7 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
         text_add(&words, same_day ? " later" : " later, ");
         if (!same_day)
             logs_add_date(logs, event.t_us, &words);
+        /* The words skip the 2 columns that an event's glyph takes. */
         draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
                       lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.data);
     }
@@ -275,6 +299,7 @@ static void place_lanes(struct lanes *lanes) {
     enum { WIDE_COLS = 100, SPACING_MIN = 2, SPACING_OF_ARROWS = 9, SECONDS_COLS = 9 };
     const int cols = lanes->rect.cols, nodes = lanes->d->view->nodes;
     const struct names names = logs_names(lanes->d);
+    /* The longest name and a blank. */
     const int wanted = names_cols(&names) + 1;
     lanes->time_cols = cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
     lanes->first_col = lanes->time_cols + 1;
@@ -283,6 +308,7 @@ static void place_lanes(struct lanes *lanes) {
     lanes->spacing = wanted > SPACING_OF_ARROWS ? wanted : SPACING_OF_ARROWS;
     if (lanes->spacing > most)
         lanes->spacing = most > SPACING_MIN ? most : SPACING_MIN;
+    /* Two blanks follow the last lane, or only one if the lanes are as close as they can be. */
     lanes->words_col = col_of(lanes, nodes - 1) + (lanes->spacing > 2 ? 3 : 2);
 }
 
@@ -318,6 +344,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     names_fit(&names, &d->view->header, lanes.spacing - 1);
 
     for (uint8_t node = 0; node < d->view->nodes; node++) {
+        /* The keys 1 to 9 select the first nine members, and 0 the tenth. */
         const char digit[] = { (char)('0' + (node + 1) % 10), '\0' };
         cells_begin(cells, CLICK_NODE, node);
         (void)cells_text(cells, rect, 0, col_of(&lanes, node),
@@ -351,6 +378,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
 /* Moves the cursor by as many shown events as the key scrolls, and picks the event there. */
 static void key_lanes_move(struct dashboard *d) {
     static struct event event;
+    /* Negative for keys that move up. */
     const int lines = key_lines(d);
     const size_t from = cursor_of(d), count = d->playhead->history.count;
     size_t at = from;

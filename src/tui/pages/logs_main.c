@@ -6,7 +6,21 @@
  * side by side above the story, or one to a line.
  *
  * A claimant says that it leads; an actor can also act as leader.  A strip is a row of items,
- * each with a weight; a narrow screen leaves out the lightest. */
+ * each with a weight; a narrow screen leaves out the lightest.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  d->live says that the log files are followed as they grow.  A member's status is
+ * `inferred` if no line states it, and `cut_off` says that it probably reaches no others.  An
+ * outage is a time in which no member can act; its length is a range up to most_us, and
+ * `assumed` if it holds only when the members' clocks agree.  A situation is three lines
+ * (`says`) about who leads, with a tone for their severity.  The number in strip_add() and
+ * strip_begin() is the weight.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there.
+ * text_in() starts an empty text in a buffer, so on a text's own buffer it clears it. */
 #include "tui/pages/logs_main.h"
 
 #include "base/node.h"
@@ -72,9 +86,11 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     const enum style style = logs_member_looks[member->status].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
+    /* The cursor's arrow comes before the name, and a blank behind it. */
     if (glyph_col < cols + 2)
         glyph_col = cols + 2;
 
+    /* The 3 columns are the glyph and a blank on each side of the word. */
     const bool fits =
         glyph_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
@@ -131,6 +147,7 @@ static void draw_last_seen(const struct show *show, uint8_t node, struct rect re
 static void draw_panel(const struct show *show, uint8_t node, struct rect outer) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const struct logs_state *logs = &show->view->state->logs;
+    /* The frame takes a row above and below; frame and a blank take 2 columns on each side. */
     const struct rect inside = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     const enum style frame = set_has(logs->two_act, node) ? STYLE_BAD
                              : show->d->selected == node  ? STYLE_SELECTED
@@ -150,10 +167,12 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
         draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
                         " " LOGS_CUT_OFF " ");
     const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
+    /* If the status word does not fit on the frame, it opens the first row inside. */
     if (draw_head(show, node, head, 0) == 0)
         text_add(&first, member_status_info[member->status].word);
 
     add_term(show, node, &first);
+    /* The remark goes below that row, if there is one; the last row is for the time. */
     const int row = first.length > 0;
     draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.data);
     if (row < inside.rows - 1)
@@ -169,11 +188,13 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
 static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
     enum { TERM_COLS = 12, REMARK_COLS = 19, SEEN_COLS = 20 };
     const int name_cols = names_cols(&show->names);
+    /* Remarks may name another member, so they get 9 columns more than the longest name. */
     const int remark_cols = name_cols + 9 > REMARK_COLS ? name_cols + 9 : REMARK_COLS;
     struct text term = text_local(WORDS_BYTES);
     cells_begin(show->cells, CLICK_NODE, node);
     (void)draw_head(show, node, rect, name_cols + 2);
 
+    /* Besides name and status word: the cursor's arrow, the glyph and three blanks. */
     const int head_cols = name_cols + STATUS_COLS + 5;
     rect.col += head_cols;
     rect.cols -= head_cols;
@@ -184,6 +205,7 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
         rect.cols -= TERM_COLS;
     }
 
+    /* With 15 columns or fewer the warning is shortened; a remark needs at least 4. */
     if (show->view->state->logs.member[node].cut_off)
         draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
                       rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
@@ -245,8 +267,11 @@ static void draw_story(const struct show *show, struct rect rect) {
     const int first = reached - rect.rows * 2 / 3 > 1 ? reached - rect.rows * 2 / 3 : 1;
 
     for (int row = 0; row < rect.rows && row < story.count; row++) {
+        /* Row 0 always has the first step.  The others go on from the step given here, or from
+         * an earlier one if that is needed to fill the rows. */
         const int at = incident_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
+        /* `first` is the step's first event, which the history may have dropped to save memory. */
         if (!history_has(&d->playhead->history, story.step[at].first))
             continue;
 
@@ -272,9 +297,12 @@ static void draw_story(const struct show *show, struct rect rect) {
 static bool draw_on_ring(const struct show *show, struct rect rect) {
     enum { STORY_COLS = 42, STORY_ROWS = 6, PANEL_ROWS = 5 };
     static struct scene scene;
+    /* Logs may be of a single member, which makes no ring. */
     if (show->view->nodes < NODES_MIN)
         return false;
 
+    /* The scene's stage is the geometry: the rectangles of panels, headline and story, which
+     * scene_rect() moves to their place on the screen.  `false`: it is the only cluster. */
     scene_compute(&scene, show->d, false, rect, show->cells);
     const struct stage *stage = &scene.stage;
     if (!stage->fits || stage->story.cols < STORY_COLS || stage->story.rows < STORY_ROWS ||
@@ -295,12 +323,16 @@ static bool draw_on_ring(const struct show *show, struct rect rect) {
  * it drew nothing because too few would be left for the story. */
 static int draw_side_by_side(const struct show *show, struct rect rect) {
     enum { ROWS = 5, COLS_MIN = 22, COLS_MAX = 38, STORY_ROWS_MIN = 7 };
+    /* A panel needs 6 columns beside the name, for its frame, arrow, glyph and blanks.  `most`
+     * panels fit in a tier; one blank separates them, hence each + 1.  If not even one fits,
+     * `tiers` is made too large for the test below. */
     const int nodes = show->view->nodes, name_cols = names_cols(&show->names) + 6;
     const int most = (rect.cols + 1) / ((name_cols > COLS_MIN ? name_cols : COLS_MIN) + 1);
     const int tiers = most > 0 ? (nodes + most - 1) / most : rect.rows;
     if (tiers * ROWS > rect.rows - STORY_ROWS_MIN)
         return 0;
 
+    /* Spread the panels evenly over the tiers, `step` columns apart, and centre them. */
     const int per_row = (nodes + tiers - 1) / tiers;
     const int step = (rect.cols + 1) / per_row < COLS_MAX ? (rect.cols + 1) / per_row : COLS_MAX;
     const int left = rect.col + (rect.cols + 1 - per_row * step) / 2;
@@ -331,6 +363,7 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
         rect = below(rect, 1 + HEADLINE_LINES);
     }
 
+    /* An empty row comes before the story if more than 4 rows are left. */
     draw_story(&show, draw_narrowed(below(rect, rect.rows > 4), STORY_COLS));
 }
 
@@ -348,6 +381,8 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
         rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
 
     int row = draw_lines_of_members(&show, rect);
+    /* Leave an empty row if more than 3 remain.  Of the explanation of the member's status, only
+     * the first and the last line are shown. */
     row += rect.rows > row + 3;
     why_member(d->view, d->selected, d->now_us, &why);
     text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
@@ -377,6 +412,7 @@ static const struct key members_keys[] = {
 const struct page logs_members_page = {
     .name = "beliefs",
     .title = "Members",
+    /* A margin of one column on each side. */
     .key = { .label = "b" },
     .keys = members_keys,
     .draw = logs_members_draw,
@@ -392,6 +428,7 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     struct text words;
     strip->right = true;
     if (d->playhead->past) {
+        /* While the logs grow, it matters much more that this is not the present. */
         words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
         text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead->playing ? "▸" : "‖");
         if (d->live)
@@ -409,6 +446,7 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     logs_add_moment(logs, d->now_us, &words);
     if (text_columns(words.data) > d->cols - 2 || style == STYLE_DIM) {
         words = text_in(words.data, words.bytes);
+        /* With one decimal of the second. */
         logs_add_time(logs, d->now_us, 1, &words);
     }
 }
@@ -421,6 +459,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     const struct logs_state *logs = &d->view->state->logs;
     const struct duration_range longest = logs->longest;
+    /* outage_us is when the current outage began, or TIME_NEVER if there is none. */
     const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
                              logs->outage.most_us == longest.most_us;
     const struct names names = logs_names(d);
@@ -451,6 +490,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
 
     /* Logs can show that a property was violated, but never that it held. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
+        /* TIME_PAST: it was never violated.  S1 is election safety, one leader a term. */
         if (d->view->property[i].first_us == TIME_PAST)
             continue;
 
@@ -481,12 +521,15 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         return;
     }
 
+    /* The browser version follows no files.  follow_describe() adds what is wrong with them,
+     * preferably with the selected member's, and returns false if nothing is. */
     if (!IN_BROWSER && d->live && !d->playhead->past &&
         follow_describe(engine->follow, d->selected, &words)) {
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.data);
         return;
     }
 
+    /* The history's count means that there is no event yet. */
     if (logs_last_event(d, dashboard_shown_events(d), &event) == d->playhead->history.count)
         return;
     if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
@@ -494,6 +537,8 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         text_add_char(&words, ' ');
     }
 
+    /* The time begins with a blank, which is dropped, or with ~ if it is uncertain.  `span` is
+     * then used again, for the two times between which an inferred event happened. */
     logged_add_time(&d->view->header.logs, &event, &span);
     text_addf(&words, "%s  ", span.data + (span.data[0] == ' '));
     logged_describe(&d->view->header, &names, &event, false, &words);

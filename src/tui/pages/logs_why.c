@@ -1,6 +1,12 @@
 /* The "why?" sheet for log files: the log line that an event comes from, and what the logs say
  * of its member (node).  The answers are worked out when a key asks, and kept in `state` for
- * drawing.  Events are known by their number in the history. */
+ * drawing.  Events are known by their number in the history.
+ *
+ * An answer (struct why) is a list of `count` lines: why_look() explains an event, and
+ * why_node() a member's status.  d->picked_in_why is the event asked about, or SIZE_MAX.
+ * history_has() is false for no event, and for one that was dropped to save memory; in the
+ * latter case playhead_none_before() and answer_none_earlier() say so in place of the words
+ * given.  d->now_us is the moment shown. */
 #include <inttypes.h>
 
 #include "base/node.h"
@@ -39,6 +45,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     const struct logs_header *logs = &d->view->header.logs;
     struct text heading = text_in(state.member_heading, sizeof state.member_heading);
     text_add(&heading, "at ");
+    /* With one decimal of the second. */
     logs_add_time(logs, d->now_us, 1, &heading);
     text_add(&heading, ", when you asked");
     page_sheet_state(d, &logs_why_page)->top = 0;
@@ -94,9 +101,12 @@ static void move(struct dashboard *d) {
     if (!history_has(history, d->picked_in_why)) {
         answer_none_earlier(d, none_yet);
     } else if (d->key == CODE_ENTER) {
+        /* Close all sheets, and hold the screen at that time. */
         page_home(d);
         past_go_to(d, dashboard_event(d, d->picked_in_why).t_us);
     } else {
+        /* The search includes its start only going forward, hence the + 1 then.  NODE_NONE means
+         * any member; the history's count comes back if there is no such event. */
         const size_t found = why_find(history, d->picked_in_why + forward, history->count,
                                       NODE_NONE, forward, steps);
         if (found < history->count)
@@ -113,6 +123,8 @@ static void other_member(struct dashboard *d) {
     if (!key_to_node(d, &node))
         return;
 
+    /* Search backward from the moment shown for an event that changed the member; `end` comes
+     * back if there is none. */
     const size_t last =
         end == 0 ? end : why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     ask(d, last < end ? last : SIZE_MAX, node);

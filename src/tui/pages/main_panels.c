@@ -6,7 +6,19 @@
  * side is a group of nodes that the cut links leave connected.  When two clusters ("worlds") are
  * shown, keys act on the first, and in_first[] maps a node to its partner there.
  *
- * The put_ functions draw into the current row, panel->line. */
+ * The put_ functions draw into the current row, panel->line.
+ *
+ * The scene is one cluster at the moment shown, now_us.  In a node's state, lease_us and
+ * promise_us are the times at which they end, `follows` is the leader that it last acknowledged,
+ * and changed_us is its last start, stop, stall, wake or change of role.  TIME_PAST means that
+ * something has not happened, and TERM_NONE that a program has reported no term. STATUS_LAPSED
+ * is a leader whose lease is over.  A real system, such as etcd, is a kind of program; it
+ * sends_packets, and has_clients if clients write to it.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
 #include "tui/pages/main_panels.h"
 
 #include <string.h>
@@ -90,6 +102,7 @@ static void put_pair(const struct panel *panel, const char *label, enum style st
 static void put_timer(const struct panel *panel, const char *label, enum style style,
                       int64_t left_us, int64_t whole_us) {
     struct short_text figure = figure_time(left_us);
+    /* One blank on each side of the bar. */
     const int col = text_columns(label) + 1;
     int cols = panel->line.cols - col - text_columns(figure.data) - 1;
     if (whole_us > 0 && cols < BAR_COLS_MIN && IN_BROWSER) {
@@ -136,6 +149,8 @@ static void put_term(const struct panel *panel) {
     } else if (listens) {
         word = panel->line.cols >= HEARTBEAT_COLS ? "heartbeat" : "♥";
         since_us = node->heartbeat_us;
+        /* The next heartbeat is due after one period, and may take ring_us to come round the
+         * ring. */
         overdue_us = scene->programs ? OVERDUE_HOPS * elect->timers.hop_us
                                      : elect->timers.heartbeat_us + elect->timers.ring_us;
     } else if (node->started && panel->status != STATUS_FOLLOWER) {
@@ -180,6 +195,8 @@ static void put_vote(const struct panel *panel) {
  * rows. */
 static void put_quote(const struct panel *panel) {
     const struct scene *scene = panel->scene;
+    /* Itself if it leads, else the node that it follows while its promise runs.  If that one is
+     * still a candidate, the promise is only a vote. */
     const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
     const bool votes =
         scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_CANDIDATE;
@@ -211,6 +228,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
     if (is_polled && text_equal(panel->report->role, "unknown"))
         return "does not answer";
+    /* `silent`: its reports never name a leader. */
     if (is_polled && panel->state->silent)
         return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
@@ -272,6 +290,7 @@ static void put_output(const struct panel *panel) {
 /* Draws which nodes a running node cannot exchange messages with, if there are any. */
 static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
+    /* cuts_mutual() is the node and those whose link with it works in both directions. */
     const struct node_set away =
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->cuts, panel->node));
     if (!scene->programs && panel->line.cols < QUOTE_COLS)
@@ -288,6 +307,8 @@ static void put_line(const struct panel *panel, int line) {
         { put_term, put_report, put_output, put_reach }, /* a program */
         { put_term, put_vote, put_report, put_reach },   /* a program that holds a lease */
     };
+    /* A program that leads without reporting a lease has one until TIME_NEVER.  A hung disk is
+     * told by put_report(), which then keeps the second line. */
     const bool lease = panel->status == STATUS_LEADER && panel->state->lease_us != TIME_NEVER &&
                        !set_has(panel->scene->state->hung_disks, panel->node);
     const int kind = panel->scene->programs ? 1 + lease : 0; /* the row of lines[] */
@@ -318,6 +339,7 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     const char *const words[] = { node_name(panel->node), name.data,
                                   look_of_status[panel->status].glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
+    /* Column 0 is the frame's corner, 1 the cursor's arrow, and 2 the node's letter. */
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
 
     for (int i = 0, col = 2; i < 4; i++) {
@@ -343,6 +365,7 @@ static struct node_set members_of(const struct scene *self, int side) {
  * many of all votes they have.  In the partition dialog the digit of its group comes first. */
 static struct short_text side_label(const struct scene *self, int side, bool brief) {
     const struct node_set members = members_of(self, side), voters = state_voters(self->state);
+    /* links_group[] has the dialog's group of each node, from 0; the keys count from 1. */
     const char *key = page_on_top(self->d) != &partition_page
                           ? ""
                           : text_temp(" %u:", links_group[self->in_first[set_first(members)]] + 1u);
@@ -355,6 +378,7 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
  * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
+    /* The leaders that can act now: they are awake and their lease runs. */
     const struct node_set leaders = scene->availability.leaders;
     if (leaders_conflict(leaders) && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
@@ -372,6 +396,7 @@ static enum style frame_style(const struct panel *panel, int side) {
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
+    /* Every node is on exactly one side. */
     int side = 0;
     while (!set_has(self->side[side], node))
         side++;
@@ -388,6 +413,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
 
     put_head(&panel, outer, frame);
     if (self->sides > 1 && set_has(members_of(self, side), node)) {
+        /* The label sits on the bottom edge, at least 2 columns from each end. */
         bool brief = false; /* on all panels, if the longest label does not fit */
         for (int i = 0; i < self->sides; i++)
             brief |= text_columns(side_label(self, i, false).data) > outer.cols - 4;
@@ -395,6 +421,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
                         side_label(self, side, brief).data);
     }
 
+    /* Inside the frame, with one more blank on the left and on the right. */
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
 
     /* A single row does without the term: the headline has the leader's. */
@@ -413,17 +440,20 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
 void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
     struct panel panel = panel_of(self, node);
+    /* The last column is a margin. */
     const int end = rect.col + rect.cols - 1;
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN);
     panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
 
+    /* The term is shown only if as much again is left for the next line. */
     if (end - panel.line.col >= TERM + GAP + TERM) {
         put_line(&panel, 0);
         panel.line.col += TERM + GAP;
     }
 
     panel.line.cols = end - panel.line.col;
+    /* The built-in election's vote leaves space for its quote; a program's line takes all. */
     if (!self->programs && panel.line.cols > VOTE)
         panel.line.cols = VOTE;
     if (self->view->header.has_clients)

@@ -7,7 +7,17 @@
  * at a place to the next has the cells first[place] to first[place + 1].  A cell's edge is 0 to
  * 3 for top, right, bottom, left.  A flight is a message between sending and arrival; a route is
  * the cells that it passes.  Routine messages are those that recur all the time.  Speeds are in
- * permille of real time. */
+ * permille of real time.
+ *
+ * The scene (`self`) is one cluster at the moment shown, now_us; `need` is its quorum, 0 if no
+ * votes are needed.  A place is a position on the ring, and elect.next[] each node's successor.
+ * A flight's `origin` is the node that first sent what `from` passes on, due_us is when it
+ * arrives, and `word` is the type of a program's message.  A route's first_cut and last_cut are
+ * indices of cells with scissors, or -1.  HOPACK acknowledges a single hop.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/main_ring.h"
 
 #include <stdlib.h>
@@ -66,6 +76,8 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
     if (forward_ok == back_ok)
         return;
 
+    /* Edge e runs clockwise in direction e, and e + 2 is the opposite.  The arrow goes one cell
+     * before the scissors, and points at them. */
     const int blocked = forward_ok ? (edge + 2) % 4 : edge;
     cells_put(self->cells, self->rect, at.row - down[blocked], at.col - right[blocked],
               U"→↓←↑"[blocked], STYLE_CUT);
@@ -114,6 +126,7 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
         return;
     }
 
+    /* A bit for the link from each place, set if it is cut in that direction. */
     unsigned cut_forward = 0, cut_back = 0;
     for (uint8_t node = 0; node < stage->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
@@ -158,6 +171,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const struct stage_route *route = &out->route;
     choose_route(self, flight, &out->route);
     const int end = route->count - 1;
+    /* It was dropped at a cut, or is still travelling towards one.  DROP_LOSS is random loss. */
     const bool cut_off =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
@@ -185,14 +199,17 @@ static bool place_message(const struct scene *self, const struct state_flight *f
                out->at > route->last_cut;
     }
 
-    /* A dead message stays where it stopped for a while, measured in real time. */
+    /* DROP_DOWN: the receiver is dead. */
     if (out->routine && reason == DROP_DOWN)
         return false; /* the panel says enough */
     out->at = stop;
+    /* Convert to cluster time.  A program's dead message stays for at most two hops, unless that
+     * would be too short to see. */
     int64_t linger_us = LINGER_US / 1000 * speed;
     if (self->programs && !too_fast)
         linger_us = time_min(linger_us, 2 * hop_us);
 
+    /* The time since it reached its stop. */
     return elapsed_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
 }
 
@@ -234,6 +251,7 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
 static bool draw_label(const struct scene *self, const struct ring_message *message,
                        const char *label, bool large) {
     const struct stage_cell at = message->route.cell[message->at];
+    /* The label is centred on the message, and may move `reach` columns to either side. */
     const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
     const int margin = self->programs; /* a built-in message may touch the panel it leaves */
     for (int i = 0; i <= 2 * reach; i++) {
@@ -266,6 +284,8 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
     if (self->programs || flight->message != MESSAGE_HEARTBEAT)
         return false;
+    /* leased_us is when its lease was last granted (TIME_PAST: never), and left_us when the
+     * message left it. */
     const struct state_node *origin = &self->state->node[flight->origin];
     return state_leads(self->state, flight->origin, self->now_us) ||
            (origin->role != ROLE_CANDIDATE && origin->leased_us != TIME_PAST &&
@@ -278,6 +298,7 @@ static bool is_heartbeat(const struct scene *self, const struct state_flight *fl
 static void draw_message(const struct scene *self, const struct state_flight *flight,
                          enum drop_reason reason, bool routine) {
     static struct ring_message message;
+    /* view_is_routine(): its type is frequent, and its sender's role has not changed. */
     message.routine = self->programs &&
                       (flight->routine ||
                        view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
@@ -295,6 +316,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
         draw_trail(self, &message);
 
     const bool large = self->d->projector && news && !heartbeat;
+    /* A program's type of message is cut to 14 columns. */
     const char *label = self->programs
                             ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
                             : text_temp("%s %s", glyph, node_name(flight->origin));
@@ -317,6 +339,7 @@ void main_ring_draw_messages(const struct scene *self) {
     for (int routine = 0; routine <= 1; routine++) {
         for (int i = 0; i < self->state->flight_count; i++)
             draw_message(self, &self->state->flight[i], DROP_COUNT, routine);
+        /* view->end[] holds the last messages that were lost or had no effect, oldest first. */
         for (int i = view->end_count; i-- > 0;)
             draw_message(self, &view->end[i].flight, view->end[i].reason, routine);
     }

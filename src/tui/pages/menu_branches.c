@@ -1,5 +1,8 @@
 /* The menu of branches.  When the user goes back in time and injects a fault there, the run
- * forks; each branch is one such alternative history, and branch 0 is the original. */
+ * forks; each branch is one such alternative history, and branch 0 is the original.
+ *
+ * Each branch has its own history of events, in its playhead; last_us is the time of the newest.
+ * `did` is the command that made it fork.  The user sees branches numbered from 1. */
 #include "tui/pages/menu_branches.h"
 
 #include <sys/stat.h>
@@ -42,6 +45,7 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     text_addf(&help, leader == NODE_NONE ? "no leader" : "%s leads", node_name(leader));
     if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)
         text_addf(&help, " term %s", short_term(end->node[leader].lease_term).data);
+    /* broken[] counts the violations of each property. */
     for (int p = 0; p < PROPERTY_COUNT; p++)
         broken += end->broken[p];
 
@@ -69,7 +73,7 @@ void menu_branches(struct dashboard *d) {
     if (branches->count > 1)
         return;
 
-    /* with a single branch, explain how to get more */
+    /* It returns why the run cannot fork at the moment shown, or NULL if it can. */
     const char *why_not = dashboard_why_no_branch(d);
     if (why_not == NULL)
         why_not = "go back with , and act there: the run branches";

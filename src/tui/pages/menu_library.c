@@ -1,6 +1,10 @@
 /* Two menus: the library of scenarios (built-in lessons and failures, and the user's own files),
  * and the elections, which are the built-in one and the gallery of other algorithms.  A choice
- * in either starts a new run in place of this one. */
+ * in either starts a new run in place of this one.
+ *
+ * builtins[] lists the built-in scenarios in the menu's order.  One is "done" once the user has
+ * played it to its last page.  menu->at is the row under the cursor.  text_find() is negative if
+ * there is no match. */
 #include "tui/pages/menu_library.h"
 
 #include <glob.h>
@@ -58,6 +62,8 @@ static void add_own_files(struct menu *menu, const char *search) {
         char line[sizeof(struct menu_row)] = "";
         struct stat status;
         size_t length;
+        /* Pass over all but readable regular files whose name fits; setup_read() reads the first
+         * bytes, and returns EXIT_HOLDS on success. */
         if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
             setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
             continue;
@@ -79,6 +85,7 @@ static void add_own_files(struct menu *menu, const char *search) {
  * is not done, or else on the first row below the heading. */
 static void fill(struct menu *menu, const char *search) {
     const char *section = "";
+    /* The index of the first lesson that is not done, or -1. */
     const int next = progress_next_lesson();
     int at = 0;
 
@@ -106,6 +113,8 @@ void menu_library(struct dashboard *d) {
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
+    /* Only the program is set; next_again() keeps the seed and all other settings.  The name is
+     * one of our own, so the error is not looked at. */
     settings_init(&over);
     settings_set(&over, SETTING_PROGRAM, menu->at == 0 ? "none" : gallery[menu->at - 1].name,
                  &error);
@@ -118,6 +127,7 @@ void menu_elections(struct dashboard *d) {
                                   choose_election, NULL);
     menu_add(menu, "ringleader",
              "The built-in election: a ring that chooses, and leases that protect.");
+    /* The gallery's last program is hidden: it is the template for `ringleader new`. */
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
 }

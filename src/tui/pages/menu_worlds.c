@@ -1,5 +1,9 @@
 /* The menu that chooses the second world: another cluster that runs beside the first and gets
- * the same faults, for comparison. */
+ * the same faults, for comparison.
+ *
+ * `over` holds the settings in which the second world differs from the first; worlds_choose()
+ * starts it with them.  The gallery is the set of example programs, whose last GALLERY_HIDDEN
+ * are templates and not offered. */
 #include "tui/pages/menu_worlds.h"
 
 #include <sys/stat.h>

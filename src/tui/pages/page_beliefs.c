@@ -4,7 +4,17 @@
  * A node acknowledges the node that it takes for the leader.  In the built-in election a leader
  * holds a lease, which has lapsed if it ran out, and a vote is a promise to vote for nobody else
  * for some time.  Foreign programs (`reports_roles`) only report their role, term and leader.
- * The functions in `keys` handle the key in d->key. */
+ * The functions in `keys` handle the key in d->key.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  The cursor is on the link from d->selected to beliefs_cursor.  In a node's
+ * state, lease_us and promise_us are the times at which they end, and `follows` is the leader
+ * that it last acknowledged.  state_leads() means alive, leader and with a running lease.
+ * TIME_PAST means that something has not happened; TERM_NONE that no term is known.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/page_beliefs.h"
 
 #include <sys/stat.h>
@@ -58,6 +68,8 @@ struct columns {
 /* Chooses the table's columns for the width of `rect`.  What matters least is left out first:
  * the status words, then votes, leases and promises. */
 static struct columns fit_table(const struct view *view, struct rect rect) {
+    /* Links get wider than the minimum only from what the words and four fields leave.  One
+     * blank separates the links from the fields. */
     enum { EXTRA_COLS = WORD_COLS + 4 * FIELD_COLS };
     const struct subject_info *subject = &subject_info[view->header.subject];
     struct columns table = { rect,
@@ -68,7 +80,8 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
 
     int used = table.link_col + view->nodes * table.link_cols + 1;
 
-    /* programs make no promises, do not report their votes, and may have no leases */
+    /* Programs make no promises, do not report their votes, and may have no leases.  A real
+     * system (sends_packets) has no HEARD, because few of its heartbeats become events. */
     bool wanted[FIELDS] = {
         [LEADER] = true, [HEARD] = subject->reports_roles && !subject->sends_packets
     };
@@ -76,6 +89,7 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
 
     for (uint8_t i = 0; i < view->nodes; i++) {
         const int64_t lease_us = view->state->node[i].lease_us;
+        /* TIME_NEVER is the lease of a program that leads without reporting one. */
         wanted[LEASE] |= lease_us != TIME_NEVER && lease_us != TIME_PAST;
     }
 
@@ -97,6 +111,7 @@ static enum style add_leader(const struct dashboard *d, uint8_t node, struct tex
     const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
     const bool lapsed =
         !reports_roles && member->live && member->role == ROLE_LEADER && leader != node;
+    /* The term in which it acknowledged the leader; a leader's is that of its lease. */
     uint32_t term = leader == NODE_NONE ? TERM_NONE : member->follows_term;
     if (leader == node)
         term = member->lease_term;
@@ -187,6 +202,7 @@ static void draw_row(const struct dashboard *d, const struct columns *table, uin
     if (here)
         cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
 
+    /* Column 0 is the cursor's arrow, 1 the name and 3 the glyph. */
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
     cells_text(cells, rect, 0, 3, look.style, look.glyph);
     if (table->has_words)
@@ -226,10 +242,12 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     static struct why why;
     const struct state *state = d->view->state;
     const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
+    /* With 8 rows or more, empty rows separate the parts. */
     const bool airy = rect.rows >= 8;
     const uint8_t from = d->selected, nodes = d->view->nodes;
     struct beliefs beliefs;
     struct text link = text_local(ANSWER_BYTES);
+    /* `says` is the situation, `means` why it is legal or not, and `groups` who reaches whom. */
     beliefs_explain(state, d->now_us, &beliefs);
 
     int row = draw_lines(cells, rect, airy, styles[beliefs.is], beliefs.says);
@@ -242,6 +260,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     /* the link under the cursor, and the legend */
     if (from != beliefs_cursor) {
         situation_describe_link(state, from, beliefs_cursor, &link);
+        /* Offer Enter only in the present, and if nothing forbids acting on the ring. */
         if (!d->playhead->past && dashboard_why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
@@ -260,6 +279,8 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
 
     for (uint8_t i = row + nodes <= rect.rows ? 0 : from; i < nodes; i++, row++) {
         const struct look look = look_of_status[state_status(state, i, d->now_us)];
+        /* The first line of the answer sums it up.  It goes behind the glyph, from column 3 to a
+         * right margin of 1. */
         why_node(d->view, i, d->now_us, &why);
         cells_text(cells, rect, row, 1, look.style, look.glyph);
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,
@@ -278,6 +299,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
+    /* With a spare row there is a title; a whole box takes two, and must leave one more. */
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           "who believes what", "");
@@ -302,6 +324,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* Moves the cursor over the links: Up and Down choose the row, Left and Right the column. */
 static void move(struct dashboard *d) {
+    /* key_to_node() steps the given node to the next or previous one. */
     key_to_node(d, d->key == CODE_UP || d->key == CODE_DOWN ? &d->selected : &beliefs_cursor);
 }
 

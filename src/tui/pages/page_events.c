@@ -2,7 +2,16 @@
  *
  * A view keeps a log of lines, each a notable event with a count of its repetitions; index 0 is
  * the newest.  An event's `seq` is its number in the history plus one.  The picked step is the
- * step of the last incident's story that the user has put the cursor on. */
+ * step of the last incident's story that the user has put the cursor on.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  has_log_events says that the run comes from log files.  A sheet is a framed page
+ * on top of the main one; its state has the scroll position `top` and the typed `search`.
+ * notable_count counts all lines ever logged, of which the last VIEW_NOTABLE_MAX are kept.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/page_events.h"
 
 #include <string.h>
@@ -43,8 +52,10 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     if (subject_info[view->header.subject].has_log_events) {
         logs_add_line(view, event, out);
     } else if (event->kind != EVENT_SEND) {
+        /* `broken` is the set of rules that were switched off on purpose. */
         event_describe_broken(event, view->header.elect.broken, out);
     } else if (subject_info[view->header.subject].names_messages) {
+        /* Programs and real systems name their own types of message. */
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
         if (set_count(line->to) == view->nodes - 1)
             text_add(out, "all others");
@@ -102,6 +113,8 @@ static struct short_text time_of(int64_t t_us) {
  * takes; with `cells` NULL it only counts them. */
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
+    /* The time ends before TIME_COLS, and the glyph is 2 columns before the text.  `words`
+     * begins one column early, for the margin of draw_lines(). */
     const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                 rect.cols - TEXT_COL + 1 };
     const struct glyph glyph = look_of_event(&line->event);
@@ -126,6 +139,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
  * start at the top.  The times of the picked step's events are highlighted. */
 static void draw_list(const struct dashboard *d, const struct event_list *list, int back,
                       struct rect rect, struct cells *cells) {
+    /* Find the row below the newest line. */
     int row = 0;
     for (int i = back; i < list->count && row < rect.rows; i++)
         row += draw_entry(list->view, list->line[i], rect, 0, NULL);
@@ -135,6 +149,7 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         draw_entry(list->view, list->line[i], rect, row, cells);
+        /* The picked step is of d->view, not of a second cluster that is shown beside it. */
         if (list->view == d->view && is_in_picked_step(d, list->line[i]))
             cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
     }
@@ -151,6 +166,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
+    /* Only its size is used: that inside the frame. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
     const bool logs = subject_info[d->view->header.subject].has_log_events,
                filtered = at->search.length > 0;
@@ -186,6 +202,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? "no line contains this; Esc shows all again"
                                : "nothing has happened yet");
+    /* While the filter is typed, show it in the message row.  TYPED_BYTES as the position of an
+     * error means that there is none. */
     if (search_lies_on(d, &events_page))
         line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
 }
@@ -203,6 +221,7 @@ static void speak(const struct dashboard *d, struct text *out) {
 /* Scrolls the sheet to the newest event of the picked step, if any.  Returns true: it opens. */
 static bool open_events(struct dashboard *d) {
     seen = d->view->notable_count;
+    /* From the oldest to the newest line, so that the newest match wins. */
     for (int i = view_log_count(d->view); i-- > 0;) {
         if (is_in_picked_step(d, view_log_at(d->view, i)))
             page_sheet_state(d, &events_page)->top = i;
@@ -213,6 +232,7 @@ static bool open_events(struct dashboard *d) {
 /* Scrolls by the lines of the key; the sign is reversed because `top` counts from the end. */
 static void scroll(struct dashboard *d) {
     struct sheet_state *at = page_sheet_state(d, &events_page);
+    /* draw() applies the real upper limit. */
     at->top = clamp(at->top - key_lines(d), 0, INT16_MAX);
 }
 

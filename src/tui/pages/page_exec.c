@@ -1,4 +1,8 @@
-/* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output. */
+/* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output.
+ *
+ * A real system, such as Redis, runs each node in namespaces of its own, its sandbox.  The job
+ * is the running command; it writes to a file, whose path exec_job_output() gives.
+ * answer_refuse() tells the user why a key did nothing, and returns false. */
 #include "tui/pages/page_exec.h"
 
 #include <string.h>
@@ -54,10 +58,13 @@ static const struct page exec_page = {
  * correction; other failures are just reported. */
 bool exec_command(struct dashboard *d, const char *line) {
     const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
+    /* why_not begins as the general reason why no key can act on the cluster, or NULL; the more
+     * specific reasons below replace it.  A node's name is a single letter. */
     const char *command = line + strcspn(line, " "), *why_not = dashboard_why_not_act(d);
     const bool named = command == line + 1 && node < d->view->nodes;
     struct err_info info;
     command += strspn(command, " ");
+    /* An optional "-- " may come before the command. */
     if (text_starts(command, "-- "))
         command += 3;
 

@@ -3,7 +3,12 @@
  * Keys and statements come from their tables.  The prose is in assets/dashboard-help.txt, which
  * is compiled in as `dashboard_help`.  There a section begins with "[name: kind of run]" and
  * ends with an empty line; each line is "STYLE label | text{more}", where narrow screens omit
- * `more`.  During a search, sheet->highlight is the text searched for, and else NULL. */
+ * `more`.  During a search, sheet->highlight is the text searched for, and else NULL.
+ *
+ * A sheet is a framed, scrolling text whose lines are a label of label_cols columns and a text;
+ * adding 1 to its `row` leaves a line empty.  page_sheet_state() keeps its `section`, its
+ * `search` and its first line, `top`.  d->page_set->pages[] lists the run's pages, the main page
+ * first.  text_find() is negative if there is no match.  d->key is the key being handled. */
 #include "tui/pages/page_help.h"
 
 #include <string.h>
@@ -43,6 +48,7 @@ enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STA
 
 /* Returns the first line of the prose section `name` for d's kind of run, which must exist. */
 const char *help_section(const struct dashboard *d, const char *name) {
+    /* The word for the kind of run, such as "ring". */
     const char *run = subject_info[d->view->header.subject].help_word;
     const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
     ENSURE(at != NULL);
@@ -67,6 +73,7 @@ bool help_next_line(const char **at, struct help_line *out) {
     if (strcspn(*at, "\n") == 0)
         return false;
 
+    /* The first word names the style; `label` holds it for the moment. */
     take_until(at, " \n", out->label);
     for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
@@ -76,6 +83,7 @@ bool help_next_line(const char **at, struct help_line *out) {
     *at += strspn(*at, " ");
     take_until(at, "{\n", out->text);
     take_until(at, "}\n", out->more);
+    /* Step over the newline. */
     (*at)++;
     return true;
 }
@@ -98,6 +106,7 @@ static void add(struct help *help, const char *label, enum style style, const ch
     if (help->sheet->highlight != NULL && text_find(all, strlen(all), help->sheet->highlight) < 0)
         return;
     if (help->heading != NULL) {
+        /* An empty line before each heading but the first. */
         help->sheet->row += help->found > 0;
         sheet_line(help->sheet, STYLE_TITLE, help->heading);
         help->heading = NULL;
@@ -125,6 +134,7 @@ static void add_keys_of(const struct dashboard *d, struct help *help, const stru
 /* Adds the prose section `name`.  Its title lines become headings.  A browser omits the key q,
  * as it cannot quit. */
 static void add_prose(const struct dashboard *d, struct help *help, const char *name) {
+    /* Frame and margins take 5 columns from the text. */
     const bool narrow = help->sheet->outer.cols - help->sheet->label_cols - 5 < NARROW_COLS;
     struct help_line line;
     char heading[HELP_TEXT_BYTES];
@@ -152,6 +162,8 @@ static void add_properties(const struct dashboard *d, struct help *help) {
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *name = property_name(i), *title = property_info[i].title;
+        /* first_us is the time of the first violation, or TIME_PAST.  UNJUDGED_NOT means that it
+         * was judged or does not apply; the last test tells these apart. */
         if (d->view->property[i].first_us != TIME_PAST)
             add(help, name, STYLE_BAD, d->view->property[i].detail, "");
         else if (unjudged.why[i] != UNJUDGED_NOT)
@@ -167,9 +179,11 @@ static void add_statements(struct help *help) {
     help->heading = "After : and in scenarios";
     for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
         add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
+/* The verbs that make a disk hang or work have a list of their own. */
 #define X(verb, hangs, usage, what) add_syntax(help, verb, usage, what);
     DISK_VERBS(X)
 #undef X
+    /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];
         if (text_starts(syntax, "expect"))
@@ -215,6 +229,8 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
         help->heading = "After : the words of the dashboard";
 
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
+            /* Words without help are not listed.  Log files take no faults, and have only the
+             * words for_logs; a browser has no real systems to run `exec` in. */
             if (own->help == NULL ||
                 (!subject_info[header->subject].takes_faults && !own->for_logs))
                 continue;
@@ -254,19 +270,23 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool typing = page_on_top(d) == &search_page, searching = search->length > 0;
     const char *prompt = typing ? "search the help /" : "help /";
     struct sheet sheet = { .outer = { 0, 0, layout->footer.row, cells->cols }, .margin = 2 };
+    /* Keep to the usual width only if that leaves at least 4 columns on each side. */
     if (cells->cols >= HELP_COLS + 8)
         sheet.outer = draw_narrowed(sheet.outer, HELP_COLS);
 
+    /* The labels' column is narrower on a narrow screen, and on the first screen. */
     sheet.label_cols = sheet.outer.cols < NARROW_COLS ? 12 : 17;
     if (searching)
         sheet.highlight = search->text;
     else if (section == FIRST_SCREEN)
         sheet.label_cols = 9;
 
+    /* `shrinks`: no higher than its lines need.  A search keeps the full height. */
     sheet.shrinks = !typing && !searching;
     sheet.title = sheet.shrinks ? text_temp("help %d/%d", section + 1, section_count(d))
                                 : text_temp("%s%s", prompt, search->text);
     sheet_draw(d, &help_page, &sheet);
+    /* Show the cursor in the title, which begins in column 3. */
     if (typing)
         cells_mark(cells, sheet.outer, 0, 3 + (int)strlen(prompt) + search->cursor, 1, true);
     if (d->answer[0] != '\0') /* its row is covered, so it goes on the frame */
@@ -289,6 +309,7 @@ bool help_open(struct dashboard *d, const char *search) {
 /* Turns to the next or previous section, wrapping around, and ends any search. */
 static void turn_section(struct dashboard *d) {
     struct sheet_state *at = page_sheet_state(d, &help_page);
+    /* key_lines() is -1 or 1 for these keys; adding the count keeps the sum positive. */
     at->section = (at->section + section_count(d) + key_lines(d)) % section_count(d);
     search_for(d, "");
 }

@@ -2,7 +2,17 @@
  *
  * A link can be cut in each direction separately.  While a dialog is open, the page below
  * previews what it would do; see links_commands().  links_group[] holds the group of each node
- * in the partition dialog.  The functions in the tables of keys handle the key in d->key. */
+ * in the partition dialog.  The functions in the tables of keys handle the key in d->key.
+ *
+ * state_reaches() says whether a link works in one direction.  act_on_ring() carries out
+ * commands in one instant; in the past it first forks the run.  dashboard_may_act() tells the
+ * user if that is not allowed.  key_to_node() sets a node from d->key: that of a digit or
+ * letter, or the next or previous one; it returns false if there is none.  d->answer is the
+ * reply to the last key, an error if answer_bad.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/page_links.h"
 
 #include <sys/stat.h>
@@ -43,6 +53,7 @@ static struct {
 static int toggle_commands(const struct state *state, uint8_t from, uint8_t to, bool one_way,
                            struct command out[LINK_COMMANDS_MAX]) {
     const bool there = state_reaches(state, from, to), back = state_reaches(state, to, from);
+    /* Cut if any of the directions meant still works. */
     const bool cuts = there || (back && !one_way);
     out[0] = (struct command){ .kind = cuts ? COMMAND_CUT : COMMAND_HEAL,
                                .from = from,
@@ -71,6 +82,7 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
         return 0;
 
     out[0] = command_for(COMMAND_PARTITION, SET_EMPTY);
+    /* Each pass collects the group of the first node that is left, so no group is empty. */
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
         struct node_set *members = &out[0].group[out[0].group_count++];
         for (uint8_t node = 0; node < d->view->nodes; node++) {
@@ -128,6 +140,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
 
     draw_erase(cells, rect);
+    /* The statement follows a margin of one column.  The meaning goes into the second row, or
+     * else 2 blanks behind the statement, up to a right margin of 1. */
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
         draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.data);
@@ -146,17 +160,21 @@ static bool open_partition(struct dashboard *d) {
     struct cuts cuts = state->cuts;
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
+    /* Apply the command that a lesson asks the user for to a copy of the cuts. */
     if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
         cuts_command(&cuts, &asked[0]);
 
+    /* cuts_sides() fills in the connected groups, and returns their number. */
     if (cuts_sides(&cuts, side) == 1) {
         const uint8_t leader = state_leader(state, d->now_us);
         const uint8_t first = leader != NODE_NONE ? leader : d->selected;
+        /* The nodes that the word `minority` would mean in a scenario, starting from `first`. */
         const struct who_context whom = { elect, leader, first };
         const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
         const struct node_set live = state_live(state);
         side[0] = set_of(first);
 
+        /* Add them in the order of the ring, while the live rest is still a quorum. */
         for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
             const struct node_set rest = set_minus(live, set_with(side[0], node));
             if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest))
