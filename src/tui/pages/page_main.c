@@ -3,7 +3,19 @@
  * A scene is all that is needed to draw one cluster, and its stage is the geometry of the ring.
  * The story is a short list of steps, from a fault to the next leader; the user can pick a step
  * and go back to its time.  With two worlds, a second cluster with other settings gets the same
- * faults and is drawn beside the first.  The key_ functions handle the key in d->key. */
+ * faults and is drawn beside the first.  The key_ functions handle the key in d->key.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  d->live is false for a recording.  d->story_cursor has whether a step is
+ * `picked`, its index `at`, and a copy of the story; a step's `first` is the number of its first
+ * event.  A real system (Redis, say) has_clients that write to it, and its writes are `ready`
+ * once it has started up.  scene_rect() moves a rectangle of the stage to its place on the
+ * screen.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
 #include "tui/pages/page_main.h"
 
 #include <string.h>
@@ -78,6 +90,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         else
             text_addf(&time, "+%lldh", tenths / 36000);
 
+        /* The brief form is for columns too few for the whole sentence. */
         story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
@@ -103,6 +116,7 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
         state_leader(self->state, self->now_us) == NODE_NONE || !writes_ready(&self->state->writes))
         return false;
 
+    /* The key goes in column 2 and its words in column 5; a click on either presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
         cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
         cells_text(self->cells, rect, i, 2, STYLE_KEY, lines[i][0]);
@@ -121,6 +135,7 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
 static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->nodes;
+    /* After a margin of one column, add lines while they fit behind a separator of 3. */
     for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
         const char *line = strsep(&headline, "\n");
         if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
@@ -133,6 +148,8 @@ static void draw_list(const struct scene *self, char *headline, enum style style
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->nodes; node++)
         main_panels_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
+    /* The story needs 2 rows besides the headline's and an empty one.  It has a margin of one
+     * column on each side. */
     if (spare >= 4)
         draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
@@ -163,6 +180,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const struct rect story = scene_rect(self, stage->story);
     if (!draw_first_steps(self, story))
         draw_story(self, story);
+    /* A projector shows no small print. */
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
     /* Moving messages are left out if the browser's user has asked for reduced motion. */
@@ -171,6 +189,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     for (uint8_t node = 0; node < self->view->nodes; node++)
         main_panels_draw_node(self, node);
 
+    /* The bars of writes go into the rows that the scene has left below its stage, if any. */
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     system_draw_writes(self, rect);
@@ -214,9 +233,12 @@ static void draw_costs(const struct scene *self, struct rect rect) {
     if (self->view->header.has_clients && rect.rows == 1)
         return;
 
+    /* Runs without real clients have two imagined ones, on the first two sides of a cut. They
+     * are drawn only if a row is left for the last line. */
     for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
 
+    /* The total times in which no leader could commit, and in which two or more could. */
     const struct short_text outage = figure_time(self->availability.unable_us);
     const struct short_text harm = figure_time(self->availability.harm_us);
     const char *const texts[] = {
@@ -238,24 +260,30 @@ static void draw_costs(const struct scene *self, struct rect rect) {
 static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     enum { SIDE_BY_SIDE_COLS = 70 };
+    /* The + 1 is the status row.  The 5 columns are two margins, and the divider with a blank on
+     * each side.  A stacked world needs a row for each node, its status and its costs. */
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
     const int half = (cols - 5) / 4 * 2; /* an even width, without margins and the divider */
     const int upper = (rows - 1) / 2;    /* the height of a world if they are stacked */
     const int nodes = d->view->nodes;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
+    /* Rows for the clients: one for a real system's counts, or one for each imagined client. */
     const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
 
     for (int second = 0; second < 2; second++) {
         struct scene scene;
+        /* second->left: the second world goes on the left, as the one without a quorum. */
         const bool right = (second != 0) != d->second->left;
         struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
         if (stacked)
             rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
 
+        /* The 3 rows are the status, a headline and the last line of costs. */
         const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
         scene_compute(&scene, d, second, ring, cells);
+        /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene, ring);
         draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
@@ -278,6 +306,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     if (cursor->picked && !d->playhead->past) {
         const struct story now = incident_story_of(d, d->view, d->now_us);
         const uint64_t event = cursor->story.step[cursor->at].first;
+        /* The cursor stays picked only within the same incident, and moves up with its event. */
         cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
         cursor->story = now;
         while (cursor->at > 0 && now.step[cursor->at].first > event)
@@ -290,6 +319,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     }
 
     struct scene scene;
+    /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, false, rect, cells);
     draw_scene(&scene, rect);
@@ -312,6 +342,8 @@ static void key_go(struct dashboard *d) {
 /* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
  * scenario. */
 static void key_leave(struct dashboard *d) {
+    /* A recording has no present to return to.  dashboard_scenario_step() says whether a
+     * scenario is playing, and library_stop() stops it. */
     if (d->playhead->past && d->live)
         past_leave(d);
     else if (d->story_cursor.picked)

@@ -1,7 +1,13 @@
 /* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
  * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
  * time.  A menu with a `fill` function can be searched, and is filled again as the search
- * changes. */
+ * changes.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.
+ * draw_sheet() draws a frame and returns its inside.  A click on what is drawn between
+ * cells_begin() and cells_end() refers to the thing named there. */
 #include "tui/pages/page_menu.h"
 
 #include "base/require.h"
@@ -76,6 +82,7 @@ struct menu_layout {
  * detail below it.  A menu that is not searchable is only as high as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
     struct menu_layout out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
+    /* The frame takes a column on each side, and likewise 2 rows below. */
     const int cols = out.outer.cols - 2;
     if (state.fill != NULL) { /* a long list: everything between the title and the answers */
         out.outer.row = layout->status.row;
@@ -88,6 +95,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
             out.name_cols = width;
     }
 
+    /* The 4 columns are a margin on each side, and 2 blanks between name and help. */
     out.help_cols = cols - out.name_cols - 4;
     if (out.help_cols < HELP_COLS_MIN) {
         out.help_cols = 0;
@@ -109,6 +117,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.outer.rows = wanted;
     }
 
+    /* The list keeps LIST_ROWS_MIN rows, if there are so many; the detail gives way. */
     const int rows = out.outer.rows - 2;
     out.list_rows =
         clamp(rows - out.detail_rows, rows < LIST_ROWS_MIN ? rows : LIST_ROWS_MIN, rows);
@@ -138,6 +147,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         const struct menu_row *row = &menu->row[first + i];
         const bool choice = row->kind == MENU_CHOICE, here = first + i == menu->at;
         cells_begin(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
+        /* The name follows a margin of one column, and the help follows 2 blanks later. */
         draw_text_cut(cells, rect, i, 1, at.name_cols, here ? STYLE_KEY : styles[row->kind],
                       row->name);
         draw_text_cut(cells, rect, i, 3 + at.name_cols, at.help_cols,
@@ -151,6 +161,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (at.detail_rows == 0 || menu->at >= menu->count)
         return;
 
+    /* The detail's first row is a line that separates it from the list. */
     const struct rect detail = { rect.row + at.list_rows, rect.col, at.detail_rows, rect.cols };
     draw_lines(cells, draw_frame(cells, detail, false, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
                menu->row[menu->at].help);
@@ -167,6 +178,7 @@ static void speak(const struct dashboard *d, struct text *out) {
 /* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
  * far away, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
+    /* key_lines() is negative for keys that move up. */
     const int rows = key_lines(d), step = rows < 0 ? -1 : 1, from = menu->at;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
         if (menu->row[at].kind != MENU_CHOICE)
@@ -181,6 +193,7 @@ static void move(struct dashboard *d) {
 static void choose_row(struct dashboard *d) {
     if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE)
         return;
+    /* Close all sheets and dialogs, including a search on top of the menu. */
     page_home(d);
     state.on_choice(d, menu);
 }

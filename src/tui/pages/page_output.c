@@ -1,5 +1,10 @@
 /* The end of what a node's program has written to stderr, or for a real system (one that has a
- * sandbox) to its log: as a sheet for the selected node, and the last line for the panels. */
+ * sandbox) to its log: as a sheet for the selected node, and the last line for the panels.
+ *
+ * engine_stderr() gives the last line of that output and the path of its file.  `runs_command`
+ * says that the nodes are processes, d->live is false for a recording, and d->real_us is the
+ * real time now.  A sheet is a framed, scrolling text; `inner` is its inside and `row` its next
+ * line. */
 #include "tui/pages/page_output.h"
 
 #include <stdio.h>
@@ -42,6 +47,7 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
         struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
         engine_stderr(&d->session->engine, node, &line, &path);
+        /* A system's log line loses its time and other prefixes. */
         if (subject_info[d->view->header.subject].has_sandbox)
             system_log_message(line.data, &last);
         else
@@ -61,6 +67,7 @@ static const char *read_tail(const char *path) {
     if (file == NULL)
         return "";
 
+    /* The seek fails if the file is shorter than that. */
     const bool cut = fseek(file, -(long)TAIL_BYTES, SEEK_END) == 0;
     if (!cut)
         rewind(file);
@@ -80,6 +87,7 @@ static const char *read_tail(const char *path) {
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     static char line[TAIL_BYTES];
     const char *const tail = read_tail(path);
+    /* The sheet shows its end until the user scrolls up. */
     sheet->follows = true;
     if (sheet->cells == NULL)
         sheet->row++;

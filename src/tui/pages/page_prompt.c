@@ -4,7 +4,13 @@
  * those that override the present ones.  The own words are in prompt_words[]; each run_ function
  * gets the `rest` of the line after its word.  The answer is the message shown to the user.  A
  * function that returns false has put the mistake there (answer_refuse() returns false), and the
- * line comes back for correction with a caret at prompt.error_at. */
+ * line comes back for correction with a caret at prompt.error_at.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  d->key is the key being handled.  An error's `column` counts from 1.
+ * completion_find() fills in the words that could follow in some syntax, a `hint` of what is
+ * expected, and the `start` of the word at the cursor; completion_offer() adds one word if it
+ * begins with what is typed of it.  SETTING_NAME, a scenario's name, is not taken at the prompt. */
 #include "tui/pages/page_prompt.h"
 
 #include <string.h>
@@ -118,6 +124,7 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(d, &error);
 
+    /* theme_chosen keeps a browser's own theme from overriding the user's. */
     d->theme = choices.theme;
     if (choices.speed_permille != UINT32_MAX)
         speed_set(d, choices.speed_permille);
@@ -194,10 +201,13 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
         if (out->start == 0)
             completion_offer(out, "off", rest, typed);
     } else if (own->run == run_beside || own->run == run_restart) {
+        /* Settings may change the number of nodes.  Names of worlds are offered only as the
+         * first word, once something of it is typed. */
         completion_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
         if (out->start > 0 || typed == 0)
             return;
     } else {
+        /* Only `q` has no help. */
         text_format(out->hint, sizeof out->hint, "%s: %s", own->syntax,
                     own->help != NULL ? own->help : "quit");
     }
@@ -272,6 +282,7 @@ static void complete(struct dashboard *d) {
             common--;
     }
 
+    /* Never replace what is typed by something shorter. */
     if (candidates.start + common >= (size_t)line->cursor)
         line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
@@ -334,6 +345,7 @@ const char *prompt_error(void) {
 bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     struct text printed = text_local(ACTION_BYTES);
     struct err_info why;
+    /* A recording has no present; a fault there makes a branch that runs. */
     if (d->playhead->past)
         return answer_refuse(d, "expect is about what comes: %s",
                              d->playhead->recorded ? "act here first" : "n returns to now");
@@ -343,6 +355,7 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     answer_with(d, "watching...");
     statement_print(statement, &printed);
     actions_note(d, printed.data);
+    /* Take in the events that this has caused. */
     intake_events(d); /* before the next key */
     return true;
 }
@@ -353,12 +366,15 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
     struct text warning = text_local(ANSWER_BYTES);
+    /* Does it apply to this kind of nodes, and to the clients of this run? */
     if (!statement_suits(statement, &d->view->header, &error))
         return answer_refuse(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
         return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
+    /* The kinds from STATEMENT_SAY on are the steps of a lesson. */
     if (statement->kind >= STATEMENT_SAY)
         return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
+    /* It tells the user why, if the cluster cannot be acted on. */
     if (!dashboard_may_act(d))
         return false;
 
@@ -368,6 +384,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return true;
     }
 
+    /* Resolve words such as `leader` and `others` to nodes, from the present leader. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(statement, &whom, commands);
@@ -375,6 +392,8 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");
     if (count == 0)
         return answer_refuse(d, "that names no node at the moment");
+    /* A drift beyond what the timers allow for gets a warning, but is carried out.  In the past,
+     * act_on_ring() first forks the run. */
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.data);
 
@@ -391,7 +410,8 @@ static bool is_settings(const char *text) {
         const char *word = setting_word((enum setting)i);
         if (i == SETTING_NAME || !begins_with_word(text, word))
             continue;
-        /* `drift 5000` is a setting, but `drift A 5000` is a command */
+        /* `drift 5000` is a setting, but `drift A 5000` is a command.  COMMAND_COUNT means that
+         * no command has this word. */
         return command_by_word(word) == COMMAND_COUNT || settings_parse(&over, text, &error);
     }
 
@@ -416,6 +436,7 @@ static bool run_line(struct dashboard *d) {
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
+    /* Log files take no faults.  The reason why they cannot branch says so. */
     if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
 
@@ -456,6 +477,7 @@ static void accept(struct dashboard *d) {
     if (run_line(d))
         return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
+    /* This clears the answer. */
     answer_begin(d, false);
     page_open(d, &prompt_page);
 }
@@ -465,12 +487,15 @@ static void accept(struct dashboard *d) {
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);
+    /* `first` is the first byte shown, as a long line scrolls.  TYPED_BYTES as the position of
+     * the error means none.  The typed text begins in column 2, behind the colon. */
     const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : TYPED_BYTES,
                                 layout->message, cells);
     if (width > 0) {
         const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);
         draw_erase(cells, rect);
         cells_put(cells, rect, 0, col, '^', STYLE_ERROR);
+        /* One blank lies between caret and message, and the outermost columns are margins. */
         if (col + 2 + width < rect.cols || col < rect.cols / 2)
             draw_text_cut(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR, prompt.error);
         else

@@ -1,4 +1,7 @@
-/* The dialog that searches the sheet below it.  That sheet draws the line and what it finds. */
+/* The dialog that searches the sheet below it.  That sheet draws the line and what it finds.
+ *
+ * d->on_top[] is the stack of open sheets and dialogs; this dialog is the last, so the sheet is
+ * the one before it.  A sheet's state has its `search` line and its first line shown, `top`. */
 #include "tui/pages/page_search.h"
 
 #include "tui/model/dashboard.h"
@@ -39,6 +42,7 @@ static void pass_down(struct dashboard *d) {
         return;
 
     const struct page *sheet = page_on_top(d);
+    /* With the dialog closed, this finds the sheet's own function for the key, d->key. */
     keymap_find(d, d->key)->press(d);
     if (page_on_top(d) == sheet)
         page_open(d, &search_page);

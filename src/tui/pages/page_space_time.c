@@ -6,7 +6,20 @@
  * has held it by scrolling or by picking an event; events are known by their number in the
  * history.  A hop is one message between neighbours.  The built-in election's messages have a
  * kind and an origin, those of programs a type (`word`), and a real system sends packets, which
- * are routine if they recur all the time.  The functions in `keys` handle the key in d->key. */
+ * are routine if they recur all the time.  The functions in `keys` handle the key in d->key.
+ *
+ * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
+ * the present.  d->live is false for a recording.  Lanes are in the order of the ring:
+ * view->place[] gives a node's lane, and header.ring[] a lane's node.  diagram_fill() collects
+ * the window's arrows and marks in `diagram`.  An arrow has the message as it was `sent`, a
+ * `fate`, and end_us, which is a guess while it is under way.  A glyph's weight is its
+ * importance.  dashboard_shown_events() is the number of events up to the moment shown.  The
+ * detail is the legend, or the words about the picked event.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
 #include <inttypes.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -89,6 +102,7 @@ enum { SCALES = COUNT_OF(scales_us) };
  * least two rows high. */
 static int default_scale(const struct view *view, int rows) {
     const struct timers *timers = &view->header.elect.timers;
+    /* 9 / 8: a little more than one period. */
     const int64_t span_us =
         time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
     const int64_t wanted_us = rows > 0 ? span_us / rows : timers->hop_us;
@@ -115,6 +129,10 @@ static int64_t last_row_us(const struct canvas *canvas) {
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0)
         return us;
+    /* A real system (is_polled) has its own rule.  Else the story, the steps of the last
+     * incident, is `over` once a node leads steadily: then the window ends one row after that
+     * node took its role.  Without a leader or any message under way, the last step is put in
+     * the middle. */
     if (subject_info[ring->subject].is_polled)
         us = system_election_us(d, canvas->rect.rows, canvas->row_us);
     else if (story->over && leader != NODE_NONE)
@@ -132,6 +150,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas canvas = { .d = d };
     struct layout layout;
+    /* history->run is unique to each history, and so to each branch. */
     if (state.run != history->run) {
         state.held = false;
         state.picked = false;
@@ -142,11 +161,14 @@ static struct canvas lay_out(const struct dashboard *d) {
     state.run = history->run;
 
     screen_layout(d, &layout);
+    /* `in` is the inside of the frame: below its title row and, if it is a whole box, within its
+     * other three edges.  Its first row has the names of the lanes. */
     const int box = layout.boxed && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
     int cols = in.cols, rows = in.rows - 1;
 
+    /* There is one lane more than nodes.  Two blanks separate diagram and detail. */
     if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->nodes + 1)) {
         cols -= DETAIL_COLS;
         canvas.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
@@ -159,6 +181,7 @@ static struct canvas lay_out(const struct dashboard *d) {
 
     canvas.head = (struct rect){ in.row, in.col, 1, cols };
     canvas.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
+    /* The last 3 columns are kept for the repeated lane and what is drawn beside it. */
     canvas.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
 
     canvas.scale = default_scale(d->view, rows);
@@ -204,11 +227,13 @@ static void draw_times(const struct canvas *canvas) {
             continue;
 
         struct text text = text_local(32);
+        /* The gutter holds 8 characters, which limits the digits of the seconds. */
         if (seconds < (fine ? 1000 : 10000))
             text_add_int(&text, seconds);
         else
             text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
         text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
+        /* The gutter's last 2 columns are for the cursor's arrow and a blank. */
         draw_text_right(canvas->cells, canvas->rect, row, GUTTER - 2, STYLE_DIM, text.data);
     }
 }
@@ -227,6 +252,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
         cells_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
+        /* 11 columns hold name, glyph, a word of up to 8 letters, and a blank. */
         const char *word = canvas->spacing >= 11 ? status_word(status) : "";
         if (selected)
             cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
@@ -272,9 +298,11 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
                              .step = to >= from ? 1 : -1 };
     stroke.until_us = arrow->fate == FATE_UNDER_WAY ? canvas->d->now_us : arrow->end_us;
     stroke.look = look_of_message[sent->message];
+    /* Without a type it is a message of the built-in election. */
     if (sent->word[0] == '\0')
         return stroke;
 
+    /* view_is_routine(): its type is one that programs send frequently. */
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
     stroke.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return stroke;
@@ -367,6 +395,8 @@ static void draw_head(const struct canvas *canvas, const struct stroke *stroke) 
 static void draw_label(const struct canvas *canvas, const struct stroke *stroke) {
     const struct state_flight *sent = &stroke->arrow->sent;
     const int row = row_at(canvas, sent->sent_us);
+    /* The label starts 2 columns from the sender's lane, so that a piece of line shows.  The
+     * letter needs lanes 5 apart to stay clear of the arrowhead. */
     if (sent->word[0] == '\0') {
         if (sent->message != MESSAGE_HOPACK && canvas->spacing >= 5)
             put(canvas, row, stroke->from + 2 * stroke->step, (uint32_t)node_letter(sent->origin),
@@ -383,6 +413,7 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
             return; /* another label */
     }
 
+    /* The 4 columns are the sender's lane, a piece of line on each side, and the arrowhead. */
     if (cols <= canvas->spacing - 4)
         cells_text(canvas->cells, canvas->rect, row, col, stroke->look.style, word);
 }
@@ -454,6 +485,7 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
+    /* `breach` names the violation, and `expected` says that the run's setup asked for it. */
     if (event.kind != EVENT_VIOLATION)
         event_describe(&event, &text);
     else
@@ -485,6 +517,7 @@ static void draw_marks(const struct canvas *canvas) {
 
             const struct glyph glyph = mark->glyph;
             const int row = row_at(canvas, mark->t_us), lane = canvas->d->view->place[mark->node];
+            /* A word begins right beside its lane, and must leave a blank before the next. */
             if (pass < 0 && glyph.word != NULL && text_columns(glyph.word) <= canvas->spacing - 2)
                 cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
                            glyph.style, glyph.word);
@@ -506,6 +539,7 @@ static void draw_legend(const struct canvas *canvas) {
     const bool routine = state.acks && subject_info[canvas->d->view->header.subject].sends_packets;
     const char *at =
         help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
+    /* A pen sets pieces of text in rows, here within margins of one column and 2 blanks apart. */
     struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
                        0 };
     for (struct help_line line; help_next_line(&at, &line);)
@@ -520,10 +554,12 @@ static void draw_legend(const struct canvas *canvas) {
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
+    /* `broken` is the set of rules that were switched off on purpose. */
     event_describe_broken(event, canvas->d->view->header.elect.broken, &what);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
+    /* Only the quorum `active`, which strikes off dead nodes, has versions of its membership. */
     if (event->membership_version > 0)
         text_addf(&when, ", active list %u", event->membership_version);
 
@@ -587,6 +623,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
+    /* Mark the event's row on the selected lane, and in the gutter. */
     const int row = row_at(&canvas, event.t_us);
     cells_mark(cells, canvas.rect, row, lane_col(&canvas, d->view->place[d->selected]), 1, true);
     put(&canvas, row, GUTTER - 2, U'▸', STYLE_KEY);
@@ -628,6 +665,7 @@ static void follow(struct dashboard *d) {
 
 /* Shows or hides the acknowledgements of hops, or a real system's routine packets. */
 static void toggle_acks(struct dashboard *d) {
+    /* Programs that speak the node protocol have neither. */
     if (!subject_info[d->view->header.subject].speaks_node_protocol)
         state.acks = !state.acks;
     else
@@ -638,6 +676,7 @@ static void toggle_acks(struct dashboard *d) {
  * else on its former middle. */
 static void zoom(struct dashboard *d) {
     struct canvas canvas = lay_out(d);
+    /* Keep scale - zoom a valid index of scales_us. */
     const int wanted =
         clamp(state.zoom + (d->key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
     int64_t middle_us = canvas.top_us + canvas.rect.rows * canvas.row_us / 2;
@@ -663,6 +702,7 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
     state.picked = true;
     state.held = true;
     state.pick = number;
+    /* A window of 6 rows or fewer has no space for that margin. */
     const int64_t span_us = canvas.rect.rows * canvas.row_us,
                   margin_us = canvas.rect.rows > 6 ? 2 * canvas.row_us : 0;
     if (clicked)
@@ -680,6 +720,9 @@ static void pick_next(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
+    /* history_until() counts the events up to a time: here those above the window, or going
+     * back, up to its end.  diagram_step() does not look at event `at` itself, hence the step
+     * back when going forward.  history->first is the oldest event that is kept. */
     size_t at = history_until(history,
                               canvas.top_us - 1 + (forward ? 0 : canvas.rect.rows * canvas.row_us));
     if (forward && at > history->first)
@@ -732,6 +775,7 @@ static void go_there(struct dashboard *d) {
 static void write_link(const struct dashboard *d, struct text *out) {
     if (state.zoom != 0)
         actions_add(out, text_temp("zoom %d", state.zoom));
+    /* "top" without a time means that the window follows the newest events. */
     if (state.held || state.newest)
         actions_add(out, "top");
     if (state.held)
@@ -750,6 +794,7 @@ static void write_link(const struct dashboard *d, struct text *out) {
  * "acks", "top", "pick" or "zoom", and `in` has its argument.  Returns false if that is invalid. */
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     int64_t steps;
+    /* Called only so that `state` adopts this history, and what is set below is not dropped. */
     lay_out(d);
     if (text_equal(word, "acks")) {
         state.acks = true;

@@ -2,7 +2,14 @@
  *
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
  * them.  Events are known by their number in the history.  A link is a list of actions that
- * reproduces the screen.  The functions in `keys` handle the key in d->key. */
+ * reproduces the screen.  The functions in `keys` handle the key in d->key.
+ *
+ * An answer (struct why) is a list of `count` lines: why_node() explains a node's status, and
+ * why_look() an event.  why_find() searches the history for an event of a node (NODE_NONE: any),
+ * forward from a number or backward before it, and returns its third argument if there is none.
+ * WHY_STEPS_TURNS are the events that changed a node.  playhead_none_before() and
+ * answer_none_earlier() use the words given, unless earlier events were dropped to save memory.
+ * dashboard_shown_events() is the number of events up to the moment shown, d->now_us. */
 #include "tui/pages/page_why.h"
 
 #include <inttypes.h>
@@ -56,6 +63,7 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     state.shown_us = d->now_us;
     state.split = false;
     state.number = SIZE_MAX;
+    /* Scroll the sheet to its top. */
     page_sheet_state(d, &why_page)->top = 0;
     state.of_event.count = 0;
     why_node(d->view, node, d->now_us, &state.of_node);
@@ -119,6 +127,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
  * selected node.  Returns true: the sheet always opens. */
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
+    /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
 
@@ -137,6 +146,7 @@ static void write_link(const struct dashboard *d, struct text *out) {
     if (earlier)
         actions_add(out, text_temp("back %s", actions_time(state.shown_us).data));
     actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
+    /* This adds nothing if there is no such event. */
     actions_add_event(d, state.number, out);
     if (earlier)
         actions_add_now(d, out);
@@ -147,6 +157,7 @@ static void write_link(const struct dashboard *d, struct text *out) {
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
+    /* The node is optional.  Opening the sheet asks the first question, as its key does. */
     reader_node(in, &node);
     if (reader_more(in) && !actions_read_event(d, in, &number))
         return false;
@@ -169,6 +180,8 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
         [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
     };
+    /* The labels' column is 9 wide.  On a screen wider than the sheet, that is only as high as
+     * its lines need. */
     sheet->label_cols = 9;
     sheet->shrinks = d->cols > SHEET_COLS;
     if (heading != NULL)
@@ -180,6 +193,7 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
             label = "✓";
         if (!d->ascii && line->kind == WHY_IS_FAILED)
             label = "✗";
+        /* The verdict takes the whole width, and a line may bring a label of its own. */
         if (line->kind == WHY_IS_SAYS)
             sheet_line(sheet, STYLE_TITLE, line->text);
         else if (line->label != NULL)

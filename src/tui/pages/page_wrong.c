@@ -1,7 +1,18 @@
 /* The sheet "could this have gone wrong?".  From the moment shown, it searches for a fault plan
  * (a sequence of faults) that leads to a violation, shrinks that plan, and replays it as a new
  * branch of the run.  The search runs a little in each turn of the dashboard's loop, so keys
- * keep working. */
+ * keep working.
+ *
+ * A search goes through the stages SEARCHING, SHRINKING (a plan was found, and shorter ones are
+ * tried), and FOUND or FAILED, in this order; fault_search_try() tries one plan.  It starts at
+ * t_us, after `count` events.  `best` is the shortest plan found, and broken_us when it violates
+ * a property; `silent` says that time alone does that.  All plans of up to `covered` steps have
+ * held.  `ignored` has a bit for each property that does not count.  A property's first_us is
+ * its first violation, or TIME_PAST.
+ *
+ * d->now_us is the moment shown, and d->real_us the real time.  act_on_ring() carries out
+ * commands, and in the past first forks the run.  answer_refuse() tells the user why a key did
+ * nothing, and returns false. */
 #include "tui/pages/page_wrong.h"
 
 #include <stdlib.h>
@@ -56,6 +67,8 @@ static bool open_wrong(struct dashboard *d) {
         return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
     if (d->session->header.engine == ENGINE_CHECK)
         return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
+    /* The first returns why the run cannot fork here, or NULL; the second tells the user itself
+     * if no key may act. */
     if (dashboard_why_no_branch(d) != NULL)
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
     if (!dashboard_may_act(d))
@@ -103,6 +116,8 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
     fault_search_describe(search, &plan);
     text_format(note.note, sizeof note.note, "what if: %.150s%s", plan.data,
                 plan.length > 150 ? "..." : "");
+    /* Go to where the search began, so that the note forks the run there.  The plan was found
+     * without the scenario, so that is stopped, unless it is a lesson being read. */
     past_go_to_event(d, search->t_us, search->count);
     if (!act_on_ring(d, &note, 1))
         return;
@@ -113,6 +128,9 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
     /* Run up to each fault and inject it, and finally up to the time of the violation. */
     for (int i = 0; i <= search->best.count; i++) {
         const struct fault *next = i < search->best.count ? &search->best.fault[i] : NULL;
+        /* The search gave fault i at i + 1 microseconds after its time, so that no event shares
+         * its instant.  engine_jump() sets the simulated clock forward; then all events up to
+         * there are taken in. */
         engine_jump(&d->session->engine,
                     next ? search->t_us + next->at_us + i + 1 : search->broken_us);
         do
@@ -144,12 +162,14 @@ bool wrong_continue(struct dashboard *d) {
         return false;
 
     const int64_t spent_us = d->real_us - state.began_us, until_us = clock_now_us() + TURN_US;
+    /* Shrinking gets extra time. */
     const bool late =
         spent_us >= SEARCH_US + (search->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
     while (!late && search->stage < FAULT_SEARCH_FOUND &&
            (clock_is_still() ? (int64_t)search->work < spent_us : clock_now_us() < until_us))
         fault_search_try(search);
 
+    /* Have the screen drawn again. */
     d->changed = true;
     state.over = late || search->stage >= FAULT_SEARCH_FOUND;
     if (state.over &&

@@ -1,5 +1,10 @@
 /* Saving the run as a scenario and the screen as a picture.  It never overwrites a file and never
- * leaves half of one; a script may write only below the working directory. */
+ * leaves half of one; a script may write only below the working directory.
+ *
+ * output_new() creates the file; its second argument confines it to the working directory, and
+ * d->scripted says that keys come from a script.  output_close_new() removes the file unless all
+ * was written, and also returns false for the NULL of a failed output_new().  The answer is the
+ * dashboard's reply to the user; answer_refuse() returns false. */
 #include "tui/pages/save.h"
 
 #include <stdio.h>
@@ -55,6 +60,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
 
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
+    /* The command log has all commands given on the branch that is shown, and their outcomes. */
     if (out != NULL)
         command_log_write(d->branch->command_log, dashboard_present(d)->state, header, name, out);
     if (!output_close_new(out, file, &info))
@@ -63,6 +69,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
+    /* Nodes that are programs need their command again. */
     if (subject_info[header->subject].runs_command)
         text_addf(&words, " -- %s", header->programs.command);
 

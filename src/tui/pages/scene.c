@@ -25,8 +25,11 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->d = d;
     out->cells = cells;
     out->view = view;
+    /* d->now_us is the moment shown.  A second real system started later, so its time is behind. */
     out->state = view->state;
     out->now_us = second ? second_run_time_us(d->second, d->now_us) : d->now_us;
+    /* `programs`: the nodes do not run the built-in election.  `need` is the votes that make a
+     * leader, and `availability` says who can act as leader, and for how long none could. */
     out->programs = subject_info[view->header.subject].reports_roles;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
@@ -39,7 +42,8 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     if (out->stage.fits)
         out->rect.rows -= bars; /* else each node's row has its bar */
 
-    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
+    /* Whom keys would hit in this world, and which cuts an open dialog would make there.
+     * partners.of[] maps a node of the first world to this one, and in_first[] maps it back. */
     struct partners partners;
     struct command planned[LINK_COMMANDS_MAX];
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -55,5 +59,6 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
         cuts_command(&out->cuts, &planned[i]);
     }
 
+    /* The groups of nodes that these cuts leave connected, and their number. */
     out->sides = cuts_sides(&out->cuts, out->side);
 }

@@ -1,4 +1,14 @@
-/* Draws the whole screen: the open pages, and the rows around them. */
+/* Draws the whole screen: the open pages, and the rows around them.
+ *
+ * The layout has a rectangle for each part of the screen: title, status, body (the full page),
+ * lesson, timeline, message and footer.  Sheets and dialogs, d->on_top[], lie over the full
+ * page; one that has only `fill` supplies lines of text for a standard sheet.  d->answer is the
+ * reply to the last key, an error if answer_bad.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
+ * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
 #include "tui/pages/screen.h"
 
 #include <string.h>
@@ -35,6 +45,7 @@ static int draw_key(const struct key *key, int code, struct rect rect, int col,
     col += cells_text(cells, rect, 0, col, STYLE_DIM, key->word);
     cells_end(cells);
 
+    /* `place` steps over the words of the label, each with the blank behind it. */
     for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
         const size_t length = strcspn(at, " ");
         const int named = code_by_name(at, length);
@@ -64,11 +75,14 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
             if (((key->flags & KEY_PINNED) != 0) != pinned)
                 continue;
 
+            /* A key without a word is never in the footer.  keymap_if_useful() returns a code
+             * that presses the key, or CODE_NONE if it is of no use now. */
             const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
             codes[i] = wanted && !full ? keymap_if_useful(d, key) : CODE_NONE;
             if (codes[i] == CODE_NONE)
                 continue;
 
+            /* The 1 is the blank between label and word. */
             cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
             full = cols > rect.cols;
             if (full)
@@ -76,6 +90,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
         }
     }
 
+    /* The footer has a left margin of one column. */
     for (int i = 0, col = 1; i < count; i++) {
         if (codes[i] != CODE_NONE)
             col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
@@ -111,6 +126,7 @@ void screen_layout(const struct dashboard *d, struct layout *out) {
     if (!d->projector)
         return;
 
+    /* The lesson lies between body and timeline, so it moves down. */
     out->body.rows += out->timeline.rows;
     out->lesson.row += out->timeline.rows;
     out->timeline.rows = 0;
@@ -150,6 +166,7 @@ void screen_draw(struct dashboard *d) {
             draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
             const struct page *page = d->on_top[i];
+            /* The standard sheet has a margin of 1 column, and 12 for the labels of its lines. */
             struct sheet usual = { page->title, draw_narrowed(layout.body, SHEET_COLS), .margin = 1,
                                    .label_cols = 12 };
             if (page->draw != NULL)

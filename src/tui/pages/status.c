@@ -4,7 +4,14 @@
  * A strip is a row of items.  The number before each item's style is its weight: narrow screens
  * leave out the lightest.  The screen shows the present or, at the playhead, the past; d->live
  * is false when a trace is replayed.  The answer is the dashboard's reply to the last key.  With
- * two worlds, a second cluster gets the same faults for comparison. */
+ * two worlds, a second cluster gets the same faults for comparison.
+ *
+ * d->view is the cluster at d->now_us, the moment shown.  `playing` says that the playhead
+ * moves, d->ended that the run is over, and d->readonly that keys may not act.  The monitor
+ * judges the properties; one's first_us is its first violation, or TIME_PAST.  A real system,
+ * such as Redis, runs_in_real_time, has_start_up, and may have clients; writes_ready() is false
+ * only while it starts.  The voters are the nodes whose votes count.  strip_begin() adds an item
+ * and returns its text to be written; empty items are left out. */
 #include "tui/pages/status.h"
 
 #include <inttypes.h>
@@ -71,6 +78,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
+    /* NULL: nothing forbids acting here.  A replay has its time in the first item already. */
     if (past && dashboard_why_not_act(d) == NULL)
         strip_add(strip, 1, style, "a fault here makes a branch");
     if (past && !d->live)
@@ -98,6 +106,9 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 
     if (broken > 0)
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
+    /* Only the built-in election's timers are known.  timers_broken() returns the first of the
+     * inequalities between them that fails, such as that a lease ends before its promises, or
+     * INEQUALITY_COUNT if all hold. */
     if (subject_info[d->view->header.subject].has_known_rules &&
         timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
@@ -113,6 +124,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
+    /* Seed and engine mean nothing for a real system, and are small print on a projector. */
     const bool details = !subject_info[header->subject].runs_in_real_time && !d->projector;
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
@@ -143,6 +155,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
+    /* "lesson 2 of 9", or nothing. */
     text = strip_begin(&strip, 7, style);
     playlist_describe_place(d, &text);
     strip.right = true;
@@ -151,6 +164,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
     add_clock(d, style, &strip);
     strip_draw_bar(&strip, cells, rect, style);
+    /* Put the whole row into reverse video. */
     if (behind)
         cells_mark(cells, rect, 0, 0, rect.cols, true);
 }
@@ -173,6 +187,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     } else if (leaders_conflict(leaders)) {
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.data);
     } else {
+        /* TERM_NONE: a program that reports no term. */
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
                   names.data, words_term(term).data);
@@ -198,6 +213,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
             text_addf(&text, "%u of %u votes needed", state_quorum_size(state), voters);
     }
 
+    /* Only a quorum that removes dead nodes from the membership has fewer voters than nodes. */
     if (voters > 0 && voters < elect->nodes)
         strip_add(strip, 9, STYLE_PLAIN, "the dead are struck off");
     strip_add(strip, 8, STYLE_PLAIN, "%u live", set_count(state_live(state)));
@@ -221,10 +237,12 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
     struct text names = text_local(40);
 
     for (unsigned i = 0; i < PROPERTY_L1; i++) {
+        /* UNJUDGED_NOT: it was judged, or does not apply. */
         if (unjudged.why[i] != UNJUDGED_NOT && about[i] != NULL)
             text_addf(&names, "%s%s", names.length > 0 ? ", " : "", about[i]);
     }
 
+    /* Before the first election it is too early to say what the programs do not report. */
     if (names.length == 0)
         strip_add(strip, 15, STYLE_GOOD, "safe ✓");
     else if (monitor->state.elections == 0)
@@ -238,6 +256,7 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
  * count only if there are no others. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,
                         struct strip *strip) {
+    /* view->violations counts only the unexpected ones. */
     const bool expected = view->violations == 0;
     int count = 0, first = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
@@ -275,11 +294,14 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
+    /* What tells this world from the other, such as "quorum none". */
     second_run_label(d->second, second, &name);
     add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                 &strip);
     strip_draw(&strip, self->cells, rect);
 
+    /* strip_draw() has noted each item's column, and a width of 0 if it was left out.  The name
+     * gets a margin of one column, and leaves a blank before the verdict. */
     const int end = strip.count > 1 ? strip.item[strip.count - 1].col : rect.cols;
     if (strip.item[0].cols == 0)
         draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
@@ -302,6 +324,8 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         return;
     }
 
+    /* The nodes that the remedy applies to: the dead, or the stalled (live but not awake), or
+     * those whose disk hangs. */
     const struct state *state = d->view->state;
     struct node_set faulty = set_minus(set_all(state->elect.nodes), state_live(state));
     const char *action = "r revives";
@@ -320,6 +344,7 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         node = d->selected;
     if (!set_has(faulty, node))
         node = set_first(set_is_empty(voters) ? faulty : voters);
+    /* Another node has to be selected first: by the keys 1 to 9, or 0 for the tenth. */
     if (node == d->selected)
         text_addf(out, "; %s %s", action, node_name(node));
     else
@@ -341,12 +366,14 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_PLAIN;
     }
 
+    /* view->error is the last error of any program; the selected node's own is preferred. */
     if (view->error[0] != '\0' && time_minus(d->now_us, view->error_us) <= ERROR_SHOWN_US) {
         const char *own = view->reported[d->selected].error;
         text_addf(out, "%s", own[0] != '\0' ? own : view->error);
         return STYLE_BAD;
     }
 
+    /* The hint explains why no program seems to lead, such as a misnamed role. */
     if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
@@ -360,6 +387,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
+        /* Tones rise from calm to bad. */
         const bool second = other.tone > summary.tone || (other.tone == summary.tone && elects);
         if (second)
             summary = other;

@@ -3,7 +3,15 @@
  * Clients write to every node all the time.  A write is acknowledged ("confirmed" on the
  * screen), and lost ("gone") if it is missing later.  The writes are `ready` once the system has
  * started up.  A strip is a row of items, each with a weight; a narrow screen leaves out the
- * lightest. */
+ * lightest.
+ *
+ * The scene (`self`) is one cluster at the moment shown, now_us.  writes_stopped_us() is for how
+ * long no write has been acknowledged: 0 while they are, and during the start.
+ * leaders_conflict() means more than one leader.  The number in strip_add() is the weight.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/system_parts.h"
 
 #include <string.h>
@@ -58,10 +66,13 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
     if (rect.cols <= 0)
         return;
 
+    /* Cells are numbered from the start of the run, cell_us each. */
     const int64_t cell_us = 60 * US_PER_S / rect.cols, last = self->now_us / cell_us;
     const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
     for (int64_t i = first; i <= last; i++) {
         const int col = (int)(i - first);
+        /* LOST if any write that the node acknowledged in this time is lost.  The event of an
+         * acknowledged write may come up to WRITES_LAG_US late. */
         const enum write_fate fate =
             writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
         if (fate == WRITES_KEPT)
@@ -91,6 +102,7 @@ void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
  * `rect` has no rows, one for each node, or one more for a legend. */
 void system_draw_writes(const struct scene *self, struct rect rect) {
     enum { NAME_COLS = 2, COUNT_COLS = 28 };
+    /* Below 70 columns the bar takes the space of the counts, which are then clipped away. */
     const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
     int row = 0;
     if (rect.rows > self->view->nodes) {
@@ -142,6 +154,7 @@ int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) 
         return d->now_us;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        /* changed_us, its last change of role or state, stands for the time of its election. */
         if (state_leads(state, i, d->now_us))
             us = time_max(us, state->node[i].changed_us);
     }
@@ -157,6 +170,8 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 
     struct trace_header header = d->view->header;
     struct text text = strip_begin(strip, weight, style);
+    /* Try a copy of the header with an ever shorter name, until the text is not cut off and fits
+     * between margins of one column. */
     for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
         text_copy(header.programs.system, bytes, d->view->header.programs.system);
         text = text_in(text.data, text.bytes);
@@ -176,11 +191,13 @@ void system_log_message(const char *line, struct text *out) {
         return;
     }
 
+    /* Find the time of day: 8 characters, with colons third and sixth. */
     for (at = line; *at != '\0'; at++) {
         if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':')
             break;
     }
 
+    /* Skip it, and each following word that begins like a number, a tag or a level's mark. */
     while (*at != '\0' && (strchr("0123456789[<*#-", *at) != NULL || text_starts(at, "UTC "))) {
         at += strcspn(at, " \t");
         at += strspn(at, " \t");

@@ -2,7 +2,15 @@
  * lies ahead of it.
  *
  * Times on the line are folded ones: in log files, long quiet periods (folds) are shortened.
- * folds_shown_us() turns a real time into a folded one, and folds_real_us() turns it back. */
+ * folds_shown_us() turns a real time into a folded one, and folds_real_us() turns it back.
+ *
+ * d->live is false for a recording, and d->reading says that it is not fully read yet.  The
+ * history drops its oldest events when memory is short; history_from_us() is the earliest time
+ * that is left.  folds_within() returns a fold that overlaps a span of folded time, or NULL.
+ *
+ * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
+ * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
+ * draw_lines() wraps a text within margins of one column and returns the next free row. */
 #include "tui/pages/timeline.h"
 
 #include "base/macros.h"
@@ -58,6 +66,7 @@ static void label_folds(const struct folds *folds, struct rect rect, struct cell
         if (col > from && fold != NULL) {
             const struct short_text length = words_duration(fold->to_us - fold->from_us);
             const int first = from + (col - from - text_columns(length.data)) / 2;
+            /* At least one slash must stay before the label. */
             if (first > from)
                 cells_text(cells, rect, 0, first, STYLE_DIM, length.data);
         }
@@ -86,6 +95,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead->history));
     const int64_t now_us = folds_shown_us(folds, d->now_us);
     const int64_t end_us = folds_shown_us(folds, dashboard_newest_us(d));
+    /* The line lies between a margin of one column and the label on the right. */
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
     int forgotten = 0, playhead = 0;
     line.rect = rect;
@@ -93,6 +103,8 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
+        /* MARK_COUNT: none in this column.  The last column includes its end, where the newest
+         * mark may be. */
         const enum mark mark =
             playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
         if (to_us <= first_us)
@@ -130,6 +142,7 @@ void timeline_go(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->playing = false;
     playhead_to_mark(d->playhead, timeline_us((int)column), to_us);
+    /* Tell the user if the column's last instant has been dropped, and show the new moment. */
     answer_if_forgotten(d, folds_real_us(&d->playhead->folds, to_us) - 1);
     dashboard_update_view(d);
 }
