@@ -1,4 +1,11 @@
-/* Takes each key, click or paste to where it belongs. */
+/* Takes each key, click or paste to where it belongs.
+ *
+ * The full page (d->page_name; "home" is the first) fills the screen, and sheets and dialogs
+ * (d->on_top) lie on it; page_home() closes these.  A key's code is its character or a CODE_
+ * constant.  keymap_find() returns what a code does on the topmost page (NULL: nothing), and
+ * press_key() does that after a lesson has seen the key.  input_type() types into the open line,
+ * and is false if there is none.  answer_with() and answer_refuse() set the line that tells the
+ * user what a key did, or why it did nothing; the latter returns false. */
 #include "tui/dispatch.h"
 
 #include "base/require.h"
@@ -55,6 +62,8 @@ static bool paste_takes(struct dashboard *d, int code) {
 /* Handles a click on this cell of the screen.  The open pages get it first, from the top down.
  * If none takes it, it selects a node, goes to a time, or presses a key that is shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
+    /* Each cell remembers what was drawn there: `on` is the kind of thing, and `number` the
+     * node, key code or column.  A click on nothing also takes an event one row above or below. */
     struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
     for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
@@ -63,6 +72,7 @@ static void click_at(struct dashboard *d, int row, int col) {
             click = near;
     }
 
+    /* A second run that is shown beside the first (the other world) may have more nodes. */
     if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
         answer_refuse(d, "%s is in the other world only", node_name((uint8_t)click.number));
         return;
@@ -88,6 +98,8 @@ static void click_at(struct dashboard *d, int row, int col) {
  * the pages of a lecture.  In dialogs, the menu and the help they keep their usual meaning. */
 static bool has_clicker(const struct dashboard *d) {
     const struct page *top = page_on_top(d);
+    /* A lecture is several scenarios on the command line; --projector counts while a page of a
+     * lesson is shown.  The kinds up to PAGE_SHEET are full pages and sheets. */
     const bool presents = playlist_place(d).lecture || (d->projector && dashboard_shows_lesson(d));
     return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
 }
@@ -99,6 +111,9 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
 
+    /* A real key ends the hints for beginners (first_start), and makes the run the user's own
+     * rather than a link's (borrowed), so that finished lessons count as progress.  It also
+     * pauses a link where it has got to. */
     if (code != CODE_RESIZE)
         d->first_start = d->actions.borrowed = false;
     if (code != CODE_RESIZE && d->seek.active)
@@ -110,9 +125,12 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
     const struct key *key =
         is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
+    /* Clear the last answer, unless the key only redraws the screen. */
     if (key == NULL || key->press != key_redraw)
         answer_begin(d, false);
 
+    /* A key without a function may belong to the covered full page.  Log files take no faults,
+     * and dashboard_why_no_branch() then says that they can only be looked at. */
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {

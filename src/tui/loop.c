@@ -2,7 +2,21 @@
  *
  * It shows a running cluster, or a trace or log files, which are read while they are shown.  The
  * playhead is the position in the past that the screen shows.  The answer is the line that tells
- * the user what a key did.  Seeking plays a run up to the moment that --do and --at name. */
+ * the user what a key did.  Seeking plays a run up to the moment that --do and --at name.
+ *
+ * d->live: the run is not a recording.  d->reading: it is one, and its file is not read to the
+ * end yet.  d->ended: a live run is over.  d->changed asks for a new frame, and d->over ends the
+ * frame loop.  d->playhead has the run's events (`history`) and the screen's position in them:
+ * `past` if that is not the present, `playing` if it moves, `recorded` if the run is a
+ * recording, which has no present.  d->next describes this run: `given` is the command line, and
+ * `number` counts the runs from 1.  A branch is a fork of the run, with a session of its own;
+ * the second world is another run that is shown beside the first.
+ *
+ * d->real_us is the machine's time in this turn; drawn_us, taken_us, played_us and answered_us
+ * are the times of the last frame, intake of events, advance of the playback and answer.
+ * intake_events() moves a limited number of new events into the history, and
+ * dashboard_update_view() computes the cluster at the playhead.  Speeds are permille of real
+ * time, and 0 is automatic. */
 #include "tui/loop.h"
 
 #include <signal.h>
@@ -60,7 +74,7 @@ enum { KEYS_PER_TURN = 512 };
 static struct {
     struct cast *cast;  /* NULL: nothing is recorded */
     bool unpainted;     /* the terminal was not ready for the last frame */
-    bool searching;     /* see wrong_continue() */
+    bool searching;     /* the search of "could this have gone wrong?" has more to do */
     int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -95,6 +109,7 @@ static void take_keys(struct dashboard *d) {
             dashboard_end_by_signal(d, SIGHUP);
         if (keys[count].code == CODE_NONE || d->over)
             break;
+        /* The user has taken over: do not move the playhead any more. */
         loop.opening_us = -1;
     }
 
@@ -127,6 +142,7 @@ static void draw(struct dashboard *d) {
         return;
 
     find_size(d);
+    /* The second world runs up to the time of the first.  While it lags, more frames are due. */
     const bool caught_up = intake_second_world(d);
     screen_draw(d);
     loop.unpainted = !display_draw(d->cells, d->theme);
@@ -149,8 +165,10 @@ static int64_t answer_ends_us(const struct dashboard *d) {
 /* Returns how many milliseconds the loop may sleep before something is due.  It is 0 while there
  * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
+    /* engine.behind: logs that grow have lines that are not read yet. */
     if (d->reading || d->session->engine.behind || d->seek.active)
         return 0;
+    /* A clock that stands still (for scripts) advances only by waiting, so then we must wait. */
     if (loop.searching && !clock_is_still())
         return 0;
 
@@ -159,6 +177,7 @@ static int wait_ms(const struct dashboard *d) {
     if (d->changed || loop.unpainted)
         due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
     if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
+        /* The player has lines if a scenario was started, and these must be carried out on time. */
         const bool plays = !d->branch->paused && d->session->player.count > 0;
         due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
     }
@@ -204,6 +223,7 @@ static void turn(struct dashboard *d) {
     playback_advance(d);
     if (keys)
         take_keys(d);
+    /* Write the speaker's notes, and note a finished lesson as done. */
     playlist_follow(d);
 
     if (d->real_us >= answer_ends_us(d))
@@ -244,18 +264,21 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->ascii = options->ascii;
     d->readonly = options->readonly;
     d->scripted = options->keys != NULL;
+    /* Logs that still grow (session_follows()) are recorded, but have a present. */
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
     d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->branch->speed_permille = d->past_speed_permille;
     page_reset_all(d, session->header.subject == SUBJECT_LOGS ? &pages_of_logs : &pages_of_ring);
 
+    /* The command log keeps the commands and their outcomes, for undo and `:save`. */
     d->branch->command_log = calloc(1, sizeof *d->branch->command_log);
     if (d->branch->command_log == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
         free(d->branch->command_log);
         return false;
     }
 
+    /* Beyond this many bytes the history drops its oldest events. */
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
     playhead_follow(d->playhead, session);
@@ -272,6 +295,7 @@ void loop_close(struct dashboard *d) {
 
 /* Reads logs to their end, and goes to at_us if --at was given, or else to the first incident. */
 static void open_logs(struct dashboard *d, int64_t at_us) {
+    /* TIME_NEVER if the logs have no incident; the playhead then stops at their last event. */
     const int64_t incident_us = d->session->header.logs.incident_us;
     const bool asked = d->next->given->at_text != NULL;
     while (d->reading)
@@ -310,6 +334,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
         open_logs(d, at_us);
     else if (!d->live)
         open_trace(d, at_us);
+    /* The caller prints the session's error and takes the exit code from it; EXIT_HOLDS is 0. */
     if (d->session->err != ERR_NONE)
         return EXIT_HOLDS;
     if (signals_pending() != 0)
@@ -327,6 +352,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     d->drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;
+    /* Suggest some keys, but only to a person who may act and has no scenario to follow. */
     d->first_start = first && !d->session->recorded && !d->readonly && !d->scripted &&
                      d->session->player.count == 0;
 
@@ -335,6 +361,8 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
 
+    /* worlds_toggle() opens the second world, and is false if the user has to pick one from the
+     * menu first.  Then start the list of the user's actions, from which links are made. */
     if (d->next->two_worlds && !worlds_toggle(d))
         menu_worlds(d);
     actions_begin(d);

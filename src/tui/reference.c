@@ -1,4 +1,7 @@
-/* What the help and the man page say about the dashboard. */
+/* What the help and the man page say about the dashboard.
+ *
+ * pages_of_ring lists the pages of a running cluster or a trace, as opposed to those of log
+ * files, and ends with NULL.  A page without a name cannot be opened by --view. */
 #include "tui/reference.h"
 
 #include "io/manual.h"
@@ -21,6 +24,7 @@ const char *reference_view_name(int i) {
 void reference_keys(struct manual *out) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
+        /* The keys that all pages share are listed only for the first page. */
         const int count = keymap_in_help(&pages_of_ring, *page, keys);
         if (count > 0)
             manual_head(out, (*page)->title);

@@ -5,7 +5,13 @@
  *     key K
  *     wait "B leads" 5s
  *     screen after.txt
- */
+ *
+ * A reader_x() consumes an x from the line, or returns false and notes that one was wanted.
+ * reader_fail() makes the error from what was wanted, reader_fail_with() from a text; both
+ * return false, and the first error stays.  EXIT_HOLDS is the exit code 0.  setup_fail() and
+ * setup_refuse() print an error on stderr and return its exit code; for ERR_NONE that is
+ * EXIT_HOLDS.  d->changed asks for a new frame, and d->over ends the frame loop.  d->scripted is
+ * true while the script has lines left, and d->cells is the screen as it was drawn last. */
 #include "tui/script.h"
 
 #include <errno.h>
@@ -218,6 +224,8 @@ static bool read_step(void) {
         size_t length;
         const char *line = text_next_line(&script.at, script.end, &length);
         script.line++;
+        /* The language has no names of nodes, so their number does not matter.  The reader fails
+         * at once if the line is not UTF-8 or has control characters. */
         reader_init(in, line, length, NODES_MAX);
         if (in->failed)
             return false;
@@ -319,6 +327,8 @@ static bool write_screen(struct dashboard *d, const char *path) {
 
     enum picture_format format = PICTURE_TEXT;
     picture_format(path, &format);
+    /* A script may be hostile: the file must be new, below the working directory (`true`), and
+     * not reached through a link.  output_close_new() is false for a file that did not open. */
     FILE *file = output_new(path, true, &script.failure);
     if (file != NULL)
         picture_write(d->cells, format, d->theme, file);
@@ -339,6 +349,8 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             return false;
         if (step.kind == CLICK)
             key.code = CODE_MOUSE;
+        /* A click by position has no text.  Any other step is done once its text is there, or
+         * for wait-not once it is gone. */
         if (step.text[0] == '\0' ||
             find_on_screen(d->cells, step.text, &key) != (step.kind == WAIT_NOT))
             break;
@@ -371,6 +383,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         return false;
     case TIMEOUT:
         return true;
+    /* KEY, TYPE and PASTE press one of their codes in each call. */
     default:
         key.code = codes[step.pressed++];
     }
@@ -384,6 +397,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
  * the dashboard. */
 void script_play(struct dashboard *d) {
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
+        /* A recording has no present; there the time that passes is that of the playback. */
         const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
         if (!step.playing && !read_step()) {
             d->scripted = false;
@@ -407,6 +421,7 @@ void script_play(struct dashboard *d) {
         return;
 
     d->over = true; /* script_report() says why */
+    /* A file that cannot be written is the machine's fault; a wait in vain is a failed test. */
     d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 

@@ -3,7 +3,19 @@
  * The lines of --do repeat what a user has done, such as "1.2s kill A; 3s heal; 9s back 2.5s".
  * A line with a time lets the cluster run until then, and one without is of the same instant.
  * assets/manual/dashboard.md describes them.  The answer is the line in which the dashboard
- * tells the user what went wrong. */
+ * tells the user what went wrong.
+ *
+ * In d->seek, `rest` is what is left of --do, `end` the character between its lines, `lines` the
+ * number done, and to_us the time to which intake_events() makes the simulator jump (0: stay).
+ * d->up_to_date says that all events up to the present are taken.  d->present_us is the time
+ * that the cluster has reached; d->now_us and d->view are the time and the cluster that the
+ * screen shows, which may be past.  d->next describes this run: `given` is the command line, and
+ * `number` counts the runs from 1.
+ *
+ * A branch is a fork of the run, and a detour is one on which the reader has left a lesson.  The
+ * second world is another run that is shown beside the first.  A reader_x() consumes an x from
+ * the line, or returns false and notes that one was wanted.  reader_fail() makes the error from
+ * what was wanted, reader_fail_with() from a text; both return false, and the first error stays. */
 #include "tui/seek.h"
 
 #include <sys/stat.h>
@@ -75,6 +87,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         return reader_fail(in);
     } else if (text_equal(word, "branch")) {
         int64_t number;
+        /* Branches count from 1 here.  On a detour the lesson decides which one is shown. */
         if (d->session->player.detour || !reader_int(in, "a branch", 1, d->branches.count, &number))
             return reader_fail_with(in, "there is no such branch");
         branches_choose(d, (int)number - 1);
@@ -82,6 +95,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         const char *name = "";
         const size_t length = reader_any(in, &name);
         const int code = code_by_name(name, length);
+        /* The node that was selected when the key was pressed; it may be left out. */
         reader_node(in, &d->selected);
         if (code == CODE_NONE || !press_again(d, code))
             return reader_fail_with(in, "no lesson waits for this key");
@@ -116,6 +130,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
 static bool submit_batch(struct dashboard *d, struct reader *in) {
     const int count = batch_count;
     batch_count = 0;
+    /* In the past, act_on_ring() forks the run first.  If it cannot, d->answer says why. */
     return count == 0 || act_on_ring(d, batch, count) || reader_fail_with(in, d->answer);
 }
 
@@ -127,6 +142,8 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     struct statement_error error;
     if (!statement_read(in, &statement))
         return false;
+    /* The run must have the nodes that it names (check), and it must apply to what is under test
+     * (suits). */
     if (!statement_check(&statement, d->view->nodes, &error) ||
         !statement_suits(&statement, &d->view->header, &error))
         return reader_fail_with(in, error.message);
@@ -136,6 +153,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     if (statement.kind != STATEMENT_COMMAND)
         return reader_fail_with(in, "only scenarios can do that: use --scenario");
 
+    /* Resolve words such as `leader` and `others` by who leads at the moment that is shown. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(&statement, &whom, commands);
@@ -165,6 +183,7 @@ static bool do_line(struct dashboard *d, struct reader *in) {
                reader_end(in);
     }
 
+    /* A page may have words of its own, with which a link restores its state. */
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
             if (!reader_is(in, *word))
@@ -191,6 +210,7 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
     if (!d->seek.timed || !submit_batch(d, in))
         return false;
 
+    /* "+1s" counts from the present, and a time may count timers of the protocol, as in "2P". */
     d->seek.to_us =
         (relative ? d->present_us : 0) + timers_duration_us(&d->view->header.elect.timers, time);
     return d->seek.to_us >= d->present_us ||
@@ -256,9 +276,11 @@ static void do_instant(struct dashboard *d) {
  * heads for --at.  On arrival it warns if the run's digest differs from the link's --mark. */
 static void step(struct dashboard *d) {
     const struct tui_options *given = d->next->given;
+    /* Time passes only in the present, so leave the past if the clock has to run. */
     if (d->seek.timed || d->seek.to_us > d->present_us)
         playhead_now(d->playhead);
     intake_events(d);
+    /* Let a lesson that is played to its end count as finished.  d->ended: the run is over. */
     playlist_follow(d);
     if (d->ended)
         seek_stop(d, true);

@@ -1,4 +1,15 @@
-/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`. */
+/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`.
+ *
+ * `next` describes the run to show: `given` is the command line, `options` the same with this
+ * run's scenario and outputs, and `number` counts the runs from 1.  The dashboard sets
+ * next.begins when it closes for another run.  The session is the open run or recording, and
+ * `cast` records the screen.  options->recorded means that a trace or logs are replayed, and
+ * recording.follow that the logs still grow.  The second world is another run that is shown
+ * beside the first.
+ *
+ * EXIT_HOLDS is the exit code 0.  setup_fail() and setup_refuse() print an error on stderr and
+ * return its exit code; for ERR_NONE that is EXIT_HOLDS.  Codes above EXIT_SIGNAL_BASE (128)
+ * stand for a signal. */
 #include "tui/tui_main.h"
 
 #include <stdio.h>
@@ -101,6 +112,7 @@ static int check_beside(const struct trace_header *first) {
     if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
 
+    /* Open it once only to see whether that works; the dashboard opens its own. */
     struct second_run *trial = second_run_open(first, &next.second, &why);
     if (trial == NULL)
         return setup_refuse("--beside: %s", why.text);
@@ -117,8 +129,11 @@ static int open_outputs(const struct tui_options *options) {
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
+    /* picture_format() is true for names that end in .txt, .ans or .svg. */
     if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
         return setup_refuse("--record writes an asciicast; name it NAME.cast");
+    /* output_check() opens nothing.  It refuses a file that this command uses for something
+     * else, or that has another kind of content, unless overwriting is forced. */
     if ((trace != NULL && output_check(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE,
                                        &info) != ERR_NONE) ||
         (record != NULL && output_check(tui_options_overwrite_policy(options), record,
@@ -147,6 +162,7 @@ static int show_session(const char *warning) {
     int64_t at_us = options->at_us;
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
+    /* If --at is a time of day, trace_source_moment() converts it to the time of the run. */
     int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
         code = setup_fail(
@@ -175,10 +191,12 @@ static int show_run(const struct scenario *scenario, const char *warning) {
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     diagnostics_print(&next.wrong); /* only warnings are left */
+    /* Whatever is running must be cleaned up, so signals are noted rather than fatal. */
     if (!replay || follows)
         signals_install();
 
-    /* Without a terminal only threads and growing logs need real time. */
+    /* Without a terminal only threads and growing logs need real time.  clock_still() lets time
+     * pass only by waiting, so that every machine draws the same frames. */
     if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
         clock_still();
     if (session_open(&session, &opening) != ERR_NONE)
@@ -190,6 +208,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     if (shown != EXIT_HOLDS)
         return shown;
 
+    /* With --strict, a violated property makes the exit code fail. */
     return given->strict && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED : closed;
 }
 
@@ -219,6 +238,7 @@ int tui_main(const struct tui_options *options) {
     if (code == EXIT_HOLDS)
         code = notes_open(&with_config);
 
+    /* Each run owns its scenario, because `next` may be loaded with another while it is shown. */
     for (bool goes_on = code == EXIT_HOLDS; goes_on;) {
         struct scenario *scenario = next.scenario;
         next.scenario = NULL;
@@ -237,6 +257,7 @@ int tui_main(const struct tui_options *options) {
         code = exit_code_worse(code, setup_fail(err, &info));
     }
 
+    /* output_end() reports a failure to write to stdout, where a script may have put screens. */
     return no_terminal ? output_end(code) : code;
 }
 
@@ -250,11 +271,13 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     if (err != ERR_NONE)
         return err;
 
+    /* Keep all events, so that no moment is forgotten.  d->reading is true until the file's end. */
     d->playhead->history.bytes_max = SIZE_MAX;
     while (d->reading)
         intake_events(d);
     if (session.err != ERR_NONE)
         return session.err;
+    /* Folds are the quiet periods of logs that the timeline compresses; one may be missing. */
     if (d->playhead->folds.no_memory)
         return err_describe(&session.info, ERR_NO_MEMORY, "out of memory");
     if (session.info.text[0] != '\0')
@@ -263,6 +286,8 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     const int64_t last_us = d->playhead->last_us;
     if (at_us == TIME_NEVER)
         at_us = last_us;
+    /* Go to that moment, or to the end with a note if the trace is shorter.  Clearing `past`
+     * afterwards keeps that view, but has it drawn as the present. */
     past_go_to(d, trace_source_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);

@@ -1,5 +1,11 @@
 /* Cells as ECMA-48 escape sequences in files: screens saved as .ans, and recordings.  Both are for
- * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws. */
+ * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws.
+ *
+ * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
+ * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
+ * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
+ * disagree about its width.  A cast is a recording; it keeps the size, theme and cells of its
+ * last frame. */
 #include "tui/draw/ansi.h"
 
 #include <stdio.h>
@@ -35,6 +41,7 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
         text_add(out, ";2");
     if (look.attributes & THEME_UNDERLINE)
         text_add(out, ";4");
+    /* A cell's own reverse video cancels that of its style. */
     if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse)
         text_add(out, ";7");
     if (look.fg != THEME_DEFAULT)
@@ -49,6 +56,7 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
     for (int row = 0; row < cells->rows; row++) {
         const struct cell *line = cells->cell[row];
+        /* 64 bytes are enough for a cell's text and its sequence. */
         struct text text = text_local(CELLS_COLS_MAX * 64);
         int used = cells->cols;
         while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse)
@@ -86,6 +94,8 @@ static void update_row(const struct cast *self, const struct cell *line, int row
         const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
         if (after_foreign && (cursor < col || !cell_is_foreign(cell)))
             cursor = -1;
+        /* A gap can be rewritten only if all its cells have this look and are not foreign: then
+         * `end` reaches `col`.  H moves the cursor to a position, and C to the right. */
         int end = cursor;
         while (end >= 0 && end < col && cell_look(&line[end]) == look &&
                !cell_is_foreign(&line[end]))
@@ -193,5 +203,6 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
     if (text.length > 0)
         write_event(self, now_us, 'o', bytes);
     fflush(self->file);
+    /* Remember why a write has failed; that is reported when the file is closed. */
     output_note(self->file);
 }

@@ -2,7 +2,11 @@
  *
  * A cell holds one character (a rune is its Unicode code point) with its combining marks and its
  * style, and remembers what a click on it refers to.  Positions count from 0 and are relative to
- * the rectangle `clip`, outside of which nothing is drawn. */
+ * the rectangle `clip`, outside of which nothing is drawn.
+ *
+ * `under` has each cell's target for clicks, copied from self->click when the cell is drawn;
+ * cells_end() resets that to nothing.  RUNE_RIGHT_HALF fills the second cell of a wide
+ * character. */
 #include "tui/draw/cells.h"
 
 #include <string.h>
@@ -109,6 +113,8 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
             continue;
         }
 
+        /* text_add_visible() takes one character, and returns its length in bytes.  `base` is
+         * the cell that a following combining mark (of width 0) belongs to. */
         struct text visible = text_local(VISIBLE_BYTES);
         text += text_add_visible(&visible, text);
         if (visible.data[0] == '\\') { /* an escape stands for it */

@@ -1,4 +1,8 @@
-/* Frames, bars and texts that fit. */
+/* Frames, bars and texts that fit.
+ *
+ * A rect is { row, col, rows, cols }.  The cells_x() functions take a row and a column relative
+ * to one, and draw nothing outside it.  text_columns() is the width of a UTF-8 text, and
+ * text_fit() the number of its bytes that fit into so many columns. */
 #include "tui/draw/draw.h"
 
 #include <string.h>
@@ -39,6 +43,7 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
 
     const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
                                     *title != '\0' ? text_temp(" %s ", title) : "");
+    /* `right` needs a blank on each side, and two columns of the line behind it. */
     if (*right != '\0' && used + text_columns(right) + 4 <= rect.cols)
         draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right));
     if (!boxed)

@@ -12,6 +12,8 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     if (out->too_small)
         return;
 
+    /* The rows from `top` up to `bottom` are still free.  A rect is { row, col, rows, cols };
+     * one that stays zero is not shown. */
     int top = 0, bottom = rows - 2;
     if (rows >= nodes + 5)
         out->title = (struct rect){ top++, 0, 1, cols };
@@ -25,5 +27,6 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     const int lesson = lesson_rows < space ? lesson_rows : space;
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
     out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
+    /* Pages draw frames round their parts only on a large screen. */
     out->boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
 }

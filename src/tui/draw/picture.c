@@ -1,4 +1,11 @@
-/* A screen as a file: plain text, coloured text or an SVG picture. */
+/* A screen as a file: plain text, coloured text or an SVG picture.
+ *
+ * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
+ * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
+ * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
+ * disagree about its width.  Ink is the colour of the text and paper that of the background, as
+ * 0xRRGGBB.  A stroke is a box character drawn as an SVG path from the top left of its cell,
+ * with a width in pixels. */
 #include "tui/draw/picture.h"
 
 #include <stdio.h>
@@ -39,6 +46,7 @@ static const struct picture_stroke strokes[] = {
 
 /* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
 const struct picture_stroke *picture_stroke(uint32_t rune) {
+    /* No box character comes before this one, so ordinary text skips the search. */
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
         if (strokes[i].rune == rune)
             return &strokes[i];
@@ -180,6 +188,7 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
         const int row = at / cells->cols, col = at % cells->cols;
         const struct cell *cell = &cells->cell[row][col];
         const struct theme_look look = theme_look(theme, DEPTH_256, (enum style)cell->style);
+        /* A cell's own reverse video cancels that of its style. */
         const bool reverse = ((look.attributes & THEME_REVERSE) != 0) != cell->reverse;
         const uint32_t ink = theme_ink(theme, look), paper = theme_paper(theme, look);
         struct svg_piece piece = {

@@ -3,7 +3,12 @@
  * Each node has a panel on the ring, a rounded rectangle.  A node's place counts clockwise from
  * the panel on top, and link i is the part of the ring from place i to the next.  A tier is a
  * row of panels.  Inside the ring stand the headline, the story of the last incident, and the
- * latest events.  A route is the list of cells that a moving message passes. */
+ * latest events.  A route is the list of cells that a moving message passes.
+ *
+ * A rect is { row, col, rows, cols }. In a stage, `inset` is the number of columns left and
+ * right of the ring, and `path` has the ring's visible cells.  Link i is path[first[i]] up to
+ * path[first[i + 1]], and shows a cut at path[cut[i]].  In a shape, `cols` and `rows` are the
+ * size of a panel, and `gap` the rows between two tiers. */
 #include "tui/draw/stage.h"
 
 #include <stdlib.h>
@@ -106,6 +111,7 @@ static void place_path(struct rect ring, struct stage *out) {
         if (corner)
             edge = (edge + 1) % 4;
         ENSURE(count < STAGE_PATH_MAX);
+        /* The first covered cell after some visible ones ends a link. */
         if (!stage_is_panel(out, row, col))
             out->path[count++] = (struct stage_cell){ row, col, edge, corner };
         else if (count > out->first[place])
@@ -139,6 +145,7 @@ static void place_block(struct rect middle, struct stage *out) {
 
 /* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
 static void place_in_gaps(const struct shape *shape, int cols, struct stage *out) {
+    /* The texts keep five or six columns away from the ring's sides. */
     struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
                         cols - 2 * out->inset - (shape->slim ? 10 : 11) };
     if (gap.rows < HEADLINE_LINES + 2) {
@@ -168,6 +175,8 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
     out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
 
+    /* `step` is the distance in rows from one tier to the next, and `drop` from the first to the
+     * last. */
     const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step;
     const int top = (rows - drop - shape.rows) / 2, centre = (cols - shape.cols) / 2;
     out->panel[0] = (struct rect){ top, centre, shape.rows, shape.cols };
@@ -181,11 +190,13 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     if (shape.bottom)
         out->panel[nodes / 2] = (struct rect){ top + drop, centre, shape.rows, shape.cols };
 
+    /* The ring runs through the middle rows of the first and the last tier. */
     const int line = top + (shape.rows - 1) / 2;
     place_path((struct rect){ line, out->inset, drop + 1, cols - 2 * out->inset }, out);
     for (int place = 0; place < nodes; place++)
         out->cut[place] = (out->first[place] + out->first[place + 1]) / 2;
 
+    /* The middle is the space between the panels, less a margin of one cell. */
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
     const struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
     if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)

@@ -39,6 +39,8 @@ struct theme_look theme_look(enum theme theme, enum depth depth, enum style styl
     if (depth == DEPTH_8)
         return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
 
+    /* THEME_MONO is the last theme, and has no entry in `fine`.  Only the status bar has a
+     * background. */
     struct theme_look look = { looks[style].fine[theme], NONE, looks[style].many };
     if (style == STYLE_STATUS)
         look.bg = light ? 254 : 236; /* a light and a dark grey */

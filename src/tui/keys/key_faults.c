@@ -1,4 +1,12 @@
-/* The keys that cause faults and repair them. */
+/* The keys that cause faults and repair them.
+ *
+ * d->key is the key that was pressed, and d->selected the node that it is for.  d->present_us is
+ * the time that the cluster has reached; d->now_us and d->view are the time and the cluster that
+ * the screen shows, which may be past.  act_on_ring() carries out commands in one instant; in
+ * the past it forks the run first, and is false if it cannot.  answer_with() and answer_refuse()
+ * set the line that tells the user what a key did, or why it did nothing; the latter returns
+ * false.  A node is `live` unless it is down, and `frozen` if `stall` has stopped it.  Only a
+ * real system, such as etcd, has_sandbox. */
 #include "tui/keys/key_faults.h"
 
 #include <sys/stat.h>
@@ -66,6 +74,7 @@ void key_toggle_disk(struct dashboard *d) {
     struct statement disk = { .command = command_for(COMMAND_DISK, set_of(d->selected)) };
     struct statement_error error;
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
+    /* statement_suits() tells whether the command applies to what is under test. */
     if (statement_suits(&disk, &d->view->header, &error))
         act_on_ring(d, &disk.command, 1);
     else
@@ -77,6 +86,7 @@ void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
     const struct command cut_off = command_for(COMMAND_ISOLATE, set_of(d->selected));
+    /* state_reflects() tells whether the command's effect is in place already. */
     if (!state_reflects(d->view->state, &cut_off)) {
         act_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
@@ -106,9 +116,12 @@ void key_heal(struct dashboard *d) {
 void key_undo(struct dashboard *d) {
     static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
+    /* dashboard_may_act() is false, and tells the user why, under --readonly, on too small a
+     * screen, after the run's end, or in a past that cannot be forked. */
     if (!dashboard_may_act(d))
         return;
 
+    /* The log finds the fault's row, and the commands that repair it. */
     const int count =
         command_log_repair(d->branch->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {

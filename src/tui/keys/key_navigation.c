@@ -1,4 +1,8 @@
-/* The keys that select a node, open and close pages, and leave. */
+/* The keys that select a node, open and close pages, and leave.
+ *
+ * d->key is the key that was pressed.  The full page (d->page_name; "home" is the first) fills
+ * the screen, and sheets and dialogs (d->on_top) lie on it; page_home() closes these.
+ * d->page_set lists the pages of this run. */
 #include "tui/keys/key_navigation.h"
 
 #include "threads/sys.h"
@@ -22,6 +26,7 @@ void key_page(struct dashboard *d) {
     while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code)
         at++;
 
+    /* A page's open() may decline, and then tells the user why. */
     if (*at == page_full(d))
         d->page_name = HOME_PAGE_NAME;
     else if (*at == page_on_top(d))

@@ -1,5 +1,10 @@
 /* The keys that move through a playlist: the acts of a lecture (several scenarios on the command
- * line), or the lessons of the course. */
+ * line), or the lessons of the course.
+ *
+ * playlist_place() gives the number of scenarios (`count`; 0: no playlist) and the index `at` of
+ * this one.  playlist_begin_at() replaces the run by the one of an index, or tells the user why
+ * not.  dashboard_shows_lesson() is true while a scenario shows a page of text.  d->key is the
+ * key that was pressed. */
 #include "tui/keys/key_playlist.h"
 
 #include "scenario/player.h"
@@ -29,6 +34,8 @@ void key_act_again(struct dashboard *d) {
     const struct player *player = &d->session->player;
     const struct scenario *scenario = d->session->scenario;
     struct player_page page;
+    /* If nothing plays any more, the act was under way if it has shown a page, or if the player
+     * no longer has its lines.  While it plays, the page's number (`step`, from 1) decides. */
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
     if (player_page(player, d->present_us, &page))
         under_way = page.line_count > 0 && page.step > 1;
@@ -50,6 +57,7 @@ void key_read_on(struct dashboard *d) {
 
     answer_refuse(d, dashboard_shows_lesson(d) ? "the lesson continues once this step is done"
                                                : "nothing waits for Enter");
+    /* An echo is shown only briefly. */
     d->answer_echo = true; /* it may not be true for long */
 }
 

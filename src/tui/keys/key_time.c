@@ -1,4 +1,16 @@
-/* The keys that pause, step, change the speed and move through the past. */
+/* The keys that pause, step, change the speed and move through the past.
+ *
+ * d->key is the key that was pressed.  Speeds are permille of real time.  d->playhead has the
+ * run's events (`history`) and the screen's position in them: `past` if that is not the present,
+ * `playing` if it moves, `recorded` if the run is a recording, which has no present.  Marks are
+ * the events that the timeline shows.  d->live is false for a recording, and d->reading true
+ * while that is still being read.  d->lesson.holds says that a page of a lesson has paused the
+ * clock.  Only a real system, such as etcd, runs_in_real_time.
+ *
+ * answer_with() and answer_refuse() set the line that tells the user what a key did, or why it
+ * did nothing; the latter returns false.  dashboard_may_act() is false, and tells the user why,
+ * under --readonly, on too small a screen, after the run's end, or in a past that cannot be
+ * forked. */
 #include "tui/keys/key_time.h"
 
 #include "base/macros.h"
@@ -67,11 +79,13 @@ void key_pause(struct dashboard *d) {
         head->playing = !head->playing;
         if (head->playing && head->recorded && head->t_us >= head->last_us)
             playhead_to(head, 0);
+        /* The playback counts real time from here. */
         d->played_us = d->real_us;
         dashboard_update_view(d);
     } else if (d->lesson.holds) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (session_follows(d->session) || dashboard_may_act(d)) {
+        /* For logs that still grow (session_follows()), this holds the picture instead. */
         speed_set_paused(d, !d->branch->paused);
         if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
             answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
@@ -87,6 +101,7 @@ void key_step(struct dashboard *d) {
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
+        /* A step is the time of one message between two nodes, or more if nothing would be seen. */
         if (d->branch->paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else

@@ -1,5 +1,10 @@
 /* Writes the command line that repeats a moment of a run.  In a browser it becomes a link.  It
- * works because a simulated run with the same seed and the same actions comes out the same. */
+ * works because a simulated run with the same seed and the same actions comes out the same.
+ *
+ * d->actions.text (stored in `bytes`) has what the user did, as lines of --do; it is `cut` if
+ * they did not fit.  actions.world is the second world (another run beside the first) with which
+ * the run began, and actions.looked says that a line may have changed the page or that world.
+ * Branch 0 is the original run, before any fork.  d->playhead->past says that the past is shown. */
 #include "tui/keys/link.h"
 
 #include <stdio.h>
@@ -44,6 +49,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
     actions_add_now(d, &lines);
     const size_t timed = lines.length;
     actions_add_world(d, &lines);
+    /* The full page, and the lowest sheet on top of it, may add lines for their own state. */
     if (page_full(d)->write_link != NULL)
         page_full(d)->write_link(d, &lines);
     if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
@@ -52,6 +58,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
     /* The time of the present alone is left to --at. */
     if (lines.length == timed && !d->playhead->past)
         lines.length = d->actions.text.length;
+    /* A time that no line has followed ends with a blank. */
     if (lines.length > 0 && bytes[lines.length - 1] == ' ')
         lines.length--;
 
@@ -71,6 +78,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (source != NULL && text_equal(source, "-"))
         return "no link: the scenario came from stdin";
 
+    /* `given` has a bit for each setting to print.  The seed is needed even if it was drawn at
+     * random; the engine is not, because a link always runs in the simulator. */
     struct settings settings = d->next->options.settings;
     settings.seed = d->session->header.seed;
     settings.given |= 1u << SETTING_SEED;
@@ -101,6 +110,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (!d->playhead->past)
         add_option(out, "at", actions_time(d->present_us).data);
     settings_print_program(&settings, out);
+    /* The built-in election was chosen explicitly, which must override a scenario's program. */
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");
     if (!d->actions.text.cut && !out->cut)

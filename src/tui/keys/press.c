@@ -2,7 +2,14 @@
  *
  * A lesson is a scenario with pages of text, and a page may wait for a key.  A detour is a
  * branch of the run on which the reader has done something else.  A link repeats a run, with its
- * keys. */
+ * keys.
+ *
+ * d->lesson.keyed is set while a key is handled that the page has asked for.  actions_note()
+ * adds a line to d->actions, the list of what the user did, from which a link repeats the run.
+ * The full page (d->page_name; "home" is the first) fills the screen, and sheets and dialogs
+ * (d->on_top) lie on it; page_home() closes these.  keymap_find() returns what a code does on
+ * the topmost page, or NULL.  The playlist is the row of scenarios of a lecture or of the
+ * course. */
 #include "tui/keys/press.h"
 
 #include <string.h>
@@ -27,15 +34,18 @@
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
     struct text line = text_local(32);
+    /* If a scenario plays and waits for this key, player_key() moves it on. */
     if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
 
     text_addf(&line, "press %s", code_name(*code));
     *code = CODE_NONE;
+    /* A page that wants a key has its name in `text`.  A plain Enter only turns the page. */
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
     if (d->lesson.keyed) { /* Enter stands for that key, too */
         *code = code_by_name(page.text, strlen(page.text));
         text_addf(&line, " %s", node_name(d->selected));
+        /* The lesson will adopt the screen, so a link must restore its page and second world. */
         actions_note_look(d);
         d->actions.looked = true;
     }
@@ -70,6 +80,9 @@ static void lesson_keyed(struct dashboard *d) {
 /* Calls the function of `key` (NULL: none), unless it acts on the cluster and that is not
  * allowed. */
 static void call(struct dashboard *d, const struct key *key, int code) {
+    /* The function learns from d->key which of its keys it was.  dashboard_may_act() is false,
+     * and tells the user why, under --readonly, on too small a screen, after the run's end, or
+     * in a past that cannot be forked. */
     d->key = code;
     if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d)))
         key->press(d);
@@ -79,6 +92,7 @@ static void call(struct dashboard *d, const struct key *key, int code) {
  * first, and the lesson may turn Enter into the key that its page asks for. */
 void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
+    /* On a scenario's last page, Enter begins the next scenario. */
     if (code == CODE_ENTER && d->on_top_count == 0 && playlist_enter(d))
         return;
 
@@ -124,5 +138,6 @@ void press_continue(struct dashboard *d) {
     if (d->lesson.keyed)
         return; /* the lesson asked for this very key */
     page_home(d);
+    /* If no page takes the Enter, key_read_on() begins a scenario that waits, or refuses. */
     press_key(d, &(struct key){ .press = key_read_on }, CODE_ENTER);
 }

@@ -16,6 +16,7 @@ void suspend_process(struct dashboard *d) {
     if (pauses)
         speed_set_paused(d, false);
 
+    /* A signal that ends the program may have come while it was stopped; 0 means none. */
     const int signal = display_take_signals().ending;
     dashboard_end_by_signal(d, signal);
     if (signal == 0)

@@ -1,5 +1,9 @@
 /* Carries out the user's commands on the cluster: in the present, or on a new branch (a fork of
- * the run) if the past is shown.  The answer is the line that tells the user what a key did. */
+ * the run) if the past is shown.  The answer is the line that tells the user what a key did.
+ *
+ * d->actions is the list of what the user did, from which a link repeats the run; actions_note()
+ * adds a line with the time, and actions_add() one of the same instant.  d->lesson.keyed is set
+ * while a key is handled that the lesson's page has asked for. */
 #include "tui/model/act.h"
 
 #include "base/text.h"
@@ -30,6 +34,7 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
             actions_add(&d->actions.text, line.data);
     }
 
+    /* A lesson forks by itself if the past is shown or its page does not allow the commands. */
     const bool may_submit =
         in_lesson ? lesson_before_act(d, commands, count) : !forks || branches_fork(d, commands);
     if (!may_submit) {
@@ -46,6 +51,7 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
                     d->branch->paused ? "Space lets it run, " : "");
     } else if (d->answer[0] == '\0') {
         answer_with(d, "%s", command.data);
+        /* An echo is shown only briefly, and any warning replaces it. */
         d->answer_echo = true;
     }
 

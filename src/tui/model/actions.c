@@ -3,7 +3,14 @@
  * "1.2s kill A; 3s heal A B; 9s back 2.5s; kill B"
  *
  * The second world is another run that is shown beside the first.  A detour is a branch on which
- * the reader of a lesson does something that the lesson did not ask for. */
+ * the reader of a lesson does something that the lesson did not ask for.
+ *
+ * In d->actions, `text` (stored in `bytes`) holds the lines, `world` is the second world with
+ * which the run began, and `looked` says that a line may have changed the page or the second
+ * world.  d->second is NULL with one world; its `over` has the settings in which it differs.
+ * d->present_us is the time that the cluster has reached; d->now_us and d->view are the time and
+ * the cluster that the screen shows, which may be past.  history_until() is the number of events
+ * up to and including a time.  Readers fail with reader_fail(), which returns false. */
 #include "tui/model/actions.h"
 
 #include "base/reader.h"
@@ -66,6 +73,7 @@ static void add_settings(struct text *out, const struct settings *over) {
 /* Appends a `beside` line that restores the second world as it is now.  It is left out if
  * playing the lines is sure to end with that world anyway. */
 void actions_add_world(const struct dashboard *d, struct text *out) {
+    /* Branch 0 is the original run.  beside_line is the line of its scenario's `beside`, or 0. */
     const struct scenario *scenario = d->branches.branch[0].session->scenario;
     struct text world = text_local(BESIDE_BYTES);
     if (d->second != NULL)
@@ -147,6 +155,7 @@ bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *
         return reader_fail_with(in, "that time is forgotten");
 
     *count = history_until(history, *t_us);
+    /* `most` events happened at exactly t_us; no more than these can be taken off. */
     const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
     if (reader_starts(in, "-") && !reader_int(in, "a number of events", -most, 0, &less))
         return reader_fail_with(in, "fewer events happened at that time");

@@ -10,6 +10,8 @@
 
 /* Clears the answer and returns its text for the caller to fill.  `bad` marks it as a refusal. */
 struct text answer_begin(struct dashboard *d, bool bad) {
+    /* answered_us is the real time from which the answer's stay on the screen counts.  A caller
+     * may set answer_echo to shorten that.  `changed` asks for a new frame. */
     struct text text = text_in(d->answer, sizeof d->answer);
     d->answer_bad = bad;
     d->answer_echo = false;

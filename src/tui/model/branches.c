@@ -2,7 +2,16 @@
  *
  * Acting in the past starts a branch: a session of its own that shares the events up to that
  * moment.  Branch 0 is the original run.  One branch is shown, and the others are paused.  The
- * answer is the line that tells the user what a key did. */
+ * answer is the line that tells the user what a key did.
+ *
+ * d->branch, d->session and d->playhead point into the branch that is shown, of index
+ * branches.at.  d->playhead has the run's events (`history`) and the screen's position in them:
+ * `past` if that is not the present, `playing` if it moves, `recorded` if the run is a
+ * recording, which has no present.  d->present_us is the time that the cluster has reached;
+ * d->now_us and d->view are the time and the cluster that the screen shows, which may be past.
+ * d->live: the run is not a recording.  d->reading: it is one, and its file is not read to the
+ * end yet.  d->ended: a live run is over.  A command log keeps a branch's commands for undo and
+ * `:save`. */
 #include "tui/model/branches.h"
 
 #include <stdlib.h>
@@ -38,8 +47,13 @@ void branches_show(struct dashboard *d, int to) {
     d->playhead->past = d->playhead->recorded; /* a recording has no present */
     d->playhead->playing = false;
     d->live = !d->playhead->recorded;
+    /* A session has `ended` after its last event.  For a live run that is the end of the run;
+     * for a recording it only means that the file is read. */
     d->ended = d->live && d->session->ended;
     d->reading = !d->live && !d->session->ended;
+    /* The story is the list of the steps of the last incident, and the user may have picked one.
+     * The cursor then holds a copy of that story, which the main page renews only in the present.
+     */
     if (d->playhead->past)
         d->story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
@@ -52,6 +66,9 @@ void branches_show(struct dashboard *d, int to) {
 void branches_drop(struct dashboard *d, int count) {
     while (d->branches.count > count) {
         struct branch *branch = &d->branches.branch[--d->branches.count];
+        /* Detach the scenario and the playhead (`to` gets the events) first: both are freed
+         * here, and closing the session may still produce events.  played.scenario is that of
+         * `:play`. */
         session_play(branch->session, NULL, NULL);
         branch->session->to = NULL;
         playhead_close(&branch->playhead);
@@ -89,6 +106,8 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
                                .paused = from->past ? !from->playing : d->branch->paused,
                                .speed_permille = d->branch->speed_permille };
 
+    /* session_fork() simulates the first `count` events again, and fails unless they repeat
+     * exactly.  Its reason is in session->info. */
     const bool forked = session_fork(session, d->session, &from->history, count, d->now_us);
     if (!forked || branch->command_log == NULL ||
         !playhead_open(&branch->playhead, &session->header, false)) {
@@ -104,6 +123,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
         command_log_event(branch->command_log, &event, history_newest(&branch->playhead.history));
     }
 
+    /* From now on the session's events go to the new history. */
     playhead_follow(&branch->playhead, session);
     branches_show(d, to);
     return true;

@@ -3,7 +3,14 @@
  * Each row of the log is a command, an expectation that was met or failed, or an outcome:
  * something that happened (a new leader, a refused write), worded as a line `expect ...` for the
  * scenario.  The story is the list of the steps of the last incident.  The digest is a hash of
- * the events, by which a link recognises its run. */
+ * the events, by which a link recognises its run.
+ *
+ * `events` counts the events seen so far, commanded_us is the time of the last command, and
+ * `broken` has a bit for each property that was ever violated.  subject_info[] has the traits of
+ * what is under test: the built-in election, a program, a real system such as etcd, or log
+ * files.  Only a real system runs_in_real_time.  The quorum policy says whose votes a leader
+ * needs: nobody's (QUORUM_NONE), or a majority of all nodes or of a changing membership
+ * (QUORUM_ACTIVE).  ENGINE_CHECK marks a trace of the model checker. */
 #include "tui/model/command_log.h"
 
 #include <stdio.h>
@@ -73,6 +80,8 @@ static void add_outcome(struct command_log *self, const struct state *state,
 /* Turns each step of the story that began with the newest event into an expectation. */
 static void add_story(struct command_log *self, const struct story *story,
                       const struct state *state) {
+    /* A step's `first` is the number of its first event.  STORY_LEAD is a new leader,
+     * STORY_REFUSED a refused write, and STORY_LAPSE a lease that has run out. */
     int first = story->count;
     while (first > 0 && story->step[first - 1].first >= self->events)
         first--;
@@ -95,6 +104,7 @@ static void add_story(struct command_log *self, const struct story *story,
     }
 }
 
+/* Mixes a value into the digest by Fibonacci hashing: the factor is 2^64 over the golden ratio. */
 uint32_t command_log_digest_add(uint32_t digest, int64_t value) {
     return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
 }
@@ -120,6 +130,7 @@ void command_log_event(struct command_log *self, const struct event *event,
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
+        /* A violation that the scenario `expected` gets the row of that expectation. */
         if ((self->broken >> event->property & 1u) == 0 && !event->expected)
             add_outcome(self, state, text_temp("violation %s", property_name(event->property)));
         self->broken |= UINT32_C(1) << event->property;
@@ -148,6 +159,7 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
         const struct command *is = &row->command;
         if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
             continue;
+        /* A command for links has `from` and `to`, with NODE_NONE for all; any other has `who`. */
         if (command_affects_links(was->kind)
                 ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
@@ -195,6 +207,7 @@ static int heal(const struct command_log *self, int fault, const struct state *s
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
+    /* `cuts` marks the commands that cut links: cut, partition and isolate. */
     if (command_info[was->kind].cuts)
         return heal(self, fault, state, out);
 
@@ -202,6 +215,7 @@ static int repair(const struct command_log *self, int fault, int end, const stru
         const bool stall = was->kind == COMMAND_STALL;
         *out = command_for(stall ? COMMAND_WAKE : COMMAND_REVIVE, SET_EMPTY);
 
+        /* Only the nodes that are still down, or still stalled by a command (`frozen`). */
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             const struct state_node *node = &state->node[i];
             if (set_has(was->who, i) && (stall ? node->live && node->frozen : !node->live))
@@ -253,12 +267,15 @@ int command_log_repair(const struct command_log *self, const struct state *state
 static const char *doubt(const struct command_log *self, const struct trace_header *header, int end,
                          const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
+    /* elect.broken has the rules that are switched off.  timers_broken() returns the first
+     * inequality between the timers that fails, or INEQUALITY_COUNT if all hold. */
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_broken(timers) != INEQUALITY_COUNT)
         return NOT_PROMISED;
 
     for (int i = 0; i < end; i++) {
         const int64_t amount = strength(&self->row[i]);
+        /* The timers allow for clocks that are wrong by drift_ppm, in either direction. */
         const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
         if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
             return NOT_PROMISED;
@@ -310,6 +327,8 @@ static void write_end(const struct command_log *self, const struct state *state,
     const struct node_set awake = state_awake(state);
     struct node_set group = SET_EMPTY;
 
+    /* cuts_mutual() is a node together with those that it has a working link to in both
+     * directions.  Awake nodes run and are not stalled. */
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct node_set mutual = set_and(cuts_mutual(&state->cuts, i), awake);
         if (set_has(awake, i) && set_count(mutual) > set_count(group))
@@ -337,6 +356,7 @@ void command_log_write(const struct command_log *self, const struct state *state
     struct text lines = text_local(1200);
     settings_of_run(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
+    /* `given` has a bit for each setting that is set; only those are printed. */
     settings.given |= 1u << SETTING_NAME;
     settings_print(&settings, &lines);
     ENSURE(!lines.cut);

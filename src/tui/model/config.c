@@ -1,4 +1,8 @@
-/* Reads the user's defaults. */
+/* Reads the user's defaults.
+ *
+ * A reader_x() consumes an x from the line, or returns false and notes that one was wanted.
+ * reader_fail() makes the error from what was wanted, reader_fail_with() from a text; both
+ * return false, and the first error stays. */
 #include "tui/model/config.h"
 
 #include <string.h>
@@ -43,6 +47,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
                   struct statement_error *error) {
     struct choices choices = *out;
     struct reader in;
+    /* The file has no names of nodes, so their number does not matter. */
     reader_init(&in, line, length, NODES_MAX);
     if (reader_word(&in, "theme")) {
         const int theme = reader_choice(&in, theme_names, THEME_COUNT);
@@ -83,6 +88,7 @@ void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
             text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
 
+    /* The default theme does not count as a choice.  A speed of 0 is automatic. */
     if (!options->has_theme && choices.theme != THEME_DARK) { /* else a browser's applies */
         options->has_theme = true;
         options->theme = choices.theme;

@@ -2,7 +2,15 @@
  *
  * The screen shows the present of a running cluster, or its past at the playhead.  A trace that
  * is replayed has only a past.  Acting in the past forks the run into a new branch.  The answer
- * is the line that tells the user what a key did. */
+ * is the line that tells the user what a key did.
+ *
+ * d->playhead has the run's events (`history`) and the screen's position in them: `past` if that
+ * is not the present, `playing` if it moves, `recorded` if the run is a recording, which has no
+ * present.  d->present_us is the time that the cluster has reached; d->now_us and d->view are
+ * the time and the cluster that the screen shows, which may be past.  subject_info[] has the
+ * traits of what is under test: the built-in election, a program, a real system such as etcd, or
+ * log files.  Only log files take no faults.  d->live is false for a recording, and d->ended
+ * says that a live run is over. */
 #include "tui/model/dashboard.h"
 
 #include "base/error.h"
@@ -24,6 +32,7 @@ const char *dashboard_why_no_branch(const struct dashboard *d) {
         return "the past of a real system cannot be changed";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";
+    /* history.first is the number of the oldest event that has not been dropped. */
     if (d->playhead->history.first > 0)
         return "no branch: the beginning is forgotten; --memory keeps more";
 
@@ -45,11 +54,11 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
 
 /* Returns true if a key may act on the cluster; otherwise puts the reason into the answer. */
 bool dashboard_may_act(struct dashboard *d) {
+    /* A link is being played back. */
     if (d->seek.active)
         return true; /* it was allowed when the link was made */
 
-    /* Refuse an action whose effect the user could not see. */
-    /* refuse what the user could not see */
+    /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
     const char *why_not = d->too_small ? "not done: too small" : dashboard_why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
@@ -63,6 +72,7 @@ int64_t dashboard_newest_us(const struct dashboard *d) {
  * in the present all of them. */
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
+    /* `folded` is the number of events before the playhead. */
     return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
 }
 

@@ -2,7 +2,11 @@
  *
  * A mark is an event that the timeline shows.  A fold is a period without marks.  Real time is
  * that of the logs; shown time is the position on the timeline, where every fold takes
- * FOLD_SHOWN_US however long it really was. */
+ * FOLD_SHOWN_US however long it really was.
+ *
+ * A fold covers [from_us, to_us) of real time, and begins at shown_us on the timeline.  It keeps
+ * FOLD_MARGIN_US away from the marks on both sides.  `open` says that the last fold still grows,
+ * and mark_us is the time of the last mark. */
 #include "tui/model/folds.h"
 
 #include <stdlib.h>
@@ -13,6 +17,7 @@
  * FOLD_QUIET_US, and grows until the next mark.  `marked` says that there is one at t_us. */
 void folds_reach(struct folds *self, int64_t t_us, bool marked) {
     const bool opens = !self->open && t_us - self->mark_us > FOLD_QUIET_US;
+    /* Without memory the period stays unfolded, and no_memory tells of that. */
     if (opens && self->count == self->capacity) {
         struct fold *more = realloc(self->fold, (2 * self->capacity + 16) * sizeof *more);
         self->no_memory |= more == NULL;

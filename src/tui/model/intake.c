@@ -1,6 +1,15 @@
 /* Takes the events of the session into the model.  The session is a running cluster, or a trace
  * that is still being read (d->reading).  The second world is another run that is shown beside
- * the first, and gets the same commands. */
+ * the first, and gets the same commands.
+ *
+ * d->playhead has the run's events (`history`) and the screen's position in them: `past` if that
+ * is not the present, `playing` if it moves, `recorded` if the run is a recording, which has no
+ * present.  d->present_us is the time that the cluster has reached; d->now_us and d->view are
+ * the time and the cluster that the screen shows, which may be past.  d->real_us is the
+ * machine's time, and d->ended says that a live run is over.  d->up_to_date says that all events
+ * up to the present are taken.  d->changed asks for a new frame, and d->over ends the frame
+ * loop.  answer_with() and answer_refuse() set the line that tells the user what a key did, or
+ * why it did nothing; the latter returns false. */
 #include "tui/model/intake.h"
 
 #include "base/error.h"
@@ -29,12 +38,15 @@ enum { STILL_FRAME_US = 150000 }; /* real time between frames while only bars dr
 static bool take_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
+    /* Without waiting, it gives an event, ENGINE_TIME (only time has passed: ask again),
+     * ENGINE_IDLE (nothing for now), or the end. */
     const enum engine_answer answer = session_next(d->session, false, &event);
     if (d->playhead->t_us != shown_us) /* the history has dropped the moment that was shown */
         answer_if_forgotten(d, shown_us);
 
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
+        /* The command log keeps commands and outcomes for undo and `:save`. */
         command_log_event(d->branch->command_log, &event, dashboard_present(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
@@ -68,8 +80,10 @@ static bool take_event(struct dashboard *d) {
  * breakpoint. */
 void intake_events(struct dashboard *d) {
     d->taken_us = d->real_us;
+    /* Logs that still grow are read again if they have new lines. */
     if (session_follows(d->session))
         reread_logs(d);
+    /* While a link is played back, the simulator jumps to the time of its next line. */
     if (d->seek.active)
         engine_jump(&d->session->engine, d->seek.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++)
@@ -95,6 +109,7 @@ void intake_events(struct dashboard *d) {
  * and says why.  Returns false if it has not caught up yet, so that another frame is needed. */
 bool intake_second_world(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
+    /* The second world must not pass a time up to which the first one's commands are known. */
     const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;
     struct err_info why;
     if (second == NULL)

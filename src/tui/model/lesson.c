@@ -4,7 +4,19 @@
  * screen that it expects: which view, past or present, and which second world (another run
  * beside the first).  What the reader does unasked happens on a detour, a branch of the run that
  * is dropped when Enter returns to the lesson.  A riddle is a page that the reader solves by
- * acting freely.  A page holds the clock if it has paused it. */
+ * acting freely.  A page holds the clock if it has paused it.
+ *
+ * In d->lesson, `page` is the first line of the page seen last, `keyed` is set while a key that
+ * the page asks for is handled, and `asked` has the nodes that the reader has yet to act on.
+ * detour.origin is the branch that was left, detour.branches how many there were then (0: no
+ * detour), and detour.first the command that began it.  player->detour is true until the reader
+ * returns or solves the riddle.
+ *
+ * A page `wants` a key, a command, a guess or the solution of a riddle from the reader, or an
+ * event from the cluster; or it goes on by itself at due_us.  d->playhead->past says that the
+ * past is shown.  d->second is the second world or NULL; `over` has its own settings, and its
+ * label, such as "quorum none", serves to compare worlds.  branch->played owns a scenario that
+ * `:play` has started. */
 #include "tui/model/lesson.h"
 
 #include "base/node.h"
@@ -45,6 +57,8 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
         lesson->detour.keyed = lesson->keyed;
     }
 
+    /* The new branch takes over the scenario, and gets a copy of the player that stays on its
+     * page. */
     d->branch->played = from->played;
     from->played.scenario = NULL;
     session_detour(d->session, from->session);
@@ -63,6 +77,7 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
     if (d->playhead->past)
         return begin_detour(d, commands);
 
+    /* A command is allowed if it disturbs nothing, leads to what is asked, or comes in a `wait`. */
     bool allowed = true;
     for (int i = 0; i < count; i++)
         allowed &= player_allows(player, &commands[i]);
@@ -99,6 +114,7 @@ static bool has_other_worlds(const struct dashboard *d) {
            !text_equal(label.data, d->lesson.look.label);
 }
 
+/* The second world has failed.  If it is the one that the lesson expects, expect none instead. */
 void lesson_lose_world(struct dashboard *d) {
     if (!has_other_worlds(d))
         adopt_worlds(&d->lesson, NULL);
@@ -139,9 +155,11 @@ static void restore_look(struct dashboard *d) {
     if (d->playhead->past && !lesson->look.past)
         past_leave(d);
     d->page_name = lesson->look.page_name;
+    /* Forget which step of the last incident the user had picked on the main page. */
     d->story_cursor.picked = false;
     if (!has_other_worlds(d))
         return;
+    /* If the expected world cannot be opened, the lesson makes do with what is there. */
     if (!lesson->look.two_worlds)
         worlds_close(d);
     else if (!worlds_open(d, &lesson->look.second))
@@ -156,6 +174,8 @@ void lesson_return(struct dashboard *d) {
         struct lesson *lesson = &d->lesson;
         d->branches.branch[lesson->detour.origin].played = d->branch->played;
         d->branch->played.scenario = NULL;
+        /* d->actions lists what the user did, for links.  A detour is cut out of it, unless it
+         * began with a key that the page asked for, which a link has to repeat. */
         if (lesson->detour.keyed)
             actions_note(d, "return"); /* the page has had its key */
         else
@@ -201,12 +221,14 @@ static void select_asked(struct dashboard *d) {
     const struct node_set who =
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
 
+    /* state_reflects() tells whether the command's effect on this node is in place already. */
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         asked[0].who = set_of(node);
         if (set_has(who, node) && !state_reflects(dashboard_present(d)->state, &asked[0]))
             left = set_with(left, node);
     }
 
+    /* Select only when the set has changed, so that the reader can still select another node. */
     if (!set_is_empty(left) && !set_equal(left, d->lesson.asked))
         d->selected = set_first(left);
     d->lesson.asked = left;
@@ -222,6 +244,7 @@ void lesson_follow(struct dashboard *d) {
         return;
 
     if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
+        /* The lesson stays on this branch.  Stop its copies on those that it has come through. */
         for (int i = 0; i < d->branches.at; i++) {
             if (i == lesson->detour.origin || i >= lesson->detour.branches)
                 session_play(d->branches.branch[i].session, NULL, NULL);
@@ -248,6 +271,7 @@ void lesson_follow(struct dashboard *d) {
             restore_look(d);
         }
 
+        /* A pause that the reader made on the last page ends with it. */
         if (d->branch->paused && !lesson->look.paused && !lesson->holds)
             speed_set_paused(d, false);
     }
@@ -255,6 +279,7 @@ void lesson_follow(struct dashboard *d) {
     lesson->page = &player->line[player->page];
     const bool waits_for_reader =
         page.wants == PAGE_KEY || page.wants == PAGE_COMMAND || page.wants == PAGE_GUESS;
+    /* this_page.pauses is set by the scenario's `pause`. */
     hold_clock(d, player->this_page.pauses && waits_for_reader);
     select_asked(d);
 }

@@ -1,4 +1,11 @@
-/* The library of scenarios, and playing one of them on the running ring. */
+/* The library of scenarios, and playing one of them on the running ring.
+ *
+ * answer_with() and answer_refuse() set the line that tells the user what a key did, or why it
+ * did nothing; the latter returns false.  dashboard_may_act() is false, and tells the user why,
+ * under --readonly, on too small a screen, after the run's end, or in a past that cannot be
+ * forked.  actions_note() adds a line to d->actions, the list of what the user did, from which a
+ * link repeats the run.  session_play() replaces the scenario that plays (NULL: none); it only
+ * borrows it, and d->branch->played owns it. */
 #include "tui/model/library.h"
 
 #include <stdlib.h>
@@ -34,6 +41,7 @@ bool library_play(struct dashboard *d, const char *name) {
     if (!dashboard_may_act(d))
         return false;
 
+    /* Leave the past. */
     playhead_now(d->playhead);
     if (!library_check_name(d, name))
         return false;
@@ -44,12 +52,14 @@ bool library_play(struct dashboard *d, const char *name) {
         return answer_refuse(d, "%s", wrong.first.text);
     }
 
+    /* A lesson takes the page and the second world as it finds them, so a link needs them first. */
     actions_note_look(d);
     actions_note(d, text_temp("play %s", name));
     free(d->branch->played.scenario);
     d->branch->played.scenario = scenario;
     text_copy(d->branch->played.name, sizeof d->branch->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
+    /* An echo is shown only briefly. */
     d->answer_echo = true;
     intake_events(d); /* the next key must find its first page */
     return true;

@@ -4,7 +4,18 @@
  * scenarios that the user can open in the dashboard; the first built-in ones are the lessons of
  * the course.  The second world is another run shown beside the first.  A hop is the time that a
  * message takes from one node to the next.  `given` in settings has a bit for each one that is
- * set. */
+ * set.
+ *
+ * In a next_run, `given` is the command line and `options` this run's copy of it.  `act` is an
+ * index into its scenarios (`sources`), and `typed` names a scenario that was opened instead.
+ * `number` counts the runs from 1, `again` marks a restart, and `chosen` has the command line's
+ * settings with the program that the user chose last.  `second` has the settings of the second
+ * world, which opens at once if two_worlds is set.  `wrong` collects errors and warnings.  A
+ * scenario's beside_line is the line of its `beside`, or 0.
+ *
+ * EXIT_HOLDS is the exit code 0.  setup_fail() and setup_refuse() print an error on stderr and
+ * return its exit code; for ERR_NONE that is EXIT_HOLDS.  answer_refuse() tells the user why a
+ * key did nothing, and returns false. */
 #include "tui/model/next_run.h"
 
 #include <stdio.h>
@@ -55,13 +66,21 @@ static struct settings with_visible_hops(const struct settings *given,
     if (settings_have(&all, SETTING_HOP) || settings_run_program(&all))
         return out;
 
+    /* A larger ring gets shorter hops, since a round takes one for each node.  If no hop above 1
+     * ms will do, the settings stay as they were given. */
     for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
         struct timers timers = all.timers;
         timers.hop_us = hop_us;
+        /* timers_derive() fills in the timers that are 0.  ring_us, the time allowed for a round
+         * of the ring, is the shortest legal heartbeat.  It depends on the policy, and is longest
+         * with QUORUM_NONE, where all other nodes may be down; so that one suits every policy. */
         if (!settings_have(&all, SETTING_HEARTBEAT))
             timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
 
         const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
+        /* The inequalities, such as "the lease outlasts a heartbeat and a round", keep the
+         * election safe and live.  timers_broken() is INEQUALITY_COUNT if all hold; `unsafe`
+         * waives them. */
         if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT)
             continue;
 
@@ -80,11 +99,14 @@ static struct settings with_visible_hops(const struct settings *given,
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
+    /* A stand-in for a run of the user's program or real system, with as many nodes as possible,
+     * so that only its kind can make a line unsuitable.  scenario_suits() counts such lines. */
     const struct trace_header run = {
         .subject = systems_meant(&settings->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM,
         .has_clients = true,
         .elect.nodes = NODES_MAX,
     };
+    /* The first course_count built-in scenarios are the lessons. */
     const bool has_own_nodes =
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
@@ -121,6 +143,8 @@ static bool prepare(struct next_run *self) {
     const char *source = next_source(self), *written = self->given->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
+    /* A name from the library means the built-in scenario even if a file has that name.
+     * `written` is the text of --scenario. */
     if (builtin != NULL && self->from_library)
         scenario = setup_load_builtin(source, wrong);
     else if (source != NULL)
@@ -134,6 +158,7 @@ static bool prepare(struct next_run *self) {
     if (source != NULL && scenario == NULL)
         return false;
 
+    /* A restart keeps the settings that were fitted when the scenario was opened. */
     if (scenario != NULL && self->from_library && !self->again)
         fit_to_library(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
@@ -160,6 +185,7 @@ static bool prepare(struct next_run *self) {
         struct trace_header header;
         struct err_info why;
         self->two_worlds = second_run_parse(&self->second, scenario->beside, &error);
+        /* Make the second world's header only to find mistakes now. */
         struct settings over = self->second;
         if (wrong->exit == EXIT_HOLDS && !second_run_header(&self->header, &over, &header, &why))
             diagnostics_add(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
@@ -224,6 +250,7 @@ static int check_acts(struct next_run *self) {
 
         if (!prepare(&act)) {
             code = exit_code_worse(code, diagnostics_print(&act.wrong));
+            /* An error that begins so names no file and line, so say which act it is in. */
             if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
                 setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
         }
@@ -254,6 +281,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
 
     if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD)) {
+        /* It is -1 if all are done; then the course starts over. */
         const int lesson = progress_next_lesson();
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
@@ -294,6 +322,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 
     bool good = prepare(next);
     why = next->wrong.first;
+    /* Only the members of a real system have a sandbox, and with it a log of their own. */
     if (good && subject_info[next->header.subject].has_sandbox)
         good = open_log_folder(next, &why) == ERR_NONE;
     if (good && next->options.trace != NULL) {
@@ -302,6 +331,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
 
+    /* d->over ends the frame loop, and `begins` makes its caller open this run. */
     if (good) {
         next->begins = true;
         d->over = true;
@@ -318,6 +348,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 static bool may_begin(struct dashboard *d) {
     if (d->next->given->recorded)
         return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
+    /* Under --readonly, dashboard_may_act() words the refusal. */
     return !d->readonly || dashboard_may_act(d);
 }
 
@@ -357,7 +388,8 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     settings->seed = d->session->header.seed;
     settings->given |= 1u << SETTING_SEED;
 
-    /* The settings of a real system do not apply to the built-in election or to the gallery. */
+    /* The settings of a real system do not apply to the built-in election or to the gallery.
+     * The gallery is the set of example programs that come with ringleader. */
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS;

@@ -1,6 +1,11 @@
 /* The speaker's notes: the `speaker` lines of a scenario.  Each belongs to the page of text (a
  * group of `say` lines) above it, and is written to a file or terminal that the audience does
- * not see. */
+ * not see.
+ *
+ * The player steps through the scenario's `count` lines, and is at `index`; `page` is the first
+ * of the page_lines lines of text on display.  EXIT_HOLDS is the exit code 0.  setup_fail() and
+ * setup_refuse() print an error on stderr and return its exit code; for ERR_NONE that is
+ * EXIT_HOLDS. */
 #include "tui/model/notes.h"
 
 #include <errno.h>
@@ -61,6 +66,7 @@ void notes_describe(const struct dashboard *d, struct text *out) {
     const struct note_pages at = find_pages(d);
     for (int i = 0; at.scenario != NULL && i < at.scenario->note_count; i++) {
         const struct speaker_note *note = &at.scenario->note[i];
+        /* `below` is the index of the scenario's line that follows the note. */
         if ((at.current == at.first || note->below > at.current) && note->below <= at.next)
             text_addf(out, "%s\n", note->text);
     }
@@ -78,6 +84,7 @@ int notes_open(const struct tui_options *options) {
         return setup_fail(ERR_USAGE, &info);
 
     bool visible = text_equal(path, "-");
+    /* The file must not block the dashboard.  ENXIO then means a FIFO without a reader. */
     if (!visible)
         notes_fd =
             open(path, O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK | O_NOCTTY | O_CLOEXEC, 0666);
@@ -109,6 +116,8 @@ void notes_write(struct dashboard *d, const char *place, const struct player_pag
         return;
 
     const struct scenario_line *line = at.scenario->line;
+    /* d->noted is the page that was written last.  Without a page on the screen, only the notes
+     * at the scenario's start are written. */
     if (d->noted == &line[at.current] || (d->noted != NULL && shown == NULL))
         return;
 

@@ -3,7 +3,12 @@
  * Speeds are permille of real time.  A hop is the time that a message takes from one node to the
  * next, and a flight is a message on its way.  A follower promises its leader not to vote for a
  * while; when that promise has run out, it begins a pre-vote.  A release ends promises early.
- * state->disturbed_us is the time of the last command, start of a node, or loss of a leader. */
+ * state->disturbed_us is the time of the last command, start of a node, or loss of a leader.
+ *
+ * A pace is the speed `permille` now, and `then` from change_us on.  A node's component is the
+ * awake nodes that it is connected to by working links.  Its changed_us is its last start, stop,
+ * stall, wake or change of role, and tried_us its last pre-vote.  A flight was sent at sent_us
+ * and arrives at due_us; `origin` began its round.  Only the built-in election has_known_rules. */
 #include "tui/model/pace.h"
 
 #include <sys/stat.h>
@@ -34,6 +39,8 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
     if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
         return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
 
+    /* A message counts as lost after hop_timeout_us; allow for two.  The first attempt is the
+     * one that begins within a promise and a hop of the disturbance. */
     const int64_t since_us = time_max(begin_us, state->disturbed_us);
     return set_is_empty(leaders) && now_us <= time_plus(since_us, 2 * timers->hop_timeout_us) &&
            begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
@@ -51,6 +58,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
 
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
+        /* Skip a message that has arrived, or that has no node as its origin. */
         if (flight->due_us <= now_us || flight->origin >= state->elect.nodes)
             continue;
 
@@ -60,6 +68,8 @@ static bool is_election(const struct state *state, int64_t now_us) {
         if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
             return true;
+        /* This heartbeat left (left_us) before its origin became the leader: it is the winning
+         * one. */
         if (flight->message == MESSAGE_HEARTBEAT && origin->role == ROLE_LEADER &&
             flight->left_us < origin->changed_us)
             return true;
@@ -93,6 +103,8 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
  * WAITING_FACTOR times that while a node reaches no leader (but not for ever), and else normal. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
     enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, CUT_OFF_US = 600000 };
+    /* now.leaders can act at present, and that set last changed at since_us.  Waiting is shown
+     * for NO_LEADER_US if nobody leads, and for CUT_OFF_US if only some nodes miss the leader. */
     const struct availability now = state_availability(state, now_us);
     const int64_t until_us = time_plus(time_max(now.since_us, state->disturbed_us),
                                        set_is_empty(now.leaders) ? NO_LEADER_US : CUT_OFF_US);
@@ -121,6 +133,7 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
  * `hurries` is set, a long wait without a leader or a message passes at double speed. */
 struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
+    /* The lowest speed is meant for the usual PACE_HOP_US, and falls if hops are to take longer. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
     if (!subject_info[state->subject].has_known_rules)

@@ -4,7 +4,13 @@
  * A mark is an event that the timeline shows, such as a kill or a new leader.  Marks are
  * collected in bins of equal length of shown time, which is the run's time with the long quiet
  * periods of logs compressed (folds).  The history drops its oldest events when its memory is
- * used up; history.first is the oldest that is left. */
+ * used up; history.first is the oldest that is left.
+ *
+ * Events are numbered from 0.  history_until() is the number of those up to and including a
+ * time.  last_us is the time of the newest event, and `bad` the number of the first violation or
+ * failed expectation (SIZE_MAX: none).  `playing` means that the playhead moves with real time.
+ * The last jump went to event `mark`, and left `folded` at mark_end.  In enum mark the most
+ * important comes first. */
 #include "tui/model/playhead.h"
 
 #include <stdlib.h>
@@ -126,6 +132,7 @@ void playhead_add(struct playhead *self, const struct event *event) {
     if (self->past && self->folded < self->history.first)
         playhead_to(self, 0);
 
+    /* Only log files have times of day, and only their quiet periods are folded. */
     if (subject_info[self->header->subject].has_wall_clock)
         folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
     if (kind == MARK_COUNT)
@@ -208,6 +215,8 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 
     /* In logs the marks of one instant count as one: a death, and the outage that it begins. */
     const bool by_instant = to == JUMP_MARK && logs;
+    /* HISTORY_TURNS are the events that change something, as opposed to routine messages and
+     * renewals.  HISTORY_LOSSES are lost messages and skipped nodes. */
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
     struct event event, next;
 
@@ -216,6 +225,8 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
         at = self->past && self->folded == self->mark_end ? self->mark : at - 1;
 
     for (;; at += forward) {
+        /* It finds the first such event from `at` on, or the last one before it; else
+         * history->count. */
         at = history_find(history, wanted, at, forward, &event);
         if (at == history->count)
             return false;

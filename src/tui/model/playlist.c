@@ -1,6 +1,15 @@
 /* Scenarios in a row: the acts of a lecture, which are several scenarios on the command line, or
  * else the lessons of the built-in course.  A scenario shows pages of text, which Enter turns.
- * A detour is a branch on which the reader has left the lesson's track. */
+ * A detour is a branch on which the reader has left the lesson's track.
+ *
+ * The player steps through the scenario's `count` lines, and is at `index`; `page` is the first
+ * of the page_lines lines of text on display.  dashboard_scenario_step() tells whether a
+ * scenario is playing, and dashboard_shows_lesson() whether it shows a page of text.  d->next
+ * describes this run: `given` is the command line, and `number` counts the runs from 1.  Its
+ * `act` is the index of the current act, and `typed` names a scenario that was opened aside from
+ * it.  The course is the first course_count of `builtins`.  d->branch->played is a scenario that
+ * `:play` has started on the running cluster, and d->finished says that the run's own scenario
+ * has reached its last page. */
 #include "tui/model/playlist.h"
 
 #include "base/text.h"
@@ -79,6 +88,7 @@ bool playlist_waits(const struct dashboard *d) {
 
 /* Appends the words for the end of the lecture, or else for the end of the course. */
 static void describe_end(bool lecture, struct text *out) {
+    /* The first lesson that is not done, or -1. */
     const int missing = progress_next_lesson();
     if (lecture)
         text_add(out, "the end of the lecture");
@@ -145,18 +155,21 @@ void playlist_follow(struct dashboard *d) {
         return; /* d->next describes the next run already */
     const bool plays = player_page(player, d->present_us, &page);
 
+    /* While a link is played back, the pages only rush by. */
     if (!d->seek.active) {
         struct text place = text_local(ANSWER_BYTES);
         playlist_describe_place(d, &place);
         notes_write(d, place.data, plays ? &page : NULL);
     }
 
+    /* Go on if all lines are done, or the last page of text is shown (`step` of `steps`). */
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps))
         return;
 
     const bool own = d->branch->played.scenario == NULL;
     const struct builtin *builtin =
         own ? playlist_place(d).builtin : builtin_find(d->branch->played.name);
+    /* `borrowed`: all that was done came from a link. */
     if (builtin != NULL && !d->actions.borrowed)
         progress_add(builtin);
 

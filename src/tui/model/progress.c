@@ -1,4 +1,9 @@
-/* Which built-in scenarios the user has played to their last page. */
+/* Which built-in scenarios the user has played to their last page.
+ *
+ * The file has one name on each line.  `progress` holds its path ("": there is no file) and,
+ * after small_file_read(), its bytes up to `end`; that function returns NULL or why it failed,
+ * and takes a missing file as empty.  `builtins` lists the built-in scenarios, of which the
+ * first course_count are the lessons. */
 #include "tui/model/progress.h"
 
 #include <errno.h>
@@ -102,6 +107,7 @@ void progress_add(const struct builtin *scenario) {
         return;
 
     struct text line = text_local(NAME_BYTES + 2);
+    /* A file that was edited by hand may lack its last line break. */
     if (progress.end > progress.bytes && progress.end[-1] != '\n')
         text_add(&line, "\n");
     text_addf(&line, "%s\n", scenario->name);

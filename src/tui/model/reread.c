@@ -1,5 +1,11 @@
 /* Follows logs that still grow.  New lines can change the past, so the history is rebuilt; the
- * screen keeps its time, its selected member and its picked events. */
+ * screen keeps its time, its selected member and its picked events.
+ *
+ * Times of events count from logs.began_us, which new lines may change.  history_until() is the
+ * number of events up to and including a time.  The playhead holds the history and the screen's
+ * position in it: if `past` is set, the time t_us after `folded` events.  Its last jump went to
+ * event `mark`, and left `folded` at mark_end.  picked_in_lanes and picked_in_why are the
+ * numbers of the events that two pages point at. */
 #include "tui/model/reread.h"
 
 #include "base/error.h"
@@ -34,6 +40,7 @@ static size_t find_count(const struct dashboard *d, const struct old_history *ol
     const int64_t t_us = old->logs.began_us + was_us - d->session->header.logs.began_us;
     const size_t later = history_until(was, was_us) - count;
     const size_t before = history_until(is, t_us - 1), until = history_until(is, t_us);
+    /* If that moment has too few events now, go behind all of them. */
     return until > before + later ? until - later : until;
 }
 
@@ -83,6 +90,7 @@ static void reach_present(struct dashboard *d) {
     if (now_us <= d->playhead->last_us)
         return;
     d->playhead->last_us = now_us;
+    /* The timeline compresses (folds) long quiet periods, and this one may have become long. */
     folds_reach(&d->playhead->folds, now_us, false);
 }
 
@@ -93,6 +101,8 @@ void reread_logs(struct dashboard *d) {
     static struct event event;
     struct session *session = d->session;
     old.logs = session->header.logs;
+    /* session_renew() reads what has arrived, and is true if all events begin again with a new
+     * header.  A browser has no files that grow. */
     if (IN_BROWSER || !session_renew(session)) {
         reach_present(d);
         return;
@@ -107,6 +117,7 @@ void reread_logs(struct dashboard *d) {
     }
 
     d->playhead->history.bytes_max = old.playhead.history.bytes_max;
+    /* The new history receives each event that is taken from the session. */
     playhead_follow(d->playhead, session);
     while (session_next(session, false, &event) == ENGINE_EVENT)
         continue;

@@ -3,7 +3,14 @@
  * Speeds are permille of real time, and a speed of 0 means automatic: slow during an election.
  * A pace is a speed together with its next planned change.  A hop is the time that a message
  * takes from one node to the next.  The second world is another run that is shown beside the
- * first. */
+ * first.
+ *
+ * A pace has the speed `permille` now, and `then` from change_us on (TIME_NEVER: no change);
+ * d->pace is the one that the engine was given last.  d->branch->speed_permille is the user's
+ * choice for the clock, and d->past_speed_permille that for the playback.  d->present_us is the
+ * time that the cluster has reached; d->now_us and d->view are the time and the cluster that the
+ * screen shows, which may be past.  dashboard_may_act() is false, and tells the user why, under
+ * --readonly, on too small a screen, after the run's end, or in a past that cannot be forked. */
 #include "tui/model/speed.h"
 
 #include <sys/stat.h>
@@ -32,6 +39,7 @@ static bool runs_in_real_time(const struct dashboard *d) {
 
 /* The highest speed that the page of a lesson allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
+    /* The factor of the page's `slow` statement; 0 if it has none. */
     const int slower = d->session->player.this_page.slower;
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
@@ -54,6 +62,7 @@ static struct pace wanted_pace(const struct dashboard *d) {
     if (d->branch->speed_permille != 0)
         return (struct pace){ d->branch->speed_permille, TIME_NEVER, d->branch->speed_permille };
 
+    /* Only the simulator may hurry: with threads, the machine's own delays would double, too. */
     const bool simulated = d->session->header.engine == ENGINE_SIM;
     const bool adapts = !d->session->engine.own_clocks;
     if (adapts)
@@ -84,6 +93,7 @@ void speed_apply(struct dashboard *d) {
  * thread, so a planned change that has moved to a later time is corrected only when it is near. */
 void speed_update(struct dashboard *d) {
     struct pace *set = &d->pace;
+    /* The engine has made the planned change by itself. */
     if (set->change_us <= d->present_us)
         *set = (struct pace){ set->then, TIME_NEVER, set->then };
     const struct pace pace = wanted_pace(d);
@@ -147,6 +157,7 @@ void speed_set_paused(struct dashboard *d, bool paused) {
 
     d->branch->paused = paused;
     engine_pause(&d->session->engine, paused);
+    /* This includes a second real cluster that runs on while it is hidden. */
     if (worlds_second(d) != NULL)
         engine_pause(&worlds_second(d)->session.engine, paused);
 }
@@ -158,22 +169,26 @@ int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);
+    /* The pace hurries only in a long wait without a leader, which ends at change_us. */
     if (pace.permille > 1000)
         return time_max(hop_us, time_minus(pace.change_us, d->now_us));
 
     const uint8_t leader = state_leader(state, d->now_us);
+    /* Heartbeats can be foreseen only in the built-in election (has_known_rules). */
     if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
         return hop_us;
 
     /* A message in flight is worth a step, unless it reaches the leader within this hop. */
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
+        /* A HOPACK only acknowledges a hop.  A message whose due_us has come has arrived. */
         if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us)
             continue;
         if (flight->to != leader || flight->due_us > d->now_us + hop_us)
             return hop_us;
     }
 
+    /* The time of the leader's last heartbeat, plus the interval between two. */
     const int64_t heartbeat_us =
         state->node[leader].heartbeat_us + state->elect.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);

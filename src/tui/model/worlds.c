@@ -1,6 +1,14 @@
 /* Two worlds side by side: opening, hiding and closing the second run.  The second world gets
  * the same commands as the first, but has some other settings (`over`), such as another quorum
- * or program. */
+ * or program.
+ *
+ * d->second is the second run while it is shown, and else NULL.  d->next->second has the
+ * settings that were chosen for it last; their `given` has a bit for each one that is set.
+ * d->next->number counts the runs from 1.  d->live is false for a recording.  subject_info[] has
+ * the traits of what is under test: the built-in election, a program, a real system such as
+ * etcd, or log files.  Only a real system runs_in_real_time.  answer_with() and answer_refuse()
+ * set the line that tells the user what a key did, or why it did nothing; the latter returns
+ * false. */
 #include "tui/model/worlds.h"
 
 #include "base/error.h"
@@ -99,6 +107,8 @@ bool worlds_toggle(struct dashboard *d) {
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);
+        /* The setting of a program with an empty command means the built-in election.  The
+         * opposite of no quorum is a majority of the membership (QUORUM_ACTIVE). */
         over.given = 1u << (subject->has_known_quorum ? SETTING_QUORUM : SETTING_PROGRAM);
         over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         worlds_open(d, &over);
@@ -110,6 +120,7 @@ bool worlds_toggle(struct dashboard *d) {
 /* Returns the i-th name that a world can run: the built-in election, then the programs of the
  * gallery, then the real systems.  It is NULL after the last. */
 const char *worlds_name(int i) {
+    /* The gallery has the example programs; its last, hidden one is the template for `new`. */
     const int programs = gallery_count - GALLERY_HIDDEN;
     if (i == 0)
         return "built-in";

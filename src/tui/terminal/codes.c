@@ -26,6 +26,7 @@ const char *code_name(int code) {
             return code_names[i].name;
     }
 
+    /* A control character is its letter less 64 ('@'). */
     if (code < ' ')
         snprintf(name, sizeof name, "^%c", code + '@');
     else

@@ -7,7 +7,13 @@
  *
  * Curses never writes to the terminal itself, so a terminal that takes no output holds up neither
  * the run nor the keys.  No frame is drawn until the last one has left the queue; the next then
- * shows all that has changed in the meantime. */
+ * shows all that has changed in the meantime.
+ *
+ * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
+ * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
+ * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
+ * disagree about its width.  tty_take() switches the terminal to raw keys, and tty_restore()
+ * gives it back.  `sequences` has the bytes that enter and leave the alternate screen. */
 #include "tui/terminal/display.h"
 
 #include <errno.h>
@@ -93,6 +99,7 @@ static void start_afresh(const struct cells *cells, enum theme theme) {
     for (int style = 0; style < STYLE_COUNT; style++)
         define_style((enum style)style, theme);
 
+    /* Switch attributes and any scrolling region off, which curses takes for granted. */
     terminfo_queue_reset(LINES);
     erase();
     clearok(curscr, TRUE);
@@ -344,6 +351,7 @@ bool display_wait(int ms) {
         output_queue_send(tty_output_fd());
 
     const int key_events = polled ? wait[KEYS].revents : 0;
+    /* By this the keyboard tells a terminal that is gone from one that has no key yet. */
     keyboard_note_poll(key_events);
     return key_events != 0;
 }

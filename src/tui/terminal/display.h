@@ -16,6 +16,7 @@
  * raw keys, mouse, bracketed paste.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL and advice, and
  * then leaves the terminal untouched. */
 enum err display_open(bool terminal, struct err_info *info);
+/* Gives the terminal back, and restores the handlers of signals.  Harmless if it is not open. */
 void display_close(void);
 /* Gives the terminal back and stops the process as SIGTSTP does; returns after SIGCONT. */
 void display_suspend(void);
@@ -24,10 +25,13 @@ void display_resume(void);
 /* If stdin is a pipe or a file that is no longer needed, replaces it by the terminal of stdout. */
 void display_reopen_stdin(void);
 
+/* False with --no-terminal, and while the display is closed. */
 bool display_has_terminal(void);
+/* Can characters beyond ASCII be shown? */
 bool display_is_unicode(void);
-/* Only IN_BROWSER: does the user prefer reduced motion?  And: sets the page's address. */
+/* Only IN_BROWSER: does the user prefer reduced motion? */
 bool display_is_calm(void);
+/* Only IN_BROWSER: sets the page's address to these arguments of `ringleader tui`. */
 void display_link(const char *line);
 
 /* At least 1 x 1, at most CELLS_ROWS_MAX x CELLS_COLS_MAX; without a terminal 24 x 80. */

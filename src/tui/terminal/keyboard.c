@@ -33,9 +33,11 @@ void keyboard_open(void) {
     keypad(stdscr, TRUE);
     nodelay(stdscr, TRUE);
 
+    /* Button 1 is the left one; 4 and 5 are the wheel. */
     mousemask(BUTTON1_PRESSED | BUTTON1_CLICKED | BUTTON4_PRESSED | WHEEL_DOWN, NULL);
     mouseinterval(0); /* report presses at once */
 
+    /* A terminal sends these before and after pasted text (bracketed paste). */
     define_key("\033[200~", KEY_PASTE_BEGIN);
     define_key("\033[201~", KEY_PASTE_END);
 

@@ -48,6 +48,8 @@ enum err signal_pipe_open(struct err_info *info) {
         if (saved_actions[number].sa_handler == SIG_IGN)
             continue;
 
+        /* SIGINFO, SIGCHLD and SIGURG do no harm.  SIGTTIN and SIGTTOU must go on stopping a
+         * process that uses the terminal from the background. */
         switch (number) {
 #ifdef SIGINFO /* Ctrl-T on BSD */
         case SIGINFO:

@@ -1,4 +1,8 @@
-/* Starts curses, and asks terminfo for the little that curses does not see to by itself. */
+/* Starts curses, and asks terminfo for the little that curses does not see to by itself.
+ *
+ * Names such as cursor_address, exit_ca_mode and max_colors are terminfo's capabilities of the
+ * current terminal; a string that it lacks is NULL.  The output queue is the file in memory that
+ * curses writes to; output_queue_take() empties it into a string. */
 #include "tui/terminal/terminfo.h"
 
 #include <stdio.h>
@@ -56,6 +60,8 @@ static SCREEN *new_screen(void) {
     if (known != NULL)
         return known;
 
+    /* setupterm() sets the status to -1 if there is no database, and to 0 if only the entry is
+     * missing.  terminfo_xterm is "" if the build had no entry to embed. */
     int status = 0;
     const bool has_database = setupterm(NULL, STDOUT_FILENO, &status) != ERR || status >= 0;
     if (has_database || terminfo_xterm[0] == '\0')

@@ -1,4 +1,7 @@
-/* The dialog in which a line is typed. */
+/* The dialog in which a line is typed.
+ *
+ * line_replace(line, from, ...) replaces the characters from `from` up to the cursor, so with ""
+ * it deletes them.  PAGE_INPUT is the kind of such a dialog. */
 #include "tui/widgets/input.h"
 
 #include "tui/model/dashboard.h"

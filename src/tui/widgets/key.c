@@ -63,6 +63,7 @@ int key_lines(const struct dashboard *d) {
  * other keys go to the next or previous one.  Returns false, with an answer, if there is none. */
 bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
+    /* key_lines() is -1 for Up, Left and Shift-Tab, and 1 for Down, Right and Tab. */
     int to = (*node + nodes + key_lines(d)) % nodes;
     if (d->key >= '0' && d->key <= '9')
         to = (d->key - '0' + 9) % 10;

@@ -1,7 +1,12 @@
 /* Which keys a page has, and which of them are useful now.
  *
  * A struct key is a row of a table: it names one or more keys and their function.  A code is one
- * key as the terminal sends it.  The footer is the last line of the screen, which offers keys. */
+ * key as the terminal sends it.  The footer is the last line of the screen, which offers keys.
+ *
+ * A full page fills the screen; a sheet (text that scrolls, made by `fill`), a dialog or an
+ * input lies on top of it.  The set's full_keys work on every full page, and its global_keys on
+ * all pages.  A row's `rank` orders the footer and the help, 0 first, and KEY_ACTS marks one
+ * that changes the cluster.  dashboard_why_not_act() is NULL if keys may do that now. */
 #include "tui/widgets/keymap.h"
 
 #include <sys/stat.h>
@@ -56,6 +61,7 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
                    const struct key *out[KEYS_MAX]) {
     const bool logs = set->is_for_logs;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
+    /* Rows with these flags exist only in a terminal, in a browser, or for log files. */
     const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
     const struct key *const tables[] = {
         page->keys,
@@ -143,6 +149,9 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
 
 /* Returns whether a condition for showing a key in the footer holds now. */
 static bool holds(const struct dashboard *d, enum key_when when) {
+    /* d->live is false for a recording, and lesson.holds says that a lesson has paused the
+     * clock.  A node is `frozen` by `stall`.  Only a real system, such as etcd,
+     * runs_in_real_time and has_sandbox; runs_command means that the nodes are processes. */
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
     const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;

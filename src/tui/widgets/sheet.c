@@ -1,4 +1,10 @@
-/* Sheets of wrapped, scrolling text. */
+/* Sheets of wrapped, scrolling text.
+ *
+ * `outer` is the sheet with its frame, which takes two rows and two columns, and `inner` the
+ * inside.  `row` is that of the next line, and negative while lines are scrolled off the top.  A
+ * sheet that `shrinks` is no higher than its lines, and one that `follows` shows its end until
+ * it is scrolled up.  Its state has the first line that is shown (`top`) and the limit of that
+ * (top_max; NOT_DRAWN before the first frame).  `note` stands in the upper right corner. */
 #include "tui/widgets/sheet.h"
 
 #include "base/text.h"
@@ -13,6 +19,7 @@
 void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
                const char *text) {
     const int col = self->margin + (label != NULL ? self->label_cols : 0);
+    /* Three columns go to the frame and to a margin on the right. */
     const int cols = self->outer.cols - col - 3 > 1 ? self->outer.cols - col - 3 : 1;
     if (self->cells != NULL && label != NULL)
         draw_text_cut(self->cells, self->inner, self->row, self->margin, self->label_cols - 1,
