@@ -18,5 +18,5 @@ typedef void menu_choice(struct dashboard *d, const struct menu *menu);
 /* Opens an empty menu.  With `fill`, it can be searched, and that adds the rows which match. */
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
                        void (*fill)(struct menu *menu, const char *search));
-/* Returns the new row, a choice. */
+/* Appends a choice with copies of both texts, and returns it.  The menu must not be full. */
 struct menu_row *menu_add(struct menu *self, const char *name, const char *help);

@@ -355,8 +355,7 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     answer_with(d, "watching...");
     statement_print(statement, &printed);
     actions_note(d, printed.data);
-    /* Take in the events that this has caused. */
-    intake_events(d); /* before the next key */
+    intake_events(d); /* take in the events that this has caused, before the next key */
     return true;
 }
 
@@ -374,7 +373,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     /* The kinds from STATEMENT_SAY on are the steps of a lesson. */
     if (statement->kind >= STATEMENT_SAY)
         return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
-    /* It tells the user why, if the cluster cannot be acted on. */
+    /* If the cluster cannot be acted on, this call puts the reason into the answer. */
     if (!dashboard_may_act(d))
         return false;
 

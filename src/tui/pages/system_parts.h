@@ -12,7 +12,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 
-/* As headline_describe(), but writes matter more than who leads. */
+/* Adds the lines of the headline, each with a newline, and returns the style of the first.  That no
+ * write is acknowledged comes before who leads. */
 enum style system_describe_headline(const struct scene *self, struct text *out);
 /* Draws, below one of two worlds, how many writes were acknowledged and how many are lost. */
 void system_draw_costs(const struct scene *self, struct rect rect);
