@@ -8,6 +8,35 @@
  * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
  * A watcher is a process beside a member that watches the leader and chooses the next, as Redis
  * Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
+ *   (steps down for want of contact), FOLLOWS (follows `who`), NAMES (says that `who` leads),
+ *   MISSED (has not heard from `who`), WATCHER (is a watcher), TIMEOUT (states the election
+ *   timeout), TIMES (states a factor of that timeout), FOREIGN (belongs to another system).
+ * - How a leader's tenure may end: NONE (still leads when the logs end), GAVE_WAY (to a higher term
+ *   or another leader).
+ * - A tenure has `from` (when it began), `until` (when the leader could no longer act), `began`
+ *   (the line that shows its beginning) and `isolated` (when it was cut off yet led on, or all 0).
+ * - A member has `activity` (the spans in which it wrote lines itself).
+ * - An entry has `member` (its writer).
+ * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
+ *   -1), `times` (how many equal lines it stands for) and `group` (the election that it is about,
+ *   or "").
+ * - A rule has `sends` (the name of a message that the line sends, or ""), `receives` (that of one
+ *   that it receives), `delay` (how long before the line its event happened) and `words` (its text
+ *   for the report, or "").
+ * - An end of a delay has `permille` (thousandths of the election timeout).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_ROLE is any line that states its writer's role.
+ * - MEANS_WHO_LEADS is any line whose `who` leads or has led.
+ * - MEANS_NOTHING is any line that only gives names or settings.
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - clocks_error_us() returns how wrong the offset of a member's clock may be; TIME_NEVER if that
+ *   is unknown.
+ * - list_add() appends to a growable array, and returns false if memory runs out.
  */
 #include "logs/analyse/analysis.h"
 
@@ -98,6 +127,7 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
             best = tally;
     }
 
+    /* `also` is the best of the other systems, which the report mentions. */
     for (const struct tally *tally = tallies; tally < end; tally++) {
         if (tally != best && outweighs(tally, also))
             also = tally;
@@ -210,6 +240,8 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     }
 
     const bool found = best != NULL;
+    /* `group` stays "" if there is only one election.  `other_group` is the first of those that
+     * were not chosen, for messages. */
     self->other_groups = (int)groups.count - found;
     if (self->other_groups > 0)
         self->other_group = groups.data[best == groups.data ? 1 : 0].name;
@@ -322,6 +354,7 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
 
     for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {
         const struct fact *fact = entry->fact;
+        /* The rule of a TIMEOUT line may give the timeout as a multiple of the logged duration. */
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
         if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
             times = time_min(fact->count, 1000);
@@ -357,6 +390,7 @@ static enum err run_steps(struct analyzer *self, const struct analysis_options *
     if (err != ERR_NONE)
         return err;
 
+    /* Move all entries to one clock; only then can they be sorted by time. */
     clocks_align(self);
     if (self->no_memory || !sort_entries(analysis))
         return ERR_NO_MEMORY;
@@ -438,6 +472,7 @@ int64_t analysis_incident_us(const struct analysis *self) {
          * "Vault leads for a moment while". */
         if (tenure->began != NULL && is_startup(self, tenure))
             continue;
+        /* `isolated` is all 0 unless the leader was cut off and led on. */
         if (tenure->isolated.to_us != 0)
             t_us = time_min(t_us, span_middle(tenure->isolated));
         if (tenure->ending != ENDING_NONE)

@@ -12,6 +12,27 @@
  * offset is how far it is ahead of the common clock, which is that of the reference member.  A
  * watcher is a process beside a member that watches the leader and chooses the next, as Redis
  * Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), FOLLOWS (follows `who`),
+ *   NAMES (says that `who` leads).
+ * - A member has `logs` (the span from its first line to its last), `activity` (the spans in which
+ *   it wrote lines itself), `ahead_us` (how far its clock is ahead of the common one), `jump_us`
+ *   (the largest jump of its clock, or 0) and `jumped_us` (about when that was).
+ * - An entry has `member` (its writer), `last_us` (the time of its last repetition) and `cause`
+ *   (the line that sent the message that it receives, or NULL).
+ * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `group`
+ *   (the election that it is about, or "").
+ * - A rule has `sends` (the name of a message that the line sends, or "") and `receives` (that of
+ *   one that it receives).
+ * - A system has `news_us` (the time in which all in contact learn of a term, or 0).
+ * - A log, the lines of one process in one file, has `resumes` (it continues the log before it,
+ *   after the stamps went back), `spans` (when it has lines), `zoned` (its stamps have a time zone)
+ *   and `dated` (they have a year).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - list_count_before() counts the rows of a sorted array whose time is before a given one.
+ * - list_add() appends to a growable array, and returns false if memory runs out.
  */
 #include "logs/analyse/clocks.h"
 
@@ -124,6 +145,7 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
                          struct endpoint point) {
     const struct analysis *analysis = self->analysis;
     const char *key = entry->fact->key;
+    /* `analysis->group` is "" unless the logs hold several elections. */
     point.group = analysis->group[0] != '\0' && !entry->watcher ? entry->fact->group : "";
     point.tag = entry->term;
     point.from = point.arrives ? entry->who : entry->member;
@@ -205,6 +227,7 @@ static void find_endpoints(struct aligner *self) {
 /* Records how far the effect's clock can at most be ahead, since the cause came first. */
 static void add_pair(struct aligner *self, const struct endpoint *cause,
                      const struct endpoint *effect) {
+    /* News of a win without a term may be logged well before the win is. */
     const bool vague = effect->kind == leader_news && effect->tag == FACT_NO_TERM;
     const int64_t most_us =
         effect->entry->at.to_us - cause->t_us + (vague ? NOTICED_EARLY_US : LOGGED_LATE_US);
@@ -367,6 +390,8 @@ static int64_t likely_offset_us(const struct traffic *traffic) {
                 const int fits = count_fits(traffic, ahead_us, 2 * JITTER_US);
                 if (fits < best_fits || fits == 0)
                     continue;
+                /* A single pair counts only if its effect seems to precede its cause, and not by
+                 * much. */
                 if (fits == 1 && (apart_us > 0 || -apart_us > single_pair_us))
                     continue;
 
@@ -579,6 +604,7 @@ static int pairs_by_time(const void *left, const void *right) {
 static void sort_pairs(struct aligner *self, uint8_t suspect) {
     struct pair *end = self->pairs.data + self->pairs.count;
     int64_t ahead_us[NODES_MAX] = { 0 };
+    /* The first member that is not the suspect gives the clock. */
     struct node_set placed = set_of(suspect == 0 ? 1 : 0);
 
     /* Relate the clocks to the first, breadth first. */
@@ -784,6 +810,7 @@ static void find_offsets(struct aligner *self) {
         struct member *member = &analysis->member[i];
         member->ahead_us = last->ahead_us[i];
         member->ahead = bounds_of(last, analysis->reference, i);
+        /* undo_steps_back() has dated such a jump on the member's own clock. */
         if (member->jump_us != 0)
             member->jumped_us -= member->ahead_us;
 
@@ -941,6 +968,7 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
         if (entry->member != analysis->reference)
             continue;
 
+        /* The report gives times in the zone of the reference member's log. */
         analysis->zoned = entry->log->zoned;
         analysis->zone_s = entry->log->zone_s;
         analysis->dated = entry->log->dated;
@@ -962,6 +990,7 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
 void clocks_align(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
     struct aligner self = { .analyzer = analyzer, .analysis = analysis };
+    /* The members that have a log come first. */
     while (self.clocks < analysis->members && analysis->member[self.clocks].has_log)
         analysis->member[self.clocks++].logs = (struct span){ TIME_NEVER, TIME_PAST };
 

@@ -5,6 +5,36 @@
  * about.  A span is a range of time, often one that contains a moment which is not known exactly.
  * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
  * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADS (still leads), FOLLOWS (follows `who`), LOST (no
+ *   longer follows `who`), HANDED (is asked to take over), ELECTED (as a watcher, may choose the
+ *   next leader), MISSED (has not heard from `who`), GONE (its connection to `who` is closed),
+ *   HEARS (hears `who`), WOKE (has not run for a while).
+ * - The contact with a leader has `suspicion` (for each member the lines that show that it has lost
+ *   the leader; the leader's own slot is for its watcher), `clock` (the member on whose clock
+ *   results are given), `missed` (those that the leader or its watcher does not hear), `unlogged`
+ *   (no log would show it stepping down) and `replaced` (the watchers have agreed on a failover).
+ * - The aftermath of a failure has `own` (its next line that means something) and `heard` (the next
+ *   line in which another member hears it).
+ * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `long_us`
+ *   (a duration that the line states, or -1).
+ * - A system has `heartbeat_us` (the interval at which a leader logs "I lead", or 0).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
+ * - MEANS_NOTHING is any line that only gives names or settings.
+ * - leads_alone() tells whether a leader of this system can act without a majority.
+ * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
+ * - entry_hears() tells whether another writer's line shows that the member runs.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
+ * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
+ * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
+ *   if it need not.
+ * - timing_suspicion_lasts_us() returns how long a line that misses the leader stays valid.
+ * - READ_AFTER_CLOSE_US is how long what a member had sent may be read after its connection closed.
  */
 #include "logs/analyse/contact.h"
 
@@ -130,6 +160,7 @@ static void on_line_of_leader(struct contact *self, const struct analysis *analy
         self->suspicion[entry->who].count = 0;
 }
 
+/* Takes the next entry, in order of time, into account. */
 void contact_update(struct contact *self, const struct analysis *analysis,
                     const struct entry *entry) {
     if (entry_means(entry, MEANS(ELECTED)))
@@ -141,6 +172,7 @@ void contact_update(struct contact *self, const struct analysis *analysis,
         on_line_of_leader(self, analysis, entry);
 }
 
+/* Returns how many members suspect the leader; its own watcher counts as one. */
 int contact_suspicions(const struct contact *self) {
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++)
@@ -159,6 +191,8 @@ int contact_witnesses(const struct contact *self, const struct analysis *analysi
     return count;
 }
 
+/* Looks ahead from since_us for signs of life of a member.  Unless `won`, the line that shows
+ * its successor's win, is NULL, being heard only counts from that line on. */
 struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
                                    int64_t since_us, const struct entry *won) {
     enum { ENTRIES_MAX = 5000 }; /* bounds the work for each failure */
@@ -200,6 +234,8 @@ static bool is_silent_since_suspected(const struct contact *self, const struct a
              next->at.from_us - suspected_us <= notices_within_us);
 }
 
+/* Has the leader been without a majority for some time before now_us?  It has if enough members
+ * suspect it, and the last such line has not expired. */
 bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us) {
     int64_t last_suspected_us = TIME_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++) {

@@ -13,6 +13,55 @@
  * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
  * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
  * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
+ *   (steps down for want of contact), FOLLOWS (follows `who`), LOST (no longer follows `who`),
+ *   HANDED (is asked to take over), NAMES (says that `who` leads), COPIES (copies data from `who`),
+ *   RIVAL (hears `who` act as a leader), MISSED (has not heard from `who`), GONE (its connection to
+ *   `who` is closed), WOKE (has not run for a while), TROUBLE (warns of something).
+ * - How a leader's tenure may end: FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost
+ *   contact), SILENT (dead, frozen or cut off), REPLACED (another leads, and nothing shows why).
+ * - The contact with a leader has `suspicion` (for each member the lines that show that it has lost
+ *   the leader; the leader's own slot is for its watcher), `clock` (the member on whose clock
+ *   results are given), `acted_until_us` (the leader could act at least until then), `missed`
+ *   (those that the leader or its watcher does not hear), `won_before` (its successor won some time
+ *   before the line that shows it), `replaced` (the watchers have agreed on a failover) and
+ *   `heartbeat` (its last heartbeat, or NULL).
+ * - The onset of a failure has `at` (when it began), `evidence` (the most telling line),
+ *   `noticed_us` (how much later, at least, it was noticed), `closed` (a connection was closed
+ *   then) and `assumed` (some clocks are assumed to agree).
+ * - The diagnosis of a failure has `back` (when the leader runs or is heard again, or TIME_NEVER)
+ *   and `line` (the evidence for that, or NULL).
+ * - The aftermath of a failure has `next_us` (the leader's next line of any kind, or TIME_NEVER),
+ *   `own` (its next line that means something) and `heard` (the next line in which another member
+ *   hears it).
+ * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `long_us`
+ *   (a duration that the line states, or -1).
+ * - A rule has `delay` (how long before the line its event happened).
+ * - An end of a delay has `permille` (thousandths of the election timeout) and `plus_us` (a fixed
+ *   time that is added).
+ * - A system has `silence` (the delay from a fault to the first candidacy).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
+ * - TIMEOUT_ASSUMED means that the election timeout is only the system's default range.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
+ * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
+ * - activity_downtime() returns the longest pause in a member's log shortly before a start.
+ * - timing_delay() returns the shortest and the longest that a delay can be.
+ * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
+ * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
+ *   if it need not.
+ * - timing_suspicion_lasts_us() returns how long a line that misses the leader stays valid.
+ * - contact_witnesses() counts the other members that have a log.
+ * - contact_is_lost() tells whether the leader has been without a majority for some time.
+ * - contact_aftermath() looks ahead for signs of life of a member.
+ * - clocks_convert() widens a span by what is uncertain between two members' clocks; if too little
+ *   is known, it sets its flag that they are assumed to agree.
  */
 #include "logs/analyse/failure.h"
 
@@ -137,6 +186,7 @@ static struct clue clue_of(const struct clues *self, const struct entry *entry) 
     const struct span onset = { entry->at.from_us - delay.to_us, entry->at.to_us - delay.from_us };
     clue.at = clocks_convert(self->analyzer, onset, entry->member, contact->clock, &clue.assumed);
 
+    /* The delay depends on the election timeout, and the timer is not the leader's own. */
     const bool others_timeout = clue.delay.most.permille > 0 && entry->member != contact->leader;
     if (!others_timeout)
         return clue;
@@ -274,6 +324,7 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
 static void add_missing_heartbeat(struct clues *self, const struct entry *heartbeat,
                                   int64_t until_us) {
     const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, heartbeat);
+    /* A heartbeat may be 5 % late. */
     const int64_t jitter_us = interval_us / 20;
     const struct span onset = { heartbeat->last_us, heartbeat->last_us + interval_us + jitter_us };
     if (activity_next_us(&self->analysis->member[heartbeat->member], onset.to_us) < until_us)
@@ -332,9 +383,11 @@ static struct onset combine_clues(const struct clues *self, const struct entry *
 
     for (const struct clue *clue = self->clue; clue < self->clue + self->count; clue++) {
         const uint8_t writer = clue->entry->member;
+        /* The successor's own delays say how long it waited at least before it noticed. */
         if (writer == contact->clock && writer != contact->leader)
             onset.noticed_us =
                 time_max(onset.noticed_us, timing_delay(analysis, &clue->delay).from_us);
+        /* The evidence is the clue that sets the latest time of the onset. */
         if (clue->at.to_us == onset.at.to_us)
             onset.evidence = clue->entry;
         if (clue->at.from_us <= onset.at.to_us && entry_means(clue->entry, MEANS(GONE)))
@@ -353,6 +406,12 @@ static struct onset combine_clues(const struct clues *self, const struct entry *
     return onset;
 }
 
+/* Returns when the leader of `contact` failed, on the clock of the member `contact->clock`.
+ * Needs a suspicion in `contact`, `own_report` or `won`.  Also narrows
+ * analyzer->measured_timeout.
+ * - own_report: the leader's line that it was paused or has lost contact, or NULL
+ * - won: the line that shows that another member leads, or NULL
+ * - until_us: the failure has begun by then */
 struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
                            const struct entry *own_report, const struct entry *won,
                            int64_t until_us) {
@@ -550,6 +609,10 @@ static bool is_watcher_near(const struct analysis *analysis, const struct entry 
     return false;
 }
 
+/* Returns how the leader of `contact` failed and when it is back, judged by later lines.  These
+ * may also change `onset`.
+ * - won: the line that shows that another member leads or that the failure is over, or NULL
+ * - restart: the leader's next start if it has not stepped down before, or NULL */
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
                                   struct onset *onset, const struct entry *won,
                                   const struct entry *restart) {

@@ -8,6 +8,55 @@
  * A gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
  * failure of any member.  A watcher is a process beside a member that watches the leader and
  * chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads),
+ *   FOLLOWER (does not lead), FOLLOWS (follows `who`), LOST (no longer follows `who`), HANDED (is
+ *   asked to take over), COPIES (copies data from `who`), ELECTED (as a watcher, may choose the
+ *   next leader), RIVAL (hears `who` act as a leader), MISSED (has not heard from `who`), GONE (its
+ *   connection to `who` is closed), HEARS (hears `who`), STOPPING (is asked to stop), WOKE (has not
+ *   run for a while).
+ * - How a leader's tenure may end: NONE (still leads when the logs end), UNKNOWN (no log shows what
+ *   became of it), PAUSED (logged that it did not run), CUT_OFF (runs, but has lost contact),
+ *   SILENT (dead, frozen or cut off), REPLACED (another leads, and nothing shows why).
+ * - A tenure has `from` (when it began), `ready` (from when the leader could act), `until` (when
+ *   the leader could no longer act), `claimed` (until when the leader believed that it led),
+ *   `began` (the line that shows its beginning), `ended` (the line that shows its end), `quit` (the
+ *   line that shows that the claim is over, or NULL), `reason` (the line that says why, or NULL),
+ *   `led_before` (its election is not in the logs), `resumed` (it goes on after a break, without an
+ *   election), `isolated` (when it was cut off yet led on, or all 0), `clock` (the member on whose
+ *   clock `until` was measured), `assumed` (`until` assumes that clocks agree) and `noticed_us`
+ *   (how much later, at least, its end was noticed).
+ * - A gap has `before` (the tenure before it, or NULL), `after` (the one after it, or NULL),
+ *   `one_side` (only for those who could not reach the old leader) and `unsure` (a member whose log
+ *   is missing may have led).
+ * - An overlap has `can_have_acted` (both leaders may have acted) and `proven` (their own lines
+ *   show that, whatever the clocks).
+ * - A member has `logs` (the span from its first line to its last).
+ * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
+ *   -1) and `times` (how many equal lines it stands for).
+ * - A system has `silence` (the delay from a fault to the first candidacy).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
+ * - MEANS_ROLE is any line that states its writer's role.
+ * - leads_alone() tells whether a leader of this system can act without a majority.
+ * - LEADS_UNATTENDED marks a system in which what a leader has set up works on if it dies.
+ * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
+ * - entry_hears() tells whether another writer's line shows that the member runs.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
+ * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
+ * - activity_downtime() returns the longest pause in a member's log shortly before a start.
+ * - timing_delay() returns the shortest and the longest that a delay can be.
+ * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
+ * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
+ *   if it need not.
+ * - timing_suspicion_lasts_us() returns how long a line that misses the leader stays valid.
+ * - clocks_convert() widens a span by what is uncertain between two members' clocks; if too little
+ *   is known, it sets its flag that they are assumed to agree.
+ * - list_add() appends to a growable array, and returns false if memory runs out.
  */
 #include "logs/analyse/gaps.h"
 
@@ -187,6 +236,8 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
      * Case: keepalived, tests/logs/cases/keepalived-1955. */
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
+    /* It may have kept running if nothing shows why it ended, and it has no log or would not
+     * have logged being cut off. */
     const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
                          (before->hearsay || timing_notices_within_us(analysis) == TIME_NEVER);
 
@@ -206,12 +257,15 @@ static void add_one_sided_gaps(struct analyzer *self) {
     const struct tenure *after = analysis->tenures.data, *last[NODES_MAX] = { NULL };
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *absence = &analysis->absences.data[i];
+        /* `after` becomes the first tenure that begins after this absence does, and `last` holds
+         * each member's tenure before that. */
         for (; after < tenures_end(analysis) && after->from.to_us < absence->from.to_us; after++)
             last[after->member] = after;
 
         const struct tenure *before = last[absence->member];
         if (absence->kind != ENDING_CUT_OFF || after == tenures_end(analysis) || before == NULL)
             continue;
+        /* The leader must have led on in isolation until after the next one began. */
         if (before->isolated.to_us == 0 || before->until.to_us <= after->from.from_us)
             continue;
 
@@ -265,6 +319,7 @@ static bool have_met(const struct analysis *analysis, const struct overlap *over
 static int64_t surely_claimed_us(const struct analysis *analysis, const struct tenure *tenure) {
     const struct member *member = &analysis->member[tenure->member];
     const int64_t claimed_us = tenure->claimed.from_us;
+    /* It is certain if the leader logged stepping down, or wrote any line later. */
     if (tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START)))
         return claimed_us;
     if (activity_next_us(member, claimed_us) != TIME_NEVER)
@@ -285,6 +340,9 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
     struct analysis *analysis = self->analysis;
     const struct tenure *first_to_end =
         older->claimed.to_us <= newer->claimed.to_us ? older : newer;
+    /* The overlap lasts from the newer one's beginning until either claim ends.  That end is
+     * logged if it is the time of the line `quit`; it is then on the clock of that line's
+     * writer. */
     const bool end_is_logged = first_to_end->quit != NULL &&
                                first_to_end->claimed.from_us == first_to_end->quit->at.from_us;
     struct overlap overlap = { older, newer, .from = newer->from, .until = first_to_end->claimed };
@@ -374,6 +432,7 @@ static void end_campaign(struct analyzer *self, struct follower *follower, int64
         first->at.from_us - follower->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
         return;
 
+    /* It was cut off one election timeout (`silence`) before its first candidacy. */
     const struct span delay = timing_delay(analysis, &analysis->system->silence);
     const struct span from = { first->at.from_us - delay.to_us, first->at.to_us - delay.from_us };
     const struct absence absence = { first->member, ENDING_CUT_OFF, from, until_us, first };
@@ -386,10 +445,12 @@ static void on_own_line(struct analyzer *self, struct follower *follower, const 
                         const struct tenure *current) {
     const uint32_t in_contact = MEANS(FOLLOWS) | MEANS(LEADER) | MEANS(HEARS) | MEANS(COPIES) |
                                 MEANS(START) | MEANS(FOLLOWER);
+    /* When the pause began, if this is a WOKE line.  The pause of a leader is known already. */
     const struct span paused = { entry->at.from_us - entry->fact->long_us,
                                  entry->at.to_us - entry->fact->long_us };
     const bool was_leader = follower->tenure != NULL &&
                             follower->tenure->until.to_us + SAME_FAILURE_US >= paused.from_us;
+    /* Another member can certainly act as the leader at this time. */
     const bool has_leader = current != NULL && current->member != entry->member &&
                             current->ready.to_us < entry->at.from_us &&
                             entry->at.to_us < current->until.from_us;
@@ -441,6 +502,7 @@ static void find_absences(struct analyzer *self) {
 
         if (!entry->watcher)
             on_own_line(self, &followers[entry->member], entry, current);
+        /* Keep the first line in which another member misses `who` since it was last heard. */
         if (entry->who == NODE_NONE || entry_is_of(entry, entry->who))
             continue;
         if (entry_hears(entry, entry->who))
@@ -456,12 +518,15 @@ static void find_absences(struct analyzer *self) {
           absences_by_time);
 }
 
+/* Orders gaps for qsort() by their beginning, then by their end. */
 static int gaps_by_time(const void *left, const void *right) {
     const struct gap *a = left, *b = right;
     const int from = compare(a->from.to_us, b->from.to_us);
     return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
 }
 
+/* Adds the absences of followers, the gaps and the overlaps.  The tenures must be sorted by
+ * their beginning. */
 void gaps_find(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
     const struct tenure *latest = NULL; /* of the tenures so far, the one that ends last */
@@ -471,10 +536,12 @@ void gaps_find(struct analyzer *self) {
     add_opening_gap(self);
     for (const struct tenure *tenure = analysis->tenures.data; tenure < tenures_end(analysis);
          tenure++) {
+        /* There may be a gap if this leader can act only after all earlier ones have ended. */
         if (latest != NULL && tenure->ready.to_us > latest->until.from_us)
             add_gap_between(self, latest, tenure);
         if (latest == NULL || span_middle(tenure->until) >= span_middle(latest->until))
             latest = tenure;
+        /* There may be an overlap with each other member that still claims to lead. */
         for (uint8_t i = 0; i < analysis->members; i++) {
             if (i != tenure->member && last[i] != NULL &&
                 last[i]->claimed.to_us >= tenure->from.to_us)

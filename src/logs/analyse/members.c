@@ -6,6 +6,26 @@
  * Its `fact` holds the names as they were written: {me} is the writer's, {who} and {as} are
  * another's.  A watcher is a process beside a member that watches the leader and chooses the next,
  * as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), FOLLOWS
+ *   (follows `who`), CANDIDATE (starts an election), NAMES (says that `who` leads), RIVAL (hears
+ *   `who` act as a leader), MISSED (has not heard from `who`), HEARS (hears `who`), WATCHER (is a
+ *   watcher), SAME (gives two names of one member).
+ * - A member has `only_watches` (it is a watcher without a known member).
+ * - An entry has `member` (its writer).
+ * - An entry's fact, the line as it was read, has `who` (the name as written, or ""), `long_us` (a
+ *   duration that the line states, or -1) and `group` (the election that it is about, or "").
+ * - A rule has `sends` (the name of a message that the line sends, or "") and `receives` (that of
+ *   one that it receives).
+ * - A log, the lines of one process in one file, has `resumes` (it continues the log before it,
+ *   after the stamps went back), `stem` (the part of its path that tells it from the others) and
+ *   `source` (the host or container that its lines name, or "").
+ * - NODE_NONE stands for no member.
+ * - MEANS_ROLE is any line that states its writer's role.
+ * - MEANS_WHO_LEADS is any line whose `who` leads or has led.
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
+ * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
  */
 #include "logs/analyse/members.h"
 
@@ -123,6 +143,7 @@ static uint8_t find_member(const struct resolver *self, const char *name) {
         const enum likeness score = match_score(self, &self->alias[i], name, host);
         if (score == UNLIKE || score < best)
             continue;
+        /* Two members that match equally well make the name ambiguous. */
         found = score > best || found == self->alias[i].member ? self->alias[i].member : NODE_NONE;
         best = score;
     }
@@ -172,6 +193,7 @@ static uint8_t add_member(struct resolver *self, const char *name, bool has_log)
         return NODE_NONE;
 
     analysis->member[analysis->members] = member;
+    /* The name of a member with a log counts as a file name until some line uses it. */
     if (add_alias(self, name, analysis->members, false))
         self->alias[self->alias_count - 1].of_file = has_log;
 
@@ -256,6 +278,7 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
 
         while (path[common] != '\0' && path[common] == log->path[common])
             common++;
+        /* The 1 that is added lets `longest` be 0 only if no log has the same name. */
         if (++common <= longest)
             continue;
 
@@ -264,6 +287,8 @@ static void assign_quiet_log(struct resolver *self, size_t index) {
         info->watcher = self->logs[i].watcher;
     }
 
+    /* It is no new member if it was placed above, matches the rules of another system, or is the
+     * part without a source of a file that has entries. */
     if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0'))
         return;
 
@@ -282,6 +307,7 @@ static bool is_mixed(const struct log_info *log) {
         const struct fact *fact = log->entries[i].fact;
         if (fact->rule != first->rule)
             continue;
+        /* The first name comes back after another, or another appears amid its repetitions. */
         if (fact->me == first->me ? other : fact->at.from_us < first->last_us)
             return true;
         other |= fact->me != first->me;
@@ -435,6 +461,7 @@ static void guess_names(struct resolver *self, enum guess guess) {
 
     enum { TRIES_MAX = 200 }; /* each try reads all entries */
     int tries = 0;
+    /* Before a member is added for a name, try the hosts of the watchers, too. */
     self->by_watchers = guess >= NEW_LEADER;
     join_names(self);
 
@@ -533,6 +560,7 @@ static void resolve_entries(struct resolver *self) {
             real = set_with(real, entry->who);
     }
 
+    /* A member of which only a watcher is known, and which no one calls the leader, never leads. */
     for (uint8_t i = 0; i < analysis->members && analysis->system->leading == LEADS_WATCHED; i++)
         analysis->member[i].only_watches = !set_has(real, i);
 }

@@ -9,6 +9,65 @@
  * exactly.  Hearsay is what only other members say of a leader, and a heartbeat is a line "I lead"
  * that it logs at a fixed interval.  A watcher is a process beside a member that watches the leader
  * and chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
+ *   (steps down for want of contact), RESIGNS (steps down for another reason), FOLLOWS (follows
+ *   `who`), HANDED (is asked to take over), NAMES (says that `who` leads), COPIES (copies data from
+ *   `who`), RIVAL (hears `who` act as a leader), HEARS (hears `who`), STOPPING (is asked to stop),
+ *   WOKE (has not run for a while).
+ * - How a leader's tenure may end: NONE (still leads when the logs end), UNKNOWN (no log shows what
+ *   became of it), GAVE_WAY (to a higher term or another leader), PAUSED (logged that it did not
+ *   run), FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost contact), SILENT (dead,
+ *   frozen or cut off), REPLACED (another leads, and nothing shows why).
+ * - A tenure has `from` (when it began), `ready` (from when the leader could act), `until` (when
+ *   the leader could no longer act), `claimed` (until when the leader believed that it led),
+ *   `began` (the line that shows its beginning), `ended` (the line that shows its end), `quit` (the
+ *   line that shows that the claim is over, or NULL), `reason` (the line that says why, or NULL),
+ *   `led_before` (its election is not in the logs), `resumed` (it goes on after a break, without an
+ *   election), `isolated` (when it was cut off yet led on, or all 0), `other` (its successor),
+ *   `clock` (the member on whose clock `until` was measured), `assumed` (`until` assumes that
+ *   clocks agree) and `noticed_us` (how much later, at least, its end was noticed).
+ * - A claim has `elected` (it won an election, and so replaces earlier leaders) and `unknown_us`
+ *   (no log covers it after this time, or TIME_NEVER).
+ * - The contact with a leader has `clock` (the member on whose clock results are given),
+ *   `acted_until_us` (the leader could act at least until then), `replaced` (the watchers have
+ *   agreed on a failover) and `heartbeat` (its last heartbeat, or NULL).
+ * - The onset of a failure has `at` (when it began), `evidence` (the most telling line),
+ *   `noticed_us` (how much later, at least, it was noticed) and `assumed` (some clocks are assumed
+ *   to agree).
+ * - The diagnosis of a failure has `back` (when the leader runs or is heard again, or TIME_NEVER)
+ *   and `line` (the evidence for that, or NULL).
+ * - A member has `logs` (the span from its first line to its last) and `activity` (the spans in
+ *   which it wrote lines itself).
+ * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
+ *   -1).
+ * - A rule has `delay` (how long before the line its event happened) and `words` (its text for the
+ *   report, or "").
+ * - A system has `news_us` (the time in which all in contact learn of a term, or 0).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - leads_alone() tells whether a leader of this system can act without a majority.
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
+ * - TIMEOUT_ASSUMED means that the election timeout is only the system's default range.
+ * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
+ * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
+ * - timing_delay() returns the shortest and the longest that a delay can be.
+ * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
+ * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
+ *   if it need not.
+ * - contact_suspicions() counts the members that have lost contact with the leader.
+ * - contact_witnesses() counts the other members that have a log.
+ * - contact_is_lost() tells whether the leader has been without a majority for some time.
+ * - failure_onset() dates a failure by its witnesses, and may narrow `measured_timeout`.
+ * - failure_diagnose() tells from later lines how the leader failed, and may change the onset.
+ * - clocks_convert() widens a span by what is uncertain between two members' clocks; if too little
+ *   is known, it sets its flag that they are assumed to agree.
+ * - STALE_NAME_US is how long others may go on naming a former leader.
+ * - list_add() appends to a growable array, and returns false if memory runs out.
  */
 #include "logs/analyse/tenures.h"
 
@@ -69,6 +128,7 @@ static bool led_from_the_start(const struct tenure *tenure) {
 static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
     const bool watched = analysis->system->leading == LEADS_WATCHED;
     struct span *ready = &tenure->ready;
+    /* Wait only so long: for watchers, twice the time in which all learn of a new term. */
     const int64_t until_us =
         ready->to_us + (watched ? 2 * analysis->system->news_us : FIRST_WRITE_US);
     struct node_set joined = SET_EMPTY; /* those that name the winner or copy from it */
@@ -92,12 +152,14 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
         /* It can act after the first member copies from it, and surely when a majority does.
          * Case: MongoDB, tests/logs/series/mongodb. */
         if (entry_means(entry, MEANS(COPIES))) {
+            /* For this meaning the rule's delay counts forward, from the line to the copying. */
             const struct span delay = timing_delay(analysis, &entry->fact->rule->delay);
             if (set_is_empty(joined) && all_logs_cover(analysis, entry->at.from_us))
                 ready->from_us = time_max(ready->from_us, entry->at.from_us + delay.from_us);
 
             ready->to_us = time_max(ready->to_us, entry->at.to_us + delay.to_us);
             joined = set_with(joined, entry->member);
+            /* The winner itself counts too. */
             if (set_count(joined) + 1 >= timing_quorum_loss(analysis))
                 return;
         }
@@ -176,6 +238,7 @@ static void finish_failed(struct tracker *self, enum ending ending, const struct
     self->tenure.noticed_us = onset->noticed_us;
     finish(self, ending, onset->at);
 
+    /* A stop or a replacement is no failure of the member. */
     if (ending != ENDING_STOPPED && ending != ENDING_REPLACED && onset->evidence != NULL)
         add_absence(self, ending, onset, back_us);
 }
@@ -278,6 +341,7 @@ static bool is_long_pause(const struct tracker *self, const struct entry *entry)
 /* Ends the current tenure at the onset of a failure, and begins the next at the line `back`. */
 static void interrupt(struct tracker *self, enum ending ending, struct onset onset,
                       const struct entry *back) {
+    /* The line that ends the claim belongs only to the claim's last tenure. */
     self->tenure.quit = NULL;
     finish_failed(self, ending, &onset, back->at.from_us);
     resume(self, back->at, back);
@@ -291,6 +355,7 @@ static void check_missing_heartbeats(struct tracker *self, const struct entry *p
                                      const struct entry *entry) {
     const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, previous);
     const int64_t pause_us = entry->at.from_us - previous->last_us;
+    /* Some are missing if the pause lasted at least one and a half intervals. */
     if (pause_us < interval_us * 3 / 2 || pause_us > self->analysis->timeout.to_us + interval_us)
         return;
 
@@ -334,6 +399,7 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
 
     for (; self->unread < end; self->unread++) {
         const struct entry *entry = self->unread;
+        /* The leader goes on for more than a moment after this line. */
         const bool leads_on = entry->at.to_us + BREAK_US < end_us || end == entries_end(analysis);
         (void)find_stopping(self, entry, entry + 1);
 
@@ -407,6 +473,7 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
      * Case: keepalived, tests/logs/cases/keepalived-1686. */
     if (how.ending == ENDING_CUT_OFF &&
         (last_alive_us >= won_us || how.line != NULL || tenure->hearsay)) {
+        /* `isolated` is all 0 until it is cut off for the first time. */
         if (tenure->isolated.to_us == 0)
             tenure->isolated = onset->at;
         add_absence(self, ENDING_CUT_OFF, onset, time_min(how.back.to_us, quit_us));
@@ -463,7 +530,8 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
     const bool ends_by_win = self->successor != NULL && end == self->successor->tenure.began;
     const struct entry *won = ends_by_win ? end : NULL;
 
-    /* When and how it failed, going by the other members' lines. */
+    /* When and how it failed, going by the other members' lines.  A leader that was asked to
+     * stop could act until then. */
     if (self->stopping != NULL)
         self->contact.acted_until_us = self->stopping->at.from_us;
     struct onset onset = failure_onset(self->analyzer, &self->contact, own_report, won, end_us);
@@ -616,6 +684,7 @@ static bool track_to_successor(struct tracker *self) {
     if (finish_by_failure(self, own_report, end, end_us))
         return true;
 
+    /* It goes on, so any further failure is later than this win. */
     self->contact.acted_until_us = end_us;
     return false;
 }
@@ -661,17 +730,22 @@ static void track_claim(struct analyzer *analyzer, const struct claims *claims,
     (void)track_to_successor(&self);
 }
 
+/* Adds the tenures of all claims, in the order of the claims. */
 static void track_claims(struct analyzer *analyzer, const struct claims *claims) {
     for (size_t i = 0; i < claims->list.count; i++)
         track_claim(analyzer, claims, &claims->list.data[i]);
 }
 
+/* Orders tenures for qsort() by their beginning, then by their end. */
 static int by_beginning(const void *left, const void *right) {
     const struct tenure *a = left, *b = right;
     const int from = compare(a->from.to_us, b->from.to_us);
     return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
 }
 
+/* Fills analysis->tenures, oldest first, and adds the absences (failures) of leaders.  As it
+ * dates failures, failure_onset() narrows `measured_timeout`; if they contradict each other,
+ * that span becomes empty and is ignored. */
 void tenures_find(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
     const struct claims claims = claims_find(analyzer);

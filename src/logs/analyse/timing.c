@@ -3,6 +3,18 @@
  * T is the system's election timeout, and a delay is a range in terms of it, such as 0.9T..2T.  A
  * span is a range of microseconds.  An entry is a log line that matches a rule, and a heartbeat is
  * a line "I lead" that a leader logs at a fixed interval.
+ *
+ * From other files:
+ * - What a line may say of its writer: DOWN (steps down for want of contact).
+ * - An entry has `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `times` (how many equal lines it stands for).
+ * - A rule has `delay` (how long before the line its event happened).
+ * - An end of a delay has `permille` (thousandths of the election timeout) and `plus_us` (a fixed
+ *   time that is added).
+ * - A system has `silence` (the delay from a fault to the first candidacy) and `heartbeat_us` (the
+ *   interval at which a leader logs "I lead", or 0).
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
  */
 #include "logs/analyse/timing.h"
 
@@ -20,6 +32,7 @@ enum {
     GIVES_UP_LATE_US = 1000000,
 };
 
+/* Returns the shortest and the longest that a delay can be, given the bounds on T. */
 struct span timing_delay(const struct analysis *analysis, const struct delay *delay) {
     const int64_t least_us = analysis->timeout.from_us * delay->least.permille / 1000;
     const int64_t most_us = analysis->timeout.to_us * delay->most.permille / 1000;
@@ -27,6 +40,8 @@ struct span timing_delay(const struct analysis *analysis, const struct delay *de
                           time_max(0, most_us + delay->most.plus_us) };
 }
 
+/* Returns the interval at which a leader logs "I lead"; `heartbeat` is such a line, with its
+ * repetitions. */
 int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
                                      const struct entry *heartbeat) {
     const uint32_t lines = heartbeat->fact->times;
@@ -40,6 +55,7 @@ int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
     return seen_us >= usual_us / 3 ? seen_us : usual_us;
 }
 
+/* Returns how long a line that misses the leader stays valid if it is not repeated. */
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
     /* In a slow system it lasts for three elections.
      * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
@@ -47,6 +63,8 @@ int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
     return time_max(SUSPICION_LASTS_US, 3 * election_us);
 }
 
+/* Returns the time within which a leader that is cut off logs something: its next heartbeat, or
+ * that it steps down.  TIME_NEVER: in this system it need not. */
 int64_t timing_notices_within_us(const struct analysis *analysis) {
     const struct log_system *system = analysis->system;
 
@@ -66,6 +84,7 @@ int64_t timing_notices_within_us(const struct analysis *analysis) {
     return within_us > 0 ? within_us : TIME_NEVER;
 }
 
+/* Returns how many members a leader must lose to lose its majority; at least 2. */
 int timing_quorum_loss(const struct analysis *analysis) {
     /* Where watchers choose the leader, a member that is only mentioned need not have a vote.
      * Case: Redis with Sentinel, tests/transcripts/logs_special.txt

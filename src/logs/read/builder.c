@@ -8,6 +8,19 @@
  * given the precision of its stamp, or a stretch of lines without a pause.  To fold is to count an
  * equal line in an earlier fact.  A segment is a run of lines between two backward jumps of the
  * clock.
+ *
+ * In `struct builder`, `lines` is the queue and `queued` holds the facts of its lines.  `settled`
+ * says that the current segment has a stamped line; `last` is then the time of the last such line,
+ * and `high_us` the latest time so far.  `newest` is the time of the line queued last, if
+ * `stamped`. `negated` counts the queued lines whose times are negated already (see negated()).  A
+ * `direction` counts the steps forward and back in a file's stamps, to decide once whether it is
+ * newest first.
+ *
+ * A fact stands for `times` equal lines, the first `at` and the last at `last_us`.  Its `me` is the
+ * writer's name and `who` another member's, or "".  A rule's `sends` and `receives` name a message,
+ * or are "".  rule_only_declares() holds for rules that state names or settings, not events.  A log
+ * `resumes` the one before it if the stamps went back, and `echoes` it if it repeats its last line.
+ * list_detach() gives a copied list its own array, or empties it if memory runs out.
  */
 #include "logs/read/builder.h"
 
@@ -138,6 +151,7 @@ static bool thin_out(struct segment *self) {
     }
 
     free(times);
+    /* Let the spans grow by half and more before the next time, so that the cost is spread. */
     self->spans_max =
         self->spans.count + self->spans.count / 2 + self->facts.count / 4 + FAR_PAUSES_MAX;
     return true;
@@ -184,6 +198,7 @@ static bool add_span(struct segment *self, struct span at) {
 /* May repetitions of this rule's lines be folded into one fact?  They may if they state a
  * condition, not an event. */
 static bool folds(const struct log_rule *rule) {
+    /* The table MEANINGS says of each meaning whether it is such a condition. */
     const uint32_t folding = 0
 #define X(symbol, word, folds, says) | ((folds) ? MEANS(symbol) : 0)
         MEANINGS(X)
@@ -233,17 +248,21 @@ static uint32_t contact_of(const struct fact *fact) {
 static bool supersedes(const struct fact *newer, const struct fact *older) {
     if (newer->rule->system != older->rule->system)
         return false;
+    /* An event ends every series of its system. */
     if (!folds(newer->rule))
         return true;
     if (differ(newer->group, older->group))
         return false;
+    /* A setting has got a new value. */
     if (newer->rule == older->rule && (newer->rule->means & (MEANS(TIMEOUT) | MEANS(TIMES))) != 0)
         return true;
 
+    /* The contact with the same member has changed. */
     const uint32_t contact = contact_of(newer), earlier = contact_of(older);
     if (contact != 0 && earlier != 0 && contact != earlier && !differ(newer->who, older->who))
         return true;
 
+    /* The writer has changed its mind about who leads, or about the term. */
     const enum belief belief = belief_of(newer), former = belief_of(older);
     if (belief == BELIEVES_NOTHING || former == BELIEVES_NOTHING)
         return false;
@@ -304,6 +323,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     }
 
     if (folds(fact->rule)) {
+        /* If too many are open, the oldest is closed. */
         if (open == FOLDS_MAX)
             memmove(self->folds, self->folds + 1, (size_t)--open * sizeof fold);
         self->folds[open++] = fold;
@@ -463,6 +483,8 @@ static bool jumps(const struct builder *self, size_t index) {
         following++;
     }
 
+    /* The stamps stay low as far as can be seen: a jump, if that is too many lines or too far
+     * back for late ones. */
     return following > LATE_LINES_MAX ||
            (following > 1 && self->high_us - first.to_us > LATE_MAX_US);
 }
@@ -626,6 +648,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
                 return false;
         }
 
+        /* The clock jumped at line `to`, so a new segment begins there. */
         if (to < count)
             self->settled = false;
     }

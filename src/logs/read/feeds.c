@@ -2,7 +2,13 @@
  *
  * A feed is one such log: a file (followed with `tail -F`), a pipe, or the output of a shell
  * command such as `ssh a journalctl -f`.  Each feed is named after the member, the node of the
- * cluster, whose log it probably is. */
+ * cluster, whose log it probably is.
+ *
+ * A feed's `process.out` is the descriptor that it is read from, or -1; a pipe has only that and no
+ * process.  Its `input` is where the log reader takes its bytes.  `news` tells the caller that
+ * bytes have arrived or a feed has ended, and `behind` that more is probably waiting.  The `shell`
+ * is the caller's means to find and start commands; its open() must succeed before its launcher is
+ * used. A `struct text` is `cut` if what was added did not fit. */
 #include "logs/read/feeds.h"
 
 #include <dirent.h>
@@ -353,6 +359,7 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
             if (err != ERR_NONE || feed->ended || feed->process.out >= 0)
                 continue;
 
+            /* process_reap() does not wait; it sets `pid` to 0 once the process has exited. */
             process_reap(&feed->process);
             if (feed->process.pid != 0)
                 continue;

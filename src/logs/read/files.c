@@ -279,6 +279,9 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (source == NULL)
         return logs_no_memory(info);
     if (is_file) {
+        /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
+         * serves to guess the year of stamps that have none.
+         * No test case needs this. */
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.
          * Case: keepalived, tests/transcripts/logs_special.txt "A file that is dated 1970". */
         const bool is_believable =
@@ -288,6 +291,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         input->inode = file.st_ino;
     }
 
+    /* A file that is not named like a log counts only if some line matches a rule. */
     input->needs_facts = has_other_extension(path);
     source->input = input;
     source->fd = fd;
@@ -303,6 +307,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     if (broken && !begun)
         input->refusal = "is a damaged archive";
+    /* Count the damage once: in the unfinished last line if there is one, else by itself. */
     if (broken && input->partial.count > 0)
         input->partial_is_cut = true;
     else if (broken)
@@ -379,6 +384,8 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         else if (exists && stat(inner.data, &file) == 0 && S_ISREG(file.st_mode) &&
                  !has_other_extension(inner.data))
             err = read_file(self, inner.data, info);
+        /* ERR_USAGE: it was not read, or cannot be opened.  ERR_TRACE: its input has a refusal
+         * already.  Neither ends the reading of the folder. */
         if (err == ERR_USAGE)
             err = skip(self, inner.data, "is not a log", info);
         if (err == ERR_TRACE)

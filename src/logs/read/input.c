@@ -4,6 +4,16 @@
  * one line.  An origin is one process whose lines are in the input, known by its `source` (host or
  * container) and `part` (the file that grep or tail names); its builder collects its log.  A fact
  * is what is kept of a log line that matches a rule.
+ *
+ * A stamp is a time stamp; a line may have several, the outermost first.  An origin's `dates` hold
+ * what its stamps have shown of year and zone.  A missing year is guessed from `written_us`, when
+ * the file last changed; an input has 0 there if it is a stream.  `tail_file` is the file in tail's
+ * last header `==> a.log <==`, or "".  `partial` holds an unfinished row, and `split` the fragments
+ * of an unfinished line of stdout [0] and of stderr [1].
+ *
+ * line_load() copies a line into the reader's buffers, without colours and trailing blanks.
+ * line_read() parses it, and leaves in `rest` any line that follows without a line break.
+ * pool_name() returns an interned copy of a text, or NULL if memory runs out.
  */
 #include "logs/read/input.h"
 
@@ -110,6 +120,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (origin == NULL)
         return false;
 
+    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us. */
     struct span at;
     int64_t moved_us = 0;
     const bool stamped =
@@ -127,6 +138,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     const uint64_t number = self->lines - self->unstamped;
     if (stamped && !line->damaged && (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
         const struct stamp *stamp = line->stamps;
+        /* Its stamp leaves out the year, which may be guessed differently for a copy. */
         const struct sample sample = { pool_name(&reader->pool, line->text),
                                        (stamp->month * 31 + stamp->day) * US_PER_DAY +
                                            stamp->day_us };
@@ -145,6 +157,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         line->damaged = true;
     }
 
+    /* Queue a fact for each match; builder_add() gives them the time of the line. */
     struct builder *builder = &origin->builder;
     size_t facts = 0;
     for (; match != NULL && splice == NULL; match = matcher_next(reader->matcher), facts++) {
@@ -212,6 +225,7 @@ struct fragment {
  * fragment of a line has F in place of P. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
+    /* The stamp is as in 2024-03-05T10:00:00, and the tag as in " stderr P". */
     if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
         return false;
 
@@ -236,6 +250,7 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
                                struct fragment *out) {
     enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
     static const char stream[] = "\",\"stream\":\"std";
+    /* A short row can only be a fragment if it completes a line that has begun. */
     const bool awaited = self->split[0].bytes.count + self->split[1].bytes.count > 0;
     if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
         memcmp(row.data, "{\"log\":\"", START_BYTES) != 0)

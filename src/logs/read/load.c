@@ -37,9 +37,13 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
         err = log_reader_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);
+    /* A file that cannot be read as lines is the user's mistake, not a bad trace. */
     return err == ERR_TRACE ? ERR_USAGE : err;
 }
 
+/* Opens a reader with the built-in rules and those in the files `rules` (separated by commas, or
+ * NULL), and reads the logs at `paths`.  If there are paths, at least one must be a log.  After
+ * an error *out is NULL. */
 enum err logs_load(struct log_reader **out, const char *rules, const char *const *paths, int count,
                    struct err_info *info) {
     struct log_reader *reader = log_reader_open();

@@ -60,6 +60,7 @@ void matcher_close(struct matcher *self) {
  * It must come before matcher_compile(). */
 enum err matcher_add_rules(struct matcher *matcher, const char *path, const char *text,
                            size_t length, struct err_info *info) {
+    /* The prefilter has `candidates` only once matcher_compile() has run. */
     REQUIRE(matcher->prefilter.candidates == NULL);
 
     struct rule_file *file = list_grow(&matcher->files) ? calloc(1, sizeof *file) : NULL;
@@ -98,6 +99,7 @@ bool matcher_compile(struct matcher *self) {
             const struct compiled_rule rule = { &file->rules.data[i], &file->patterns.data[i] };
             struct slice literals[CHOICES_MAX];
 
+            /* A line can match only if it contains one of these pieces of plain text. */
             for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
                 if (!prefilter_add(&self->prefilter, literals[count], (uint32_t)self->rules.count))
                     return false;

@@ -83,9 +83,11 @@ static void add_candidate(struct prefilter *self, uint32_t rule) {
 
 /* Makes the candidates those rules of which the line contains a literal. */
 void prefilter_scan(struct prefilter *self, struct slice line) {
+    /* `candidates` has a bit for each rule; the words before `word` are all 0 already. */
     while (self->word < self->word_count)
         self->candidates[self->word++] = 0;
 
+    /* `first` holds for each hash its first literal, counted from 1; 0: none. */
     for (size_t at = 0; at + GRAM <= line.length; at += STRIDE) {
         for (unsigned next = self->first[hash_at(line.data + at)]; next != 0;) {
             const struct literal *literal = &self->literals.data[next - 1];

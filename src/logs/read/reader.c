@@ -5,6 +5,19 @@
  * is the part of a path that names the member, the node of the cluster, that wrote it.  A fact is
  * what is kept of a log line that matches a rule.  A log's spans are the stretches of time in which
  * it has lines.  Names are interned, so they are compared as pointers.
+ *
+ * An origin's builder collects its lines, and cuts them into segments where the stamps go back;
+ * each segment becomes one log, which `resumes` the one before.  An origin's `source` is the host
+ * or container in its lines, and its `part` the file that grep or tail named; either may be "". Its
+ * `dates` are what its stamps have shown: `dated` (a year), `zoned` (a zone, `zone_s` east of UTC),
+ * `knows_local` (the zone of those without one is `local_zone_s`), `unzoned_lead` (lines without a
+ * zone minus lines with one) and `last_us` (the time of the last line).
+ *
+ * An input's `last` is the origin of its last line, its `stem` is NULL unless the caller gave one,
+ * and its `samples` are a few lines kept to recognise copies.  It `needs_facts` if it is not named
+ * like a log: it then counts only if some line matches a rule.  stems_same_rotation() tells whether
+ * two paths are parts of one rotated log, such as a.log and a.log.1, and stems_older_by_name()
+ * whether the names show the first to be the older part.
  */
 #include "logs/read/reader.h"
 
@@ -152,6 +165,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
         return NULL;
     }
 
+    /* The stems are packed at the front of `names`.  Going backwards moves each to its origin's
+     * place without overwriting one that is still needed. */
     for (size_t i = input->origins.count; i-- > 0;) {
         const char *source = origins[i].source;
         const char *part =
@@ -255,6 +270,7 @@ static void cut_overlaps(struct log_reader *self) {
             continue;
         }
 
+        /* The next log has lost the one that it continued. */
         if (i + 1 < self->logs.count)
             logs[i + 1].resumes = false;
         free(logs[i].facts);
@@ -397,6 +413,8 @@ const struct facts *log_reader_facts(struct log_reader *self) {
 
     for (size_t i = 0; good && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
+        /* An input that is no log is reported only once it has ended: until then it may become
+         * one. */
         if (stems[i] == NULL && input->ended)
             good = list_add(&self->skipped, input->path);
         if (stems[i] == NULL || is_copy(self, stems, i))

@@ -1,4 +1,12 @@
-/* Prints how one line of a log is understood: its time, its writer and the rules that match. */
+/* Prints how one line of a log is understood: its time, its writer and the rules that match.
+ *
+ * From other files:
+ * - An entry's fact, the line as it was read, has `who` (the name as written, or ""), `long_us` (a
+ *   duration that the line states, or -1) and `group` (the election that it is about, or "").
+ * - A rule has `sends` (the name of a message that the line sends, or ""), `receives` (that of one
+ *   that it receives) and `words` (its text for the report, or "").
+ * - text_local() makes an empty text with a buffer on the stack.
+ */
 #include "logs/report/explain.h"
 
 #include <stdio.h>

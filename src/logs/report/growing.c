@@ -3,7 +3,18 @@
  * Whenever lines arrive, everything is analysed again and the events begin anew, so members may
  * appear and inferences may be withdrawn.  A member is a node of the cluster.  A source is a
  * file, pipe or command that is followed.  The facts are what reading keeps of the logs, and an
- * entry is a line that matches a rule. */
+ * entry is a line that matches a rule.
+ *
+ * From other files:
+ * - A member has `logs` (the span from its first line to its last).
+ * - An entry has `member` (its writer).
+ * - A log, the lines of one process in one file, has `stem` (the part of its path that tells it
+ *   from the others), `source` (the host or container that its lines name, or ""), `spans` (when it
+ *   has lines), `zoned` (its stamps have a time zone) and `dated` (they have a year).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - clock_now_us() is the machine's monotonic clock, and sys_day_us() its time of day since 1970.
+ */
 #include "logs/report/growing.h"
 
 #include <stdlib.h>
@@ -145,6 +156,7 @@ static void find_ends(struct growing *self, const struct log_source *sources, in
     bool any = false;
     for (int i = 0; i < count; i++)
         any |= sources[i].ended;
+    /* An `ends_us` of 0 means that no source of the member has been seen yet. */
     memset(self->member, 0, sizeof self->member);
 
     for (int i = 0; any && i < count; i++) {
@@ -205,6 +217,7 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     /* The clock runs on from the newest line.  If stamps have zone and year, it is never behind the
      * time of day. */
     const int64_t newest_us = self->shown.logs.to_us, real_us = clock_now_us();
+    /* Set it anew after waiting, if the logs went back, or if a line is ahead of it. */
     if (waited || newest_us < self->newest_us || newest_us > now_us(self))
         self->ahead_us = newest_us - real_us;
     if (self->shown.zoned && self->shown.dated && sys_day_us() > now_us(self))
@@ -231,6 +244,8 @@ static void soften_ending(struct growing *self, struct event *event) {
 
     struct logged *logged = &event->logged;
     const int64_t at_us = event->latest_us + self->events.header.logs.began_us;
+    /* `last`: the member's sources have ended, and the event may lie at the end of its log.
+     * `sure`: the status does not rest on its log going on. */
     const bool last = self->member[event->node].ends_us != TIME_NEVER &&
                       at_us >= self->shown.member[event->node].logs.to_us;
     const bool down = logged->status == MEMBER_DEAD || logged->status == MEMBER_FROZEN;
@@ -285,6 +300,7 @@ bool growing_next(struct growing *self, struct event *out) {
         *out = self->event;
         self->has_event = false;
         out->seq += self->added;
+        /* A violation refers to the event that caused it by number, which has moved too. */
         if (out->kind == EVENT_VIOLATION)
             out->cause_seq += (uint32_t)self->added;
     }

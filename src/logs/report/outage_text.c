@@ -11,6 +11,52 @@
  * A gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
  * failure of any member.  A watcher is a process beside a member that watches the leader and
  * chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: DOWN (steps down for want of contact), ELECTED (as a
+ *   watcher, may choose the next leader), HEARS (hears `who`), TROUBLE (warns of something), SAME
+ *   (gives two names of one member).
+ * - How a leader's tenure may end: NONE (still leads when the logs end), UNKNOWN (no log shows what
+ *   became of it), GAVE_WAY (to a higher term or another leader), PAUSED (logged that it did not
+ *   run), FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost contact), SILENT (dead,
+ *   frozen or cut off), REPLACED (another leads, and nothing shows why).
+ * - A tenure has `from` (when it began), `ready` (from when the leader could act), `until` (when
+ *   the leader could no longer act), `began` (the line that shows its beginning), `ended` (the line
+ *   that shows its end), `quit` (the line that shows that the claim is over, or NULL), `reason`
+ *   (the line that says why, or NULL), `led_before` (its election is not in the logs), `resumed`
+ *   (it goes on after a break, without an election), `isolated` (when it was cut off yet led on, or
+ *   all 0) and `other` (its successor).
+ * - A gap has `before` (the tenure before it, or NULL), `after` (the one after it, or NULL),
+ *   `one_side` (only for those who could not reach the old leader) and `unsure` (a member whose log
+ *   is missing may have led).
+ * - An overlap has `can_have_acted` (both leaders may have acted).
+ * - A member has `logs` (the span from its first line to its last), `activity` (the spans in which
+ *   it wrote lines itself), `only_watches` (it is a watcher without a known member), `ahead_us`
+ *   (how far its clock is ahead of the common one), `jump_us` (the largest jump of its clock, or 0)
+ *   and `jumped_us` (about when that was).
+ * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
+ * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
+ *   -1).
+ * - A rule has `words` (its text for the report, or "").
+ * - A system has `heartbeat_us` (the interval at which a leader logs "I lead", or 0) and `term`
+ *   (its word for a term).
+ * - A log, the lines of one process in one file, has `stem` (the part of its path that tells it
+ *   from the others).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
+ * - leads_alone() tells whether a leader of this system can act without a majority.
+ * - LEADS_WATCHED marks a system in which watchers choose the leader.
+ * - LEADS_UNATTENDED marks a system in which what a leader has set up works on if it dies.
+ * - TIMEOUT_ASSUMED means that the election timeout is only the system's default range.
+ * - entries_from() returns the first entry that does not begin before a time.
+ * - clocks_error_us() returns how wrong the offset of a member's clock may be; TIME_NEVER if that
+ *   is unknown.
+ * - analysis_incident_us() returns when a leader was first cut off or a tenure first ended, or
+ *   TIME_NEVER.
+ * - ending_table has for each ending its words, its event, and whether it is only inferred.
+ * - list_count_before() counts the rows of a sorted array whose time is before a given one.
+ * - text_local() makes an empty text with a buffer on the stack.
  */
 #include "logs/report/outage_text.h"
 
@@ -158,6 +204,7 @@ static bool has_just_returned(const struct analysis *analysis, uint8_t member,
                               const struct entry *line) {
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *absence = &analysis->absences.data[i];
+        /* An absence that never ends has TIME_NEVER, which is halved against overflow. */
         const int64_t apart_us = time_min(absence->until_us, TIME_NEVER / 2) - line->at.to_us;
         if (absence->member == member && llabs(apart_us) < JUST_RETURNED_US)
             return true;
@@ -220,6 +267,7 @@ static void describe_ending(struct report *self, const struct tenure *tenure) {
  * it led on while the others could not reach it.  Returns NULL if there is none. */
 static const struct gap *gap_of(const struct analysis *analysis, const struct tenure *tenure,
                                 bool during) {
+    /* The gaps are sorted by `from.to_us`: skip those that begin before the tenure. */
     size_t i = list_count_before(analysis->gaps.data, analysis->gaps.count, sizeof(struct gap),
                                  offsetof(struct gap, from.to_us), tenure->from.from_us);
     for (; i < analysis->gaps.count && analysis->gaps.data[i].from.to_us <= tenure->until.to_us;
@@ -304,6 +352,7 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
             return -1;
     }
 
+    /* The weights are microseconds, so these two exceed that of any gap. */
     if (index == 0)
         return TIME_NEVER;
     if (tenure->ending == ENDING_NONE || index + 1 == analysis->tenures.count)
@@ -467,6 +516,7 @@ static void report_incident(struct report *self) {
 
     if (line != NULL) {
         const char *slash = strrchr(line->log->path, '/');
+        /* The folders are left out if the file's own name tells it from the other logs. */
         const bool unique = slash != NULL && text_starts(slash + 1, line->log->stem);
         PRINT(self, " (see %s:%lu)", unique ? slash + 1 : line->log->path,
               (unsigned long)line->fact->line_no);
@@ -523,6 +573,7 @@ static void describe_worst_overlap(struct report *self) {
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
 
+    /* The worst is one in which both could act, and then the longest. */
     for (const struct overlap *overlap = first; overlap < end; overlap++) {
         int order = compare(overlap->can_have_acted, worst->can_have_acted);
         if (order == 0)
@@ -590,6 +641,7 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
         if (within_us == TIME_NEVER)
             continue;
 
+        /* Half the unit to which the duration is rounded is added, so that it is rounded up. */
         describe_duration(self, " (to within ",
                           time_max(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
         PRINT(self, ")");
@@ -616,6 +668,7 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
 
     report_heading(&self);
     const struct gap *gap = analysis->gaps.data;
+    /* A gap with no tenure before it means that the logs begin during an election. */
     if (analysis->gaps.count > 0 && gap->before == NULL) {
         describe_time(&self, "An election has been running since ", gap->from);
         describe_gap(&self, " at the latest: ", gap);
@@ -662,6 +715,7 @@ static void report_limit(struct report *self, const char *before, struct node_se
  * are depends on whose logs are missing and on how the tenures ended. */
 static void report_open_questions(struct report *self) {
     const struct analysis *analysis = self->analysis;
+    /* `ended` holds, for each kind of ending (REPLACED is the last), who had such a tenure. */
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
@@ -747,6 +801,7 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
 
     report_limit(&self, "whether the log of ", maybe_in_other_zone(analysis),
                  " is in another time zone, as its times suggest: see its machine's settings");
+    /* The election timeout is the system's default, and some duration depends on it. */
     if (analysis->timeout_from == TIMEOUT_ASSUMED && analysis->timeout_matters &&
         timeout[0] != '\0') {
         const struct duration_range range = { analysis->timeout.from_us, analysis->timeout.to_us,

@@ -13,6 +13,50 @@
  * gap is a period without a leader, an overlap one in which two claimed to lead, and an absence a
  * failure of any member.  A watcher is a process beside a member that watches the leader and
  * chooses the next, as Redis Sentinel does.
+ *
+ * From other files:
+ * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), READY
+ *   (takes writes from now on), DOWN (steps down for want of contact), RESIGNS (steps down for
+ *   another reason), FOLLOWER (does not lead), FOLLOWS (follows `who`), LOST (no longer follows
+ *   `who`), PROBES (asks whether it could win), CANDIDATE (starts an election), HANDED (is asked to
+ *   take over), NAMES (says that `who` leads), COPIES (copies data from `who`), ELECTED (as a
+ *   watcher, may choose the next leader), DEMOTES (demotes `who`, a second leader), RIVAL (hears
+ *   `who` act as a leader), MISSED (has not heard from `who`), GONE (its connection to `who` is
+ *   closed), HEARS (hears `who`), STOPPING (is asked to stop), WOKE (has not run for a while),
+ *   TROUBLE (warns of something).
+ * - How a leader's tenure may end: NONE (still leads when the logs end), PAUSED (logged that it did
+ *   not run).
+ * - A tenure has `from` (when it began), `ready` (from when the leader could act), `until` (when
+ *   the leader could no longer act), `claimed` (until when the leader believed that it led),
+ *   `began` (the line that shows its beginning), `ended` (the line that shows its end), `quit` (the
+ *   line that shows that the claim is over, or NULL), `led_before` (its election is not in the
+ *   logs), `resumed` (it goes on after a break, without an election), `isolated` (when it was cut
+ *   off yet led on, or all 0) and `other` (its successor).
+ * - A gap has `before` (the tenure before it, or NULL), `after` (the one after it, or NULL) and
+ *   `one_side` (only for those who could not reach the old leader).
+ * - An overlap has `can_have_acted` (both leaders may have acted) and `proven` (their own lines
+ *   show that, whatever the clocks).
+ * - A member has `logs` (the span from its first line to its last), `activity` (the spans in which
+ *   it wrote lines itself), `only_watches` (it is a watcher without a known member) and `ahead_us`
+ *   (how far its clock is ahead of the common one).
+ * - An entry has `member` (its writer), `last_us` (the time of its last repetition) and `cause`
+ *   (the line that sent the message that it receives, or NULL).
+ * - A rule has `sends` (the name of a message that the line sends, or ""), `receives` (that of one
+ *   that it receives) and `words` (its text for the report, or "").
+ * - A system has `term` (its word for a term).
+ * - A log, the lines of one process in one file, has `stem` (the part of its path that tells it
+ *   from the others).
+ * - NODE_NONE stands for no member.
+ * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
+ * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
+ * - leads_alone() tells whether a leader of this system can act without a majority.
+ * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
+ * - clocks_error_us() returns how wrong the offset of a member's clock may be; TIME_NEVER if that
+ *   is unknown.
+ * - analysis_incident_us() returns when a leader was first cut off or a tenure first ended, or
+ *   TIME_NEVER.
+ * - TERM_NAMED is the bound below which a term fits into an event.
+ * - ending_table has for each ending its words, its event, and whether it is only inferred.
  */
 #include "logs/report/to_events.h"
 
@@ -201,12 +245,14 @@ static void place_end(struct log_player *self, size_t index) {
     const struct analysis *analysis = self->analysis;
     const struct tenure *tenure = &analysis->tenures.data[index];
     struct moments *own = &self->moments[index];
+    /* An ending that is inferred has no line of its own at that moment. */
     const struct entry *ended = ending_table[tenure->ending].inferred ? NULL : tenure->ended;
     own->until_us = time_max(moment_in(self, tenure->until, ended), own->ready_us);
     if (tenure->ending == ENDING_NONE)
         own->until_us = TIME_NEVER;
 
     own->claimed_us = time_max(moment_in(self, tenure->claimed, tenure->quit), own->until_us);
+    /* The tenure cannot end before least_us. */
     const int64_t least_us = clamp_us(tenure->until.from_us, own->from_us, own->until_us);
     for (size_t k = index + 1; k < analysis->tenures.count; k++) {
         const struct tenure *later = &analysis->tenures.data[k];
@@ -230,12 +276,16 @@ static void place_end(struct log_player *self, size_t index) {
             own->until_us = clamp_us(next->ready_us, least_us, own->until_us);
         }
 
+        /* The claim ends when the same member's next tenure begins, and as early as it can if no
+         * overlap was found. */
         if (later->member == tenure->member)
             own->claimed_us = next->from_us;
         else if (overlap == end)
             own->claimed_us = clamp_us(tenure->claimed.from_us, next->from_us, own->claimed_us);
     }
 
+    /* If the analysis gives both the same span, the claim ends with the tenure.  Then put the
+     * four moments in order. */
     const bool same = memcmp(&tenure->claimed, &tenure->until, sizeof tenure->until) == 0;
     own->claimed_us = clamp_us(own->claimed_us, own->from_us, same ? own->until_us : TIME_NEVER);
     own->until_us = clamp_us(own->until_us, own->from_us, own->claimed_us);
@@ -249,6 +299,7 @@ static void place_tenures(struct log_player *self) {
         struct moments *own = &self->moments[i];
         own->from_us = moment_in(self, tenure->from, tenure->hearsay ? NULL : tenure->began);
         own->ready_us = span_middle(in_logs(self, tenure->ready));
+        /* It can act at once unless `ready` lies later than `from`. */
         if (own->ready_us <= span_middle(in_logs(self, tenure->from)) ||
             own->ready_us < own->from_us)
             own->ready_us = own->from_us;
@@ -337,6 +388,7 @@ static void add_lines(struct log_player *self) {
         item->other = entry_is_of(entry, entry->who) ? NODE_NONE : entry->who;
         item->entry = entry;
         item->is_line = true;
+        /* A line of the very moment at which a tenure began comes after that beginning. */
         if (item->t_us == tenure_us)
             item->rank = ITEM_LATE;
 
@@ -449,6 +501,7 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
         add(self, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
     item->inferred = true;
+    /* A gap that reaches beyond an end of the logs has no upper bound. */
     if (gap->before == NULL || gap->after == NULL)
         item->length.most_us = TIME_NEVER;
 
@@ -573,6 +626,7 @@ static void make_items(struct log_player *self, bool live) {
     for (size_t i = 0; i < analysis->tenures.count; i++) {
         const struct tenure *tenure = &analysis->tenures.data[i];
         add_tenure(self, tenure, &self->moments[i]);
+        /* `isolated` is all 0 unless the leader was cut off and led on. */
         if (tenure->isolated.to_us == 0)
             continue;
         add(self, ITEM_ABSENT, LOGGED_CUT_OFF, tenure->member, tenure->isolated)->inferred = true;
@@ -603,6 +657,7 @@ static enum member_status status_of(const struct member_state *state) {
         return state->tenure;
     if (state->role == MEMBER_STOPPED)
         return state->role;
+    /* A former leader that seemed silent, but later logs stepping down, ran all along. */
     if (state->absent == MEMBER_SILENT && state->tenure == MEMBER_POWERLESS && state->runs_on)
         return state->tenure;
     if (state->absent != MEMBER_UNKNOWN)
@@ -640,6 +695,7 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
         return;
 
     state->role = entry_means(entry, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
+    /* The term of a pre-vote is only proposed, so it does not count. */
     if (entry->term != FACT_NO_TERM && !entry_means(entry, MEANS(PROBES))) {
         if (term_of(entry->term) != state->term)
             state->follows = NODE_NONE;
@@ -705,8 +761,10 @@ static bool apply_item(struct member_state *state, const struct item *item) {
     case ITEM_BACK:
         state->absent = MEMBER_UNKNOWN;
         state->cut_off = false;
+        /* The return of a dead member makes no event: its line that it starts does. */
         return before.cut_off || (before.absent != MEMBER_UNKNOWN && before.absent != MEMBER_DEAD);
     case ITEM_UNKNOWN:
+        /* Only a status that rests on its own lines becomes unknown. */
         if (state->role == MEMBER_STOPPED || status_of(state) != state->role)
             return false;
         state->role = MEMBER_UNKNOWN;
@@ -752,6 +810,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
     text_copy(out->logged.file, sizeof out->logged.file, path);
     text_copy(out->logged.text, sizeof out->logged.text, fact->text);
     out->log_line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
+    /* `shifted`: the correction of its clock has moved the line off its own stamp. */
     out->logged.shifted = entry->at.from_us > fact->at.to_us || entry->at.to_us < fact->at.from_us;
 
     /* For a failure that was inferred from a timeout, tell how long the line's writer waited. */
@@ -766,6 +825,8 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         return;
 
     out->term = term_of(entry->term);
+    /* `watcher`: the line is from the watcher of a real member.  `own_term`: the member itself
+     * logs that it has won this very term, and the line is not a copy from another log. */
     out->logged.watcher = entry->watcher && !analysis->member[entry->member].only_watches;
     out->logged.own_term = (rule->means & MEANS(LEADER)) != 0 && !entry->watcher &&
                            term_of(fact->term) != TERM_NONE && !is_duplicate(analysis, entry);
@@ -773,6 +834,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
 
     if (rule->receives[0] != '\0') {
         word = rule->receives;
+        /* `caused`: the line that sent the message is known. */
         out->logged.caused = entry->cause != NULL;
         out->from = entry->cause != NULL ? entry->cause->member : entry->who;
         if (item->what == LOGGED_RECEIVES)
@@ -862,6 +924,7 @@ static void make_header(const struct log_player *self, struct trace_header *out)
         const int64_t within_us = clocks_error_us(member);
         text_format(logs->name[i], sizeof logs->name[i], "%s", member->name);
         logs->ahead_us[i] = member->ahead_us;
+        /* An error that is absurdly large counts as unbounded. */
         logs->within_us[i] = within_us < TIME_NEVER / 4 ? within_us : TIME_NEVER;
         if (!member->has_log)
             logs->unlogged = set_with(logs->unlogged, i);
