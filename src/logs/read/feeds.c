@@ -8,7 +8,7 @@
  * process.  Its `input` is where the log reader takes its bytes.  `news` tells the caller that
  * bytes have arrived or a feed has ended, and `behind` that more is probably waiting.  The `shell`
  * is the caller's means to find and start commands; its open() must succeed before its launcher is
- * used. A `struct text` is `cut` if what was added did not fit. */
+ * used.  A `struct text` is `cut` if what was added did not fit. */
 #include "logs/read/feeds.h"
 
 #include <dirent.h>

@@ -729,6 +729,8 @@ static bool read_record(struct parser *self, const char *start) {
         return false;
     }
 
+    /* The text begins with what stands between the last stamp and the record, such as syslog's
+     * host and tag.  If nothing precedes the pairs, they lose their first blank. */
     const char *sender = skip_blanks(self->after_stamp);
     char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
                    LOG_LINE_BYTES / 2);

@@ -4,6 +4,12 @@
  * pattern a meaning, such as `leader`, and perhaps a delay: how long before the line its event
  * happened, in terms of the election timeout T.  `words` is always the tokenizer for the current
  * line, and holds its error.
+ *
+ * The tokenizer's next word is `text[at..end)`.  reader_word() consumes it if it is the given one,
+ * and otherwise notes what was expected, from which reader_fail() makes the error.
+ * reader_fail_with() sets an error of our own; both return false.  reader_any() consumes any word,
+ * reader_starts() tests its first character, reader_more() tells whether one is left, and
+ * reader_end() fails if one is.  A delay's end is `permille` thousandths of T plus `plus_us`.
  */
 #include "logs/read/rules.h"
 
@@ -87,6 +93,7 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
         return reader_fail_with(words, "the shorter time comes first");
 
     out->given = true;
+    /* Consume the word, which so far was only looked at. */
     return reader_any(words, &from) > 0;
 }
 
@@ -96,6 +103,9 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
 static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
+    /* What a leader needs to act: a majority (the default), or nothing (`alone`).  An
+     * `unattended` one acts alone, and what it has set up outlives its process.  A `watched` one
+     * acts alone, and other processes choose it. */
     if (reader_word(words, "leads")) {
         if (reader_word(words, "alone"))
             out->leading = LEADS_ALONE;
@@ -123,6 +133,9 @@ static bool read_setting(struct reader *words, struct log_system *out) {
                reader_text(words, out->timeout_name, sizeof out->timeout_name);
     }
 
+    /* `silence` is the delay from a fault to the first candidacy, `beat` the interval at which a
+     * leader logs that it leads, and `news` the time in which all learn of a term.  `term` is
+     * the system's word for a term, and `minor` a word that marks elections of less interest. */
     if (reader_word(words, "silence"))
         return read_delay(words, false, &out->silence);
     if (reader_word(words, "beat"))
@@ -152,6 +165,8 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
         return reader_fail_with(words, "expected a short name for the message, as in `>ask`");
 
     text_copy(out, length, word + 1);
+    /* The name need not end where the tokenizer's word does, so set that end before consuming
+     * it. */
     words->end = words->at + length;
     return reader_any(words, &word) > 0;
 }
@@ -160,6 +175,7 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
 static bool fail_at(struct reader *words, struct slice line, const char *at, const char *message) {
     words->failed = true;
     words->error.column = 1;
+    /* Columns count characters, so the continuation bytes of UTF-8 are skipped. */
     for (const char *c = line.data; c < at; c++)
         words->error.column += (*c & 0xC0) != 0x80;
     text_copy(words->error.message, sizeof words->error.message, message);
@@ -271,6 +287,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     if (name == NULL || at == NULL)
         return logs_no_memory(info);
 
+    /* The defaults.  `silence` is 0..2T. */
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name,
                                    .timeout_least_us = TIMEOUT_LEAST_US,
@@ -286,6 +303,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;
+    /* Skip a byte order mark. */
     if (text_starts(at, "\xEF\xBB\xBF"))
         at += 3;
 

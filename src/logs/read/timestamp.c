@@ -4,6 +4,17 @@
  * A stamp is a time as it is written, and its grain is its precision.  A wall time is what a stamp
  * shows, in microseconds since 1970 as if it were UTC.  A line has several stamps if a wrapper such
  * as syslog has added its own.  `struct date_state` is what the earlier lines of a log have shown.
+ *
+ * In a stamp, `year` and `month` are 0 if it lacks them, `day_us` is the time since midnight, and
+ * `zone_s` its zone east of UTC if it is `zoned`.  Its `form` is STAMP_SYSLOG if syslog or
+ * journalctl may have written it, so that a host name may follow, and STAMP_CLOCK for a time of day
+ * alone.
+ *
+ * In the date state, `written_us` is when the file last changed, or now for a stream.  `begun` says
+ * that there was a stamp; `has_days`, `dated` and `zoned` that one had a date, a year or a zone.
+ * `last_us` and `last_zoned` describe the previous line.  `local_zone_s` is the zone taken for
+ * stamps without one, a mere guess unless `knows_local`.  `unzoned_lead` counts the lines without a
+ * zone minus those with one.
  */
 #include "logs/read/timestamp.h"
 
@@ -187,6 +198,7 @@ static const char *read_year_first(const char *at, struct stamp *out) {
     at = read_clock(at, out);
     if (at == NULL)
         return NULL;
+    /* With a `T` and a numeric zone it is the form that rsyslog and journalctl write. */
     if (has_t && (*at == '+' || *at == '-'))
         out->form = STAMP_SYSLOG;
 
@@ -214,6 +226,7 @@ static const char *read_month_first(const char *at, struct stamp *out) {
     if (at == NULL)
         return NULL;
 
+    /* This is syslog's form, unless a year follows the time, as in the output of date(1). */
     out->form = STAMP_SYSLOG;
     at = read_zone(at, out);
     const char *year = at;
@@ -390,6 +403,7 @@ static void move(struct date_state *self, int64_t by_us, int64_t *moved_us) {
  * previous line, or else as late as the file's age allows.  If that corrects earlier lines,
  * their shift is added to *moved_us. */
 static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, int64_t *moved_us) {
+    /* The latest that the line can be; the margin allows for an unknown zone. */
     const int64_t latest_us = self->written_us + (stamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
     if (stamp->month == 0)
         return wall_near(stamp, self->begun ? self->last_us : latest_us - US_PER_DAY / 2);
@@ -533,6 +547,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
             learn_local_zone(self, outermost.wall_us, time_of(moment));
         if (self->begun && !self->last_zoned)
             learn_local_zone(self, last_wall_us, time_of(moment));
+        /* This is the first stamp with a zone, so all earlier times move to UTC. */
         if (self->begun && !self->zoned)
             *moved_us -= self->local_zone_s * US_PER_S;
 
