@@ -18,7 +18,8 @@ struct lines {
     uint64_t line_no;                /* 1-based, of the last line */
 };
 
-/* ERR_TRACE: there is no such file; ERR_READ, ERR_NO_MEMORY.  Call lines_close() in any case. */
+/* Opens a file, or stdin for "-", whose lines have at most bytes_max bytes.  Returns ERR_TRACE if
+ * there is no such file, or ERR_READ or ERR_NO_MEMORY.  Call lines_close() in any case. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info);
 /* The next line, its newline included if it has one; *bytes is 0 at the end of the file.  It is
  * valid until the next call.  Errors: ERR_TRACE when it is too long, ERR_READ, ERR_NO_MEMORY. */

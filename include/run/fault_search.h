@@ -33,7 +33,7 @@ struct fault_search {
         FAULT_SEARCH_SHRINKING,
         FAULT_SEARCH_FOUND,
         FAULT_SEARCH_FAILED
-    } stage;                      /* see session.info */
+    } stage;                      /* after FAILED, session.info says why */
     uint64_t tried, drawn;        /* all plans; the random ones */
     uint64_t work, drawn_work;    /* for those; the unit is an event of the built-in election */
     int depth, covered;           /* steps of the plans being tried; all hold up to so many */

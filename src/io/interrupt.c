@@ -27,11 +27,13 @@ static void on_signal(int number) {
  * pipe that nobody reads. */
 static void on_alarm(int number) {
     (void)number;
+
+    /* This is the exit code that a shell reports for the signal: 128 plus its number. */
     _exit(EXIT_SIGNAL_BASE + noted);
 }
 
 /* From now on the signals that end a program are only noted, and interrupt blocking calls, so
- * that the command can clean up. */
+ * that the command can clean up.  The browser version has no signals. */
 void signals_install(void) {
     if (IN_BROWSER)
         return;

@@ -1,5 +1,9 @@
 /* Reads a file or a pipe line by line.  `unread` holds what has been read from it but not yet
- * taken as a line.  A line beyond bytes_max is an error, and is never cut silently. */
+ * taken as a line.  A line beyond bytes_max is an error, and is never cut silently.
+ *
+ * Of that buffer, data[begin, end) is in use; buffer_reserve() makes space after it, and fails
+ * without memory.  file_bytes is the size of a regular file, and 0 for a pipe.  ERR_TRACE is the
+ * error for bad input. */
 #include "io/lines.h"
 
 #include <errno.h>
@@ -50,6 +54,7 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
 
 /* Closes the file and frees the buffer.  It is safe after a failed lines_open(), and on zeroes. */
 void lines_close(struct lines *self) {
+    /* Descriptor 0 means a struct of zeroes, since stdin itself is never used. */
     if (self->fd > STDIN_FILENO)
         close(self->fd);
     self->fd = -1;

@@ -1,5 +1,10 @@
 /* Prints reference tables, either as text for --help and `list`, or as Markdown for the man
- * page. */
+ * page.
+ *
+ * `begun` says that something has been printed, so that a blank line must come before the next
+ * part.  `indented` says that rows stand below a heading, and `width` is that of the column of
+ * names, including the indent.  print_escaped() puts a backslash before each of the given
+ * characters. */
 #include "io/manual.h"
 
 #include <stdio.h>

@@ -47,6 +47,8 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
 
+    /* The command's other files are the script of keys that it plays, the trace that it writes,
+     * and its inputs. */
     bool in_use =
         is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
     for (int i = 0; i < policy.input_count; i++)
@@ -56,6 +58,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
+    /* The kind of a file is told from its first bytes. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     const bool same_kind =
@@ -89,6 +92,8 @@ static bool stays_below(const char *path) {
         struct text folder = text_local(PATH_MAX);
         struct stat status;
         text_add_n(&folder, path, (size_t)(slash - path));
+
+        /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts(name, "../"))
             return false;
         if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
@@ -152,12 +157,15 @@ int output_end(int exit_code) {
     output_note(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
-    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short. */
+    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short:
+     * its INCONCLUSIVE becomes HOLDS (0). */
     if (output_errno == EPIPE)
         return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
 
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout); /* report it once */
+
+    /* The code becomes 4, an error of the environment, but a violation's 1 stays. */
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
 }
 

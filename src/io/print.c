@@ -1,5 +1,8 @@
 /* Printing for people.  What is printed may come from hostile files, so control characters are
- * made visible as escapes; only the format's own line breaks stay. */
+ * made visible as escapes; only the format's own line breaks stay.
+ *
+ * The text_...() functions do that escaping.  A struct text is a bounded string, which is `cut`
+ * if something did not fit. */
 #include "io/print.h"
 
 #include <stdarg.h>

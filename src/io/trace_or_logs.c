@@ -1,5 +1,9 @@
 /* Tells from its first lines whether a file is one of our traces, which have a JSON object on
- * each line, or something else, which may be the log of a real system. */
+ * each line, or something else, which may be the log of a real system.
+ *
+ * What has been read of a file is unread.data[0, end), since no line is taken here.  bytes_max
+ * is the limit for a line, and file_bytes is 0 unless it is a regular file.  CONTENT_NOTHING
+ * means that the file is empty or unreadable. */
 #include "io/trace_or_logs.h"
 
 #include <string.h>
@@ -25,6 +29,7 @@ static bool is_record(const char *line, size_t bytes) {
             return true;
     }
 
+    /* json_next(), which steps through the members of an object, needs valid JSON. */
     if (!json_check(line, bytes, &wrong))
         return false;
 
@@ -79,6 +84,8 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
 
         /* The trace reader refuses an endless device; a log file may begin with a long hole. */
         const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
+
+        /* Count only lines that are not empty. */
         lines += bytes > 1 || (bytes == 1 && *at != '\r');
         if (lines > 0)
             *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;

@@ -2,7 +2,10 @@
  *
  * A command states each result once.  `key` is its name in JSON, or NULL in a list.  `format`
  * shows it as text: its first %s is the value and a second one the "s" of a plural; with NULL
- * the value is only in the JSON. */
+ * the value is only in the JSON.
+ *
+ * writer_put() states a value only in the JSON.  self->closing is the stack of the brackets that
+ * are still to be closed, and self->depth its height. */
 #include "io/writer.h"
 
 #include <inttypes.h>
@@ -121,7 +124,8 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
     writer_end(self);
 }
 
-/* States which properties could not be judged, and why: a list in JSON, a remark in the text. */
+/* States which properties could not be judged, and why: a list in JSON, a remark in the text.
+ * UNJUDGED_NOT marks a property that was judged. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
     struct text all = text_local(400);
     unjudged_describe(unjudged, &all);

@@ -8,7 +8,22 @@
  * their error.
  *
  * A request for an event is answered with EVENT, TIME (until_us has come without one), IDLE
- * (nothing yet), END or FAILED.  Tests of IN_BROWSER let the linker drop what the browser lacks. */
+ * (nothing yet), END or FAILED.  Tests of IN_BROWSER let the linker drop what the browser lacks.
+ *
+ * From other modules:
+ *   sink                       a callback that is given each event as it happens
+ *   subject                    what is under test: the built-in election, the user's programs, a
+ *                              real system such as etcd, or logs
+ *   runs_command               each node is a process, as with programs and real systems
+ *   speaks_node_protocol       the nodes are the user's programs
+ *   programs_launcher          starts all processes, and sees to it that none outlives us
+ *   sim_next_us()              when the simulator's next thing is due, or TIME_NEVER
+ *   sim_step()                 does that thing if it is due by the given time; otherwise it
+ *                              moves the clock to that time and returns false
+ *   sim_rest(), cluster_rest()
+ *                              tell the nodes that no more commands are to come, so that they
+ *                              can report that they are stuck
+ *   pacer_read()               the virtual time that belongs to this real time */
 #include "run/engine.h"
 
 #include <stdlib.h>
@@ -71,6 +86,8 @@ static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced)
         to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
+
+    /* If our process was suspended, the pacer leaves that time out; a CLOCK event tells of it. */
     pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
     to_us = time_max(to_us, self->ring->now_us);
 
@@ -106,6 +123,9 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
             return answer;
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
+
+        /* This is negative if the clock will not get there by itself, as when it is paused.
+         * sys_poll() without descriptors just sleeps. */
         int64_t wait_ns = pacer_wait_ns(&self->pacer, due_us, sys_now_ns());
         if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
             wait_ns = WAIT_MAX_NS;
@@ -117,7 +137,9 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
 }
 
 /* Makes the simulator repeat the recorded event `was`, and sets *out to what it produces.  One
- * step can give several events, so a new step is caused only when the queue is empty. */
+ * step can give several events, so a new step is caused only when the queue is empty.
+ * sim_retrace_event() repeats what caused `was`, and fails if that cannot happen here.  The
+ * queue's events lie in data[begin, end).  The last command is kept for engine_jump(). */
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
     REQUIRE(self->sim != NULL && !self->paced);
 
@@ -148,10 +170,14 @@ bool engine_retrace(struct engine *self, const struct event *was, struct event *
 void engine_jump(struct engine *self, int64_t t_us) {
     REQUIRE(self->sim != NULL);
 
+    /* Not paced means that it was retracing.  The moment may lie amid the effects of the last
+     * command, so the kills and revivals that are left of it are done now. */
     if (!self->paced)
         sim_go_on(self->sim, t_us, &self->retraced, &self->sink);
     self->paced = true;
     pacer_pause(&self->pacer, true, sys_now_ns());
+
+    /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
     self->pacer.cluster_us = time_max(t_us, self->ring->now_us);
     self->pacer.left_out_ns = 0;
 }
@@ -164,6 +190,8 @@ void engine_jump(struct engine *self, int64_t t_us) {
 static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock, const char *command) {
     if (subject_info[header->subject].runs_command) {
+        /* PAST makes the programs follow recorded events first.  Twins double the cost, so
+         * programs_have_twins() grants them to one run or seed only. */
         enum lockstep_kind kind = LOCKSTEP_PAST;
         if (clock != CLOCK_RETRACED)
             kind = programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
@@ -175,18 +203,23 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
         self->sim = calloc(1, sizeof *self->sim);
         if (self->sim == NULL)
             return err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
+
+        /* Without shuffling, things that are due at the same instant happen in a fixed order. */
         sim_init(self->sim, &header->elect, header->seed, false);
         sim_start(self->sim, &self->sink);
     }
 
     self->ring = &self->sim->ring;
     self->paced = clock == CLOCK_PACED;
+
+    /* A new pacer is paused at time 0. */
     pacer_init(&self->pacer, sys_now_ns());
     engine_pause(self, false);
     return ERR_NONE;
 }
 
-/* Starts the nodes in real time.  `command` starts one, if they are programs. */
+/* Starts the nodes in real time.  `command` starts one, if they are programs.  The built-in
+ * election gets threads, programs get processes, and the members of a real system get sandboxes. */
 static enum err open_cluster(struct engine *self, const struct trace_header *header,
                              const char *command) {
     switch (header->subject) {
@@ -216,7 +249,8 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
                             "the browser version has no threads; " PAGE_ADVICE);
 
     /* A real system has its own commands.  It gets here only if it is to be simulated, which
-     * programs_prepare() refuses. */
+     * programs_prepare() refuses.  Otherwise that checks that the program exists, and writes its
+     * shell command into `command`. */
     if (subject_info[header->subject].runs_command &&
         (simulated || subject_info[header->subject].speaks_node_protocol))
         err = programs_prepare(header, command, &self->info);
@@ -258,6 +292,9 @@ enum err engine_open_trace_source(struct engine *self, const struct trace_source
 void engine_close(struct engine *self) {
     if (has_cluster(self))
         cluster_close(self->cluster);
+
+    /* The ring's `kind` is the table of functions for its kind of node.  Not every kind has
+     * something to close. */
     if (self->sim != NULL && self->ring->kind->close != NULL)
         self->ring->kind->close(self->ring);
     if (self->trace_source != NULL)
@@ -283,6 +320,8 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
         if (answer != ENGINE_IDLE)
             return answer;
 
+        /* Note for the caller whether some node keeps its own time, which engine_speed() cannot
+         * change.  The wait lasts at most 250 ms, and returns false if a signal comes. */
         self->own_clocks = cluster_has_own_clocks(self->cluster);
         if (!wait || !cluster_wait(self->cluster, until_us))
             return ENGINE_IDLE;
@@ -311,6 +350,7 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
     if (self->stopped)
         return ENGINE_END;
 
+    /* With no_wait, a slow pipe gives ENGINE_IDLE instead of blocking. */
     self->trace_source->no_wait = !wait;
     const struct lines *file = &self->trace_source->lines;
 

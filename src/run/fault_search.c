@@ -7,7 +7,20 @@
  * ... steps.  After a head start it gets a quarter of the work, and random plans like a sweep's
  * get the rest.  The first plan that violates a property is then shrunk.
  *
- * Work is counted in events of the built-in election, not in time, so the search is repeatable. */
+ * Work is counted in events of the built-in election, not in time, so the search is repeatable.
+ *
+ * self->parent is the run that is searched, self->past its events, and self->count the number of
+ * those up to the moment.  Plans are played on self->session, a simulated copy of it; self->sim
+ * and self->monitor keep that copy as it is at the moment.  From other modules:
+ *   monitor                    judges the events.  `seq` is the number of its last one, and
+ *                              `state` is the cluster that they describe
+ *   runs_command               the nodes are processes of the user's program
+ *   timers_recovery_us()       the longest time without a leader once faults have stopped
+ *   sim_step()                 does the next thing that is due by the given time; if there is
+ *                              none, it moves the clock there and returns false
+ *   sim_next_us()              when the next thing is due
+ *   state_reflects()           the command's effect is in place already
+ *   fault.at_leader            the command is to hit whoever leads then */
 #include "run/fault_search.h"
 
 #include "base/error.h"
@@ -81,6 +94,8 @@ static void list_steps(struct fault_search *self, const struct state *state) {
 static bool rewind_ring(struct fault_search *self) {
     struct session *session = &self->session;
     struct event event;
+
+    /* There are steps only after the first time. */
     if (self->step_count > 0 && !subject_info[session->header.subject].runs_command) {
         *session->engine.sim = self->sim;
         session->monitor = self->monitor;
@@ -88,6 +103,9 @@ static bool rewind_ring(struct fault_search *self) {
     }
 
     (void)session_close(session);
+
+    /* The history drops its oldest events when memory is short; `first` is the oldest that it
+     * has. */
     if (self->past->first > 0)
         return err_describe(&session->info, false, "the beginning is forgotten");
     if (!session_fork(session, self->parent, self->past, self->count, self->t_us))
@@ -96,6 +114,8 @@ static bool rewind_ring(struct fault_search *self) {
     while (session_next(session, false, &event) == ENGINE_EVENT)
         continue; /* take the remaining events of this instant */
 
+    /* `to` would get the events, which nobody reads.  `judged` and `expected` have a bit for
+     * each property. */
     /* Only new violations count, and the scenario excuses none of them. */
     session->monitor.to = NULL;
     session->monitor.judged = ~self->ignored;
@@ -105,6 +125,8 @@ static bool rewind_ring(struct fault_search *self) {
     self->sim = *session->engine.sim;
     self->monitor = session->monitor;
     list_steps(self, &self->monitor.state);
+
+    /* Count the work of starting the programs and of repeating their past. */
     if (subject_info[session->header.subject].runs_command)
         self->work += (uint64_t)session->header.elect.nodes * PROGRAM_START_WORK +
                       self->count * PROGRAM_EVENT_WORK;
@@ -138,6 +160,8 @@ static int play(struct fault_search *self, bool strict) {
     struct fault_plan *plan = &self->plan;
     struct monitor *monitor = &self->session.monitor;
     const int count = plan->count;
+
+    /* FAULTS_MAX, the most commands in a plan, allows for the delay of 1 us for each. */
     const int64_t end_us = self->t_us + plan->end_us + FAULTS_MAX;
     if (!rewind_ring(self))
         self->stage = FAULT_SEARCH_FAILED;
@@ -167,13 +191,17 @@ static int play(struct fault_search *self, bool strict) {
         sim_command(sim, &fault.command, &monitor->sink);
     }
 
-    /* Run to the end of the plan, and on until the judges have no open question. */
+    /* Run to the end of the plan, and on until the judges have no open question.  An open
+     * question is one such as two nodes that have just begun to lead; monitor_open_us() tells
+     * until when it lasts.  monitor_time() then judges the deadlines that have passed without an
+     * event. */
     bool whole = run_to(self, end_us);
     while (whole && sim->ring.now_us <= monitor_open_us(monitor, end_us))
         whole = run_to(self, time_min(sim_next_us(sim), sim->ring.now_us + US_PER_S));
     if (whole)
         monitor_time(monitor, sim->ring.now_us);
 
+    /* `gaps`: some plan in order was not played to its end, so its depth is not covered. */
     self->gaps |= strict && !whole;
     self->tried++;
 
@@ -183,6 +211,9 @@ static int play(struct fault_search *self, bool strict) {
     } else if (monitor->verdict.violations > 0) {
         self->best = *plan;
         self->broken_us = sim->ring.now_us;
+
+        /* If the plan ran to its end, only monitor_time() can have found the violation.
+         * `silent` says that no event shows it. */
         self->silent = whole;
         self->stage = plan->count > 0 ? FAULT_SEARCH_SHRINKING : FAULT_SEARCH_FOUND;
         self->in_vain = 0;
@@ -206,6 +237,8 @@ static void try_in_order(struct fault_search *self, const struct timers *timers)
     int at = play(self, true); /* all plans with the same steps up to `at` are done */
     while (at >= 0 && ++self->chosen[at] == self->step_count)
         self->chosen[at--] = 0;
+
+    /* `covered` is the depth up to which all plans are known to hold. */
     if (at < 0 && !self->gaps)
         self->covered = self->depth;
     if (at < 0)
@@ -228,6 +261,8 @@ static void try_at_random(struct fault_search *self, const struct trace_header *
         .programs = subject_info[header->subject].runs_command ? &header->programs : NULL,
     };
     plan_draw(&self->plan, &options, seed);
+
+    /* The plan's faults are all repaired at calm_us.  Go on for one more lease. */
     self->plan.end_us = self->plan.calm_us + elect->timers.lease_us;
     (void)play(self, false);
     self->drawn_work += self->work - before;
@@ -259,6 +294,8 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
         edit >= SPARE_NODE && set_has(command->who, node) && set_count(command->who) > 1;
     if (spares)
         command->who = set_without(command->who, node);
+
+    /* Both ways of dropping turn the command into a wait, which play() leaves out. */
     if (edit <= DROP)
         command->kind = COMMAND_NOTE;
     if (++self->in_vain >= edits)
@@ -276,6 +313,9 @@ void fault_search_try(struct fault_search *self) {
 
     /* At 4/3 of the random plans' work, the ordered ones have had a quarter of the total. */
     const uint64_t due = HEAD_START_WORK + self->drawn_work * 4 / 3;
+
+    /* The stages before FOUND are SEARCHING and SHRINKING.  Below, all plans of 0 and 1 steps
+     * are tried before any random one. */
     REQUIRE(self->stage < FAULT_SEARCH_FOUND && self->depth < FAULT_SEARCH_DEPTH_MAX);
 
     if (self->stage == FAULT_SEARCH_SHRINKING)

@@ -1,7 +1,12 @@
 /* Follows logs that still grow (`replay --follow`).  A feed is one file, pipe or command that
  * delivers lines.  A later line may change what earlier ones meant, so a rebuild analyses all
  * lines again and makes all events anew.  Rebuilds are spaced out so that they take only a part
- * of the time. */
+ * of the time.
+ *
+ * The `reader` keeps the lines that the feeds have delivered, and `growing` turns them into
+ * events.  feeds.news is set when the feeds bring something that the last rebuild has not seen.
+ * Times named _real_us are on the machine's clock: `renewed` is when the last rebuild began, and
+ * `due` is the earliest time for the next. */
 #include "run/follow.h"
 
 #include <stdlib.h>
@@ -113,12 +118,15 @@ void follow_close(struct follow *self) {
  * empty, analysis. */
 enum err follow_open(struct follow **out, const struct trace_source_options *source,
                      struct trace_header *header, struct err_info *info) {
+    /* This is what the feeds need to tell a command from a file, and to start it. */
     static const struct feed_shell shell = { &programs_launcher, programs_open, programs_on_path };
     struct follow *self = calloc(1, sizeof *self);
     *out = self;
     if (self == NULL)
         return ERR_NO_MEMORY;
 
+    /* Without paths this only makes a reader, with the built-in patterns for log lines and the
+     * user's. */
     enum err err = logs_load(&self->reader, source->rules, NULL, 0, info);
     if (err == ERR_NONE)
         err =

@@ -3,7 +3,12 @@
  * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK.  Each block begins with a
  * snapshot of the state and the view (what is drawn of it) before its first event.  The newest
  * block is open; full ones are packed with zstd, and unpacked into a small cache on demand.
- * When memory is short the oldest blocks are forgotten, and self->first rises. */
+ * When memory is short the oldest blocks are forgotten, and self->first rises.
+ *
+ * A struct buffer is a queue of bytes, of which data[begin, end) is in use.  A struct moment is
+ * the state and the view after `number` events of the history whose id is `run`.  A view points
+ * to its state, so that pointer is set anew in each copy.  state_event() and view_event() apply
+ * one event; the view comes first, so that it sees the state before the event. */
 #include "run/history.h"
 
 #include <stdlib.h>
@@ -151,7 +156,11 @@ static const struct contents *contents_of(const struct history *self, size_t num
 }
 
 /* Classifies an event by how much it matters to someone who steps through the run.  A HOPACK
- * only acknowledges one hop of a message, so even its loss is routine. */
+ * only acknowledges one hop of a message, so even its loss is routine.  So are a leader's write
+ * that was accepted, a line of a log that has no weight, and a real system's `routine` packets,
+ * such as heartbeats.  A SKIP is a node passing over a neighbour that does not answer.  A
+ * dropped message that had `arrived` was refused by its receiver; any other was lost on the way.
+ * TURNS is all the rest. */
 enum history_find history_kind(const struct event *event) {
     switch (event->kind) {
     case EVENT_WRITE:

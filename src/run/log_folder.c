@@ -42,13 +42,17 @@ static const char *next_log(DIR *folder) {
 }
 
 /* Checks, without changing anything, that the run is of a real system and would overwrite no
- * logs, unless logs.force allows that.  A folder that does not exist yet is fine. */
+ * logs, unless logs.force allows that.  A folder that does not exist yet is fine.
+ * output_refuse() puts "cannot write PATH: REASON" into *info, and returns the error that it is
+ * given. */
 enum err log_folder_check(struct log_folder logs, const char *run,
                           const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     enum err err = ERR_NONE;
     if (logs.path == NULL)
         return ERR_NONE;
+
+    /* Only the members of a real system have a sandbox, and with it a log of their own. */
     if (!subject_info[header->subject].has_sandbox)
         return err_describe(info, ERR_USAGE,
                             "--logs is about real systems (ringleader list systems)");

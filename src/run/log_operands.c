@@ -30,11 +30,15 @@ static enum err read_pipe(struct log_reader *reader, const struct trace_source_o
                           int at, struct lines *pipe, struct err_info *info) {
     const char *path = source->paths[at];
 
-    /* Something like `tail -f` never ends, and a person would wait for ever. */
+    /* Something like `tail -f` never ends, and a person would wait for ever.  So give a hint, if
+     * this command has --follow, stdin is no regular file (its size is 0), and a person reads
+     * stderr. */
     if (source->could_follow && text_equal(path, "-") && pipe->file_bytes == 0 &&
         isatty(STDERR_FILENO))
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
 
+    /* The input is called "stdin", or "pipe2" for the shell's <(...).  No line has been taken,
+     * so the bytes that were peeked at are unread.data[0, end). */
     struct text name = text_local(16);
     const enum err err =
         log_files_read_descriptor(reader, lines_input_name(path, at + 1, &name), pipe->fd,
@@ -44,11 +48,15 @@ static enum err read_pipe(struct log_reader *reader, const struct trace_source_o
 }
 
 /* Reads each path into a new *reader.  It stops at a pipe that carries a trace: as the first
- * path, that is left open in *pipe and named in *trace; after logs it is an error. */
+ * path, that is left open in *pipe and named in *trace; after logs it is an error.  With
+ * `empty_is_trace`, a single pipe that brings nothing is taken for a trace. */
 enum err log_operands_read(struct log_reader **reader, const struct trace_source_options *source,
                            bool empty_is_trace, struct lines *pipe, const char **trace,
                            struct err_info *info) {
     const bool may_be_trace = empty_is_trace && source->path_count == 1;
+
+    /* Without paths this only makes a reader, with the built-in patterns for log lines and the
+     * user's. */
     enum err err = logs_load(reader, source->rules, NULL, 0, info);
 
     for (int i = 0; err == ERR_NONE && i < source->path_count; i++) {
@@ -58,6 +66,7 @@ enum err log_operands_read(struct log_reader **reader, const struct trace_source
             continue;
         }
 
+        /* This opens the pipe, and leaves what it has looked at unread in *pipe. */
         enum content content;
         err = trace_or_logs_peek(pipe, path, &content, info);
         if (err != ERR_NONE)
@@ -74,5 +83,6 @@ enum err log_operands_read(struct log_reader **reader, const struct trace_source
         err = read_pipe(*reader, source, i, pipe, info);
     }
 
+    /* The check fails if none of the inputs was a log. */
     return err == ERR_NONE ? log_reader_check(*reader, info) : err;
 }

@@ -3,7 +3,14 @@
  * The gallery is the example programs that are built into ringleader, in Python or C; they are
  * unpacked into the launcher's temporary folder.  A command that comes from a trace is untrusted
  * and never started.  A twin is a second copy of a node's program that gets the same input, to
- * test whether the program is deterministic; only one run has twins, since they double the cost. */
+ * test whether the program is deterministic; only one run has twins, since they double the cost.
+ *
+ * The launcher starts processes, and removes them and its folder when we end; its `folder` is ""
+ * until it is open.  gallery_find() returns the example that the first word of a command names,
+ * or NULL.  `systems` is the table of the real systems, such as etcd, that are built in.
+ * `untrusted` is the command that a trace names, and `trusted` the one that the user gave in its
+ * place; each is "" if there is none.  err_describe() writes a message into *info, and yields
+ * the error that it is given. */
 #include "run/programs.h"
 
 #include <limits.h>
@@ -78,6 +85,7 @@ static bool program_name(const char *command, char word[PATH_MAX]) {
             return false;
     }
 
+    /* The word is `cut` if it did not fit.  The characters are those that a shell interprets. */
     return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
@@ -239,8 +247,13 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
+
+    /* Only a real system is bound to real time.  It has no such command, and cannot be
+     * simulated. */
     if (subject_info[header->subject].runs_in_real_time)
         return programs_refuse_system(info);
+
+    /* The command comes from a trace, and the user has given none in its place. */
     if (wanted[0] == '\0')
         return programs_refuse_untrusted(named, info);
 

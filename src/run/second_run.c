@@ -4,7 +4,25 @@
  * repeats each command at the same time.  A command is meant for a role more than for a name:
  * each node of the first run has a partner in the second that gets its faults, and where
  * possible the two leaders are partners.  Functions that take `why` put the reason for a failure
- * there. */
+ * there.
+ *
+ * self->followed is the number of the next event of the first run to look at, and
+ * self->behind_us is how much later a real second run has started.  From other modules:
+ *   settings.given             a bit for each setting that was chosen; see settings_have()
+ *   settings_of_run()          the settings that would repeat a run with this header
+ *   SETTINGS_OF_...            the bits of the settings that only the built-in election, only
+ *                              programs, or only real systems have
+ *   settings_run_program()     the nodes are programs or a real system
+ *   systems_meant()            the nodes are a real system, such as etcd
+ *   runs_in_real_time          true only for a real system
+ *   speaks_node_protocol       true only for the user's programs
+ *   gallery_find(), system_find()
+ *                              the built-in example program, or real system, that the first word
+ *                              of a command names, or NULL
+ *   history                    the events of a run by number.  `run` is its id, `first` its
+ *                              oldest event that is still kept, `count` its end
+ *   history_view()             the state, and what is drawn of it, after so many events; its
+ *                              second argument is a cursor that it moves */
 #include "run/second_run.h"
 
 #include <stdlib.h>
@@ -42,7 +60,8 @@ enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };
 
 /* ---- its settings ----------------------------------------------------------------------- */
 
-/* Is the first word a setting, or a typo of one, rather than the name of a program? */
+/* Is the first word a setting, or a typo of one, rather than the name of a program?  No word at
+ * all counts as an empty list of settings. */
 static bool means_settings(const char *words) {
     const char *known[SETTING_COUNT];
     struct text word = text_local(NAME_BYTES);
@@ -106,6 +125,8 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
     /* `quorum none` next to a program can only mean the built-in election. */
     if (first->subject == SUBJECT_PROGRAM && (over->given & SETTINGS_OF_ELECTION) != 0)
         over->given |= 1u << SETTING_PROGRAM;
+
+    /* A trace of the model checker has no run in virtual time that could be repeated. */
     if (first->engine == ENGINE_CHECK)
         return err_describe(why, false, "a trace from `check` cannot be simulated");
     if (settings_have(over, SETTING_ENGINE) && over->engine != ENGINE_SIM)
@@ -133,6 +154,8 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         }
         if (attempt > 1)
             timers->heartbeat_us = 0;
+
+        /* The first run's ring order may not fit the number of nodes; 0 means A B C ... */
         if (settings_have(over, SETTING_NODES))
             all.ring.count = 0;
 
@@ -142,6 +165,8 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
             return err_describe(
                 why, false, "a real system runs only beside a real one; see ringleader compare");
+
+        /* This derives the missing timers, and checks all settings. */
         if (!setup_header(&all, NULL, NULL, out, &diagnostics))
             continue;
 
@@ -162,6 +187,8 @@ void second_run_label(const struct second_run *self, bool second, struct text *o
     settings_of_run(second ? &self->header : &self->first, &all);
     all.break_none = all.broken.bits == 0; /* "break none" */
     const bool program = settings_run_program(&all);
+
+    /* These are left out of the list.  The program is written first, without its keyword. */
     const uint32_t hidden = 1u << SETTING_NAME | 1u << SETTING_UNSAFE | 1u << SETTING_ENGINE |
                             1u << SETTING_PROGRAM | (program ? SETTINGS_OF_ELECTION : 0);
     const size_t begin = out->length;
@@ -192,6 +219,7 @@ static bool restart(struct second_run *self, struct err_info *why) {
     if (!history_open(&self->history, &self->header))
         return err_describe(why, false, "out of memory");
 
+    /* It is interactive so that it does not end by itself. */
     const struct session_options options = { .header = &self->header, .interactive = true };
     programs_launcher.watched = true; /* the screen is frozen meanwhile: do not wait long */
     const enum err err = session_open(&self->session, &options);
@@ -215,6 +243,7 @@ struct second_run *second_run_open(const struct trace_header *first, const struc
         return NULL;
     }
 
+    /* A run without a quorum is drawn on the left of one that has a quorum. */
     self->left = self->header.elect.policy == QUORUM_NONE && first->elect.policy != QUORUM_NONE;
     return self;
 }
@@ -234,6 +263,7 @@ void second_run_close(struct second_run *self) {
  * cut alike. */
 static void pair(const struct second_run *self, const struct state *second, uint8_t node,
                  uint8_t partner, struct partners *partners) {
+    /* Awake means alive and not stalled.  repeat() keeps `impaired`. */
     const struct node_set healthy = set_minus(state_awake(second), self->impaired);
     const uint8_t old = partners->of[node];
     if (!set_has(healthy, old) || !set_has(healthy, partner))
@@ -248,6 +278,7 @@ static void pair(const struct second_run *self, const struct state *second, uint
             return;
     }
 
+    /* The node that had this partner gets the old one. */
     uint8_t other = 0;
     while (partners->of[other] != partner)
         other++;
@@ -281,7 +312,9 @@ static struct node_set partners_of(const struct partners *self, struct node_set 
     return partners;
 }
 
-/* Rewrites a command of the first run, so that each node in it is replaced by its partner. */
+/* Rewrites a command of the first run, so that each node in it is replaced by its partner.
+ * `from` and `to` are the ends of a link, or NODE_NONE for all links; the groups are those of a
+ * partition. */
 void partners_apply(const struct partners *self, struct command *command) {
     command->who = partners_of(self, command->who);
     if (command->from < NODES_MAX)
@@ -327,6 +360,8 @@ static void repeat(struct second_run *self, const struct history *first, struct 
  * false if the budget is spent first, or if the run has failed. */
 static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     struct event event;
+
+    /* session_next() stops at this time. */
     self->session.until_us = to_us;
     for (; *budget > 0; --*budget) {
         if (session_next(&self->session, false, &event) != ENGINE_EVENT)
@@ -347,6 +382,8 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     if (real)
         self->behind_us = to_us - engine_now_us(&self->session.engine);
 
+    /* A real system is ready once it has finished starting.  Commands are among the events of
+     * kind HISTORY_TURNS; history_find() returns `count` if there are no more. */
     for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
         struct event event;
         self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);

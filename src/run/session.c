@@ -5,7 +5,24 @@
  * in self->expect.  Judged events wait in self->pending until session_next() hands them out.  A
  * session is `recorded` if it reads a trace or logs, whose events are judged already, and
  * `interactive` if a person watches and ends it.  A branch is a new, simulated session that
- * repeats the past of another up to some moment. */
+ * repeats the past of another up to some moment.
+ *
+ * A player whose `count` of lines is 0 has nothing to play, and its slot in self->expect is
+ * free.  self->now_us is the time up to which all events have been taken, self->until_us the
+ * caller's limit, and self->for_us the least length of the run.  From other modules:
+ *   monitor.state              the cluster as the events so far describe it
+ *   monitor.expected           a bit for each property whose violation does not fail the run
+ *   monitor.may_end            the programs that may exit without failing the run
+ *   monitor_time()             judges the deadlines that have passed without an event
+ *   verdict.exit               the run's exit code; EXIT_HOLDS (0) while all is well
+ *   engine_next()              answers EVENT, TIME (the limit has come without an event), IDLE
+ *                              (nothing yet), END or FAILED
+ *   player_next()              the player's next action: SUBMIT commands, report the result of
+ *                              an EXPECT, watch a line in the BACKGROUND, WAIT, or DONE
+ *   writes_ready()             false only while a real system is still starting
+ *   endless                    `never leader` without `for`, which must hold to the end
+ *   lesson                     a scenario with pages of text for a person, its `reader`
+ *   err_describe()             writes a message, and yields its second argument */
 #include "run/session.h"
 
 #include <errno.h>
@@ -61,6 +78,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (self->to != NULL)
         self->to->put(self->to, event);
     check_trace(self);
+
+    /* An event brings at most VIOLATIONS_MAX violations after it. */
     ENSURE(self->pending_count < 1 + VIOLATIONS_MAX);
     self->pending[self->pending_count++] = *event;
 }
@@ -128,6 +147,8 @@ static struct player *open_expect(struct session *self, const struct scenario_li
     expect->line.relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
     player_begin(&expect->player, &expect->line, 1, &self->monitor.state, self->now_us);
+
+    /* Otherwise it would ask for yet another player for the same line. */
     expect->player.in_background = true;
     return &expect->player;
 }
@@ -170,6 +191,9 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
  * stops.  Returns until when the engine may run before the next call. */
 static int64_t wind_down(struct session *self) {
     const struct state *state = &self->monitor.state;
+
+    /* A real system's clients write all the time.  Reading back shows whether an acknowledged
+     * write is lost. */
     const bool reads_back = self->header.has_clients && !self->recorded;
     if (self->over_us == TIME_NEVER) {
         self->over_us = self->now_us;
@@ -177,10 +201,13 @@ static int64_t wind_down(struct session *self) {
             engine_submit(&self->engine, &(struct command){ .kind = COMMAND_READ }, 1);
     }
 
+    /* asked_us is the time of the last READ command, or TIME_NEVER if there was none. */
     if (reads_back &&
         (state->writes.asked_us < self->over_us || state->writes.asked_us == TIME_NEVER))
         return TIME_NEVER; /* that command's event comes next */
 
+    /* The run must go on until this time to decide what was open at over_us, such as two nodes
+     * that had just begun to lead. */
     const int64_t open_us = monitor_open_us(&self->monitor, self->over_us);
     if (self->now_us <= open_us)
         return open_us + 1;
@@ -207,6 +234,8 @@ static int64_t wind_down(struct session *self) {
 static int64_t play(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
+
+    /* `broken` counts the violations of each property. */
     if (!self->interactive && !writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0)
         session_end(self, 0); /* a member has failed (N1), so the real system will never be ready */
     if (self->engine.stopped)
@@ -214,6 +243,8 @@ static int64_t play(struct session *self) {
 
     self->player.reader = self->interactive;
     bool plays = run_player(self, &self->player, &until_us);
+
+    /* Stop at the first result, so that it is handed out before any other player acts. */
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
         struct player *expect = &self->expect[i].player;
         if (!run_player(self, expect, &until_us))
@@ -241,6 +272,7 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
         return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
 
+    /* A branch from this time on must not play the original scenario; see scenario_of_branch(). */
     self->replaced_us = time_min(self->replaced_us, self->now_us);
     begin_playing(self, scenario);
     return true;
@@ -331,6 +363,8 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
             return self->err == ERR_NONE ? ENGINE_END : ENGINE_FAILED;
         if (self->err != ERR_NONE)
             return finish(self, ENGINE_FAILED);
+
+        /* signals_pending() is the number of a signal such as SIGINT that has come, or 0. */
         if (!self->interactive && signals_pending() != 0)
             session_end(self, signals_pending());
 
@@ -376,6 +410,8 @@ void session_end(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     if (signal != 0 && verdict->exit == EXIT_HOLDS)
         verdict->exit = EXIT_SIGNAL_BASE + signal;
+
+    /* False says that the run is cut short, so the nodes are not asked whether they are stuck. */
     engine_stop(&self->engine, false);
 }
 
@@ -383,6 +419,8 @@ void session_end(struct session *self, int signal) {
  * gets its verdict. */
 enum err session_close(struct session *self) {
     struct event event;
+
+    /* It is closed already, or was never opened. */
     if (self->sink.put == NULL)
         return self->err;
 
@@ -453,6 +491,9 @@ static const struct scenario *scenario_of_branch(const struct session *self, int
 bool session_fork(struct session *self, const struct session *parent, const struct history *past,
                   size_t count, int64_t t_us) {
     struct trace_header header = parent->header;
+
+    /* Retracing needs all events from the start, and a run in time, which a trace of the model
+     * checker is not. */
     REQUIRE(header.engine != ENGINE_CHECK && past->first == 0 && count <= past->count);
 
     header.engine = ENGINE_SIM;
@@ -468,13 +509,16 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         const enum event_kind kind = history_get(past, i, &was)->kind;
         const char *field = NULL;
 
-        /* The simulator does not make these kinds; they are taken over as they were. */
+        /* The simulator does not make these kinds; they are taken over as they were.  For the
+         * others, `field` names the first member that differs, or is "event" if nothing happens. */
         if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && kind != EVENT_CLOCK)
             field = engine_retrace(&self->engine, &was, &is)
                         ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
                         : "event";
 
         if (field != NULL) {
+            /* header.program is the version of ringleader that made the run.  Another version
+             * may explain the difference. */
             const bool ours = text_equal(header.program, program_version);
             (void)session_close(self);
             return err_describe(&self->info, false,
@@ -487,14 +531,19 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         fold(self, &was, true);
     }
 
+    /* From here on the simulator runs by itself, beginning with its clock paused at t_us. */
     engine_jump(&self->engine, t_us);
     return true;
 }
 
-/* Carries the lesson of `from` into this branch, with the violations and exits that it expects. */
+/* Carries the lesson of `from` into this branch, with the violations and exits that it expects.
+ * On such a detour the reader tries something that the page does not allow, and the lesson stays
+ * on that page. */
 void session_detour(struct session *self, const struct session *from) {
     player_detour(&self->player, &from->player, &self->monitor.state, self->now_us);
     self->scenario = from->scenario;
+
+    /* No branch of this one starts the scenario again. */
     self->replaced_us = 0;
     self->monitor.expected = from->monitor.expected;
     self->monitor.may_end = from->monitor.may_end;

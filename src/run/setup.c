@@ -3,7 +3,14 @@
  * Errors and warnings are collected in a struct diagnostics, each with an exit code; EXIT_HOLDS
  * (0) means success or a mere warning.  `over` is the settings of the command line, which
  * override a scenario's.  The subject is what a run tests: the built-in election, programs, or a
- * real system.  The gallery is the example programs that are built into ringleader. */
+ * real system.  The gallery is the example programs that are built into ringleader.
+ *
+ * In struct settings, `given` has a bit for each setting that was chosen, which settings_have()
+ * tests, and `line` says where in a file; 0 is the command line.  SETTINGS_OF_... are the bits
+ * of those that only the built-in election, only programs, or only real systems have.
+ * settings_run_program() and runs_command are true for programs and for real systems,
+ * speaks_node_protocol only for programs, and has_known_rules only for the built-in election.
+ * WRITTEN_SOURCE stands in place of a file's name for a scenario that is given in --scenario. */
 #include "run/setup.h"
 
 #include <errno.h>
@@ -110,6 +117,8 @@ int diagnostics_print(const struct diagnostics *self) {
  * untrusted: it may not choose a command, an argument or a real system. */
 static bool is_of_gallery(const struct settings *settings) {
     const struct builtin *program = gallery_find(settings->programs.command);
+
+    /* `state` and `client` are shell commands for a real system. */
     if (settings_have(settings, SETTING_STATE) || settings_have(settings, SETTING_CLIENT))
         return false;
     if (!settings_run_program(settings))
@@ -118,7 +127,8 @@ static bool is_of_gallery(const struct settings *settings) {
 }
 
 /* Adds an error if the scenario's `program` or `beside` line would run anything that a file may
- * not choose. */
+ * not choose.  `beside` has the settings or the program of a second run; its line is 0 if there
+ * is none. */
 static void check_gallery(const struct scenario *scenario, struct diagnostics *diagnostics) {
     struct settings second;
     struct statement_error error;
@@ -236,10 +246,12 @@ struct scenario *setup_load_written(const char *lines, struct diagnostics *diagn
 /* ---- the header ------------------------------------------------------------------------- */
 
 /* Adds an error for each inequality between the timers that does not hold; the election's
- * guarantees rest on them.  With `unsafe` they are only warnings. */
+ * guarantees rest on them.  With `unsafe` they are only warnings.  An example is that a lease
+ * must end before the promises that it rests on.  `unsafe` is the option --unsafe. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
                          struct diagnostics *diagnostics) {
-    /* Blame the first line that sets a timer; 0, the command line, comes before all. */
+    /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
+     * settings from HOP to DRIFT are the timers and the bound on clock drift. */
     uint32_t line = UINT32_MAX;
     for (enum setting i = SETTING_HOP; i <= SETTING_DRIFT; i++) {
         if (settings_have(settings, i) && settings->line[i] < line)
@@ -253,6 +265,8 @@ static void check_timers(const struct timers *timers, const struct settings *set
         struct text text = text_local(300);
         if (timers_hold(timers, i))
             continue;
+
+        /* The 0 asks for times in their usual units, not in ticks. */
         timers_explain(timers, i, 0, &text);
         diagnostics_add(diagnostics, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1,
                         text.data);
@@ -268,6 +282,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
  * expects that. */
 static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
                           struct diagnostics *diagnostics) {
+    /* There is a bit for each property whose violation the scenario asks for. */
     if ((scenario_expected(scenario) >> PROPERTY_S2 & 1u) != 0)
         return;
 
@@ -323,7 +338,8 @@ static enum subject subject_of(const struct settings *all) {
     if (!settings_run_program(all))
         return SUBJECT_BUILTIN;
 
-    /* A file can only name a program of the gallery. */
+    /* A file can only name a program of the gallery.  So a real system is meant only on the
+     * command line: with --state, or by naming a system's file. */
     const bool is_from_file = all->line[SETTING_PROGRAM] != 0;
     return !is_from_file && systems_meant(&all->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
 }
@@ -345,6 +361,7 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         return false;
     }
 
+    /* This checks that `ring`, the order of the nodes, names exactly those that there are. */
     if (!settings_check(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
                         error.message);
@@ -355,6 +372,9 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         return false;
 
     run->elect.nodes = all->nodes;
+
+    /* The scenario's lines must name only these nodes and apply to this subject, and a program
+     * must exist. */
     if (scenario != NULL)
         add_errors(diagnostics, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_info[run->subject].speaks_node_protocol &&
@@ -389,14 +409,19 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     out->engine = all.engine;
     out->seed = all.seed;
     out->max_outage_us = all.max_outage_us;
+
+    /* `program` is the name and version of ringleader itself. */
     text_copy(out->program, sizeof out->program, program_version);
     text_copy(out->scenario, sizeof out->scenario, scenario != NULL ? scenario->header.name : "");
     for (uint8_t i = 0; i < all.nodes; i++)
         out->ring[i] = all.ring.count > 0 ? all.ring.node[i] : i;
 
+    /* This sets the number of nodes, and the successor of each in the ring. */
     elect_ring(&out->elect, out->ring, all.nodes);
 
     if (subject_info[run.subject].has_known_rules) {
+        /* `broken` is the rules that --break switches off.  Timers that are 0 are derived from
+         * the others. */
         out->elect.policy = all.quorum;
         out->elect.broken = all.broken;
         out->elect.timers = timers_derive(all.nodes, all.quorum, &all.timers);
@@ -420,6 +445,7 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
         out->programs.timeouts[0] = '\0'; /* a scenario may have set it */
     }
 
+    /* Their quorum is not known, which a header records as QUORUM_NONE. */
     out->elect.policy = QUORUM_NONE;
     out->elect.timers = timers_derive(all.nodes, QUORUM_NONE, &timers);
     return true;

@@ -5,7 +5,29 @@
  * property was violated, and is `broken_off` if it could not be finished.  A plan that is
  * `as_done` lists the commands of an earlier trial exactly, so nothing is added to it.
  * Shrinking removes what a failure does not need.  A shard is every n-th seed, for one of n
- * machines. */
+ * machines.
+ *
+ * From other modules:
+ *   trial_run()                runs a plan, and returns true if nothing was violated, even if it
+ *                              was broken off
+ *   trial.done                 the plan as its commands were really carried out
+ *   trial.violation            the first violation; `by_time` if no event caused it
+ *   trial.recovered_us         the time from calm_us until there was a leader, or -1
+ *   plan_recovery_us()         the longest that this may take
+ *   plan.programs              the user's programs that the nodes run; NULL for the built-in
+ *                              election
+ *   fault.at_leader            the command is to hit whoever leads then
+ *   monitor                    judges the events; its `state` is the cluster that they describe,
+ *                              and `seq` counts them
+ *   state_reflects()           the command's effect is in place already
+ *   unjudged                   for each property, why the run could not judge it; UNJUDGED_NOT
+ *                              if it could
+ *   sometimes                  situations that a good sweep should reach now and then; the runs
+ *                              that reach each are counted
+ *   outage, split              the longest time without a leader; the time with several
+ *   sum->described             the length of sum->failures; more seeds may have failed
+ *   signals_pending()          the number of a signal such as SIGINT that has come, or 0
+ *   rng_below(rng, n)          a random number from 0 to n - 1 */
 #include "run/sweep.h"
 
 #include <errno.h>
@@ -198,7 +220,8 @@ static void revive_and_kill_again(struct injector *self, uint8_t revived) {
         return;
     }
 
-    /* All commands that are given must fit into a plan, so that the run can be repeated. */
+    /* All commands that are given must fit into a plan, so that the run can be repeated.  A plan
+     * holds FAULTS_MAX; one command for each node is kept in reserve. */
     const bool plan_is_full =
         self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
     if (set_is_empty(live) || plan_is_full)
@@ -266,6 +289,8 @@ static void inject_to_end(struct injector *self) {
         /* A plan that is being shrunk need not wait for what is still open at its end. */
         if (trial->failed || (plan->as_done && session->now_us > plan->end_us))
             session_end(session, 0);
+
+        /* The session returns to us at until_us.  It ends by itself, but not before for_us. */
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
         session->for_us = plan->end_us;
         if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
@@ -309,6 +334,7 @@ static void play_programs(struct trial *trial, const struct trace_header *header
         self->revive_us[i] = TIME_NEVER;
 
     if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
+        /* The trial sees each event, and the state before it. */
         session->to = &trial->sink;
         trial->state = &session->monitor.state;
 
@@ -378,6 +404,8 @@ static void write_event(struct event_sink *sink, const struct event *event) {
  * the file is removed. */
 static enum err write_trace(struct sweep_worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
+
+    /* This refuses to replace a file that is no trace, unless --force is given. */
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
     if (file == NULL)
         return ERR_WRITE;
@@ -417,6 +445,8 @@ static enum err write_scenario(const struct sweep_worker *self, const char *path
 
     /* A timeout shows at its very moment.  An event may be one of several at its time. */
     const bool exact = plan->programs != NULL && self->trial.by_time;
+
+    /* So the last line, which keeps the scenario running, then comes 1 us later. */
     print(file, "%" PRId64 "us note the property is violated by now\n", violation->t_us + !exact);
     return output_close(file, path, info);
 }
@@ -468,6 +498,8 @@ static void describe_failure(struct sweep_worker *self) {
     if (violation->property != PROPERTY_N1)
         programs_end_twins(plan->seed);
 
+    /* The effort is counted in starts of a node for programs, and otherwise in runs.  `as_found`
+     * is the user's wish not to shrink. */
     const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
     if (!request->as_found)
         (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
@@ -497,6 +529,8 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
     const struct trial *trial = &self->trial;
     const struct monitor *monitor = &trial->monitor;
     const struct availability availability = state_availability(&monitor->state, trial->ended_us);
+
+    /* The time of the recovery, in thousandths of its bound. */
     const int64_t permille =
         time_max(trial->recovered_us, 0) * 1000 / plan_recovery_us(&self->plan);
     struct sweep_counts counts = {
@@ -535,6 +569,8 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
     if (work->counted == UINT64_MAX)
         return;
 
+    /* Make space for all seeds that have been handed out and are not yet counted.  On failure,
+     * an `end` of 0 stops the workers. */
     const size_t begun = (size_t)(work->next - work->counted);
     struct sweep_counts *early = realloc(work->early, begun * sizeof *early);
     if (early == NULL) {
@@ -575,10 +611,14 @@ static void show_progress(struct work *work) {
     if (runs > 0 && passed_us >= US_PER_S) { /* before that it means little */
         const double per_second = (double)runs * US_PER_S / (double)passed_us;
         const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
+
+        /* An estimate beyond 1e15 us, some 30 years, counts as never, which also keeps the cast
+         * in range. */
         text_addf(&pace, ", %.*f a second, %s left", per_second < 10 ? 1 : 0, per_second,
                   words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).data);
     }
 
+    /* The escape sequence erases the rest of the line. */
     print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
           work->sum->counts.failed, pace.data);
 }
@@ -634,6 +674,8 @@ static void *work_through_seeds(void *argument) {
 static bool start_worker(struct work *work, struct sweep_worker *worker) {
     worker->sink.put = write_event;
     worker->work = work;
+
+    /* A trial asks `interrupted` now and then, and calls `play` if the nodes are programs. */
     worker->trial.interrupted = signals_interrupt;
     worker->trial.play = play_programs;
     if (sys_thread(&worker->thread, work_through_seeds, worker))

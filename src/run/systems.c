@@ -3,7 +3,26 @@
  * A system's file is a script, built in or the user's, that is called with a verb: `version`,
  * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "#
  * install: ...".  Without such a file, the options --state and --client give the commands.  A
- * member is one node of the system, in its own sandbox. */
+ * member is one node of the system, in its own sandbox.
+ *
+ * In struct programs, `command` is the shell command that the user gave for the nodes, `state`
+ * the one that prints a member's role, and `client` the one that writes and reads back, or
+ * "none"; the last two are "" if not given.  `timeouts` is "short", or "shipped" for the
+ * system's own defaults.  failover_us is how long a failover may take, and overlap_us how long
+ * two members may seem to lead at once; 0 means not given.  From other modules:
+ *   system_find(), gallery_find()
+ *                              the built-in system, or example program, that the first word of a
+ *                              command names, or NULL
+ *   programs_open()            opens programs_launcher, unless it is open.  That starts
+ *                              processes, has a temporary folder, and cleans up after us
+ *   programs_find()            checks that a command's first word can be run; "" passes
+ *   programs_refuse_untrusted()
+ *                              fails if the command was read from a trace, which may come from
+ *                              anywhere, and the user has not given the same.  Traces do not
+ *                              store `state` and `client`, so these need no check
+ *   struct process             a child with its own process group.  Its `pid` is 0 once it has
+ *                              ended, `status` is from waitpid(), and its log is the file that
+ *                              gets its stderr */
 #include "run/systems.h"
 
 #include <errno.h>
@@ -76,6 +95,8 @@ static bool find_file(const char *command, struct system_file *out) {
     for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
         struct text path = text_local(PATH_MAX);
         struct stat status;
+
+        /* Take the next word as a path, without its single quotes; out->options moves past it. */
         out->options += strspn(out->options, " ");
         for (bool quoted = false; *out->options != '\0' && (quoted || *out->options != ' ');
              out->options++) {
@@ -140,6 +161,8 @@ static enum err write_call(const struct system_file *file, const char *command, 
     text_add(&text, "exec ");
     if (file->builtin != NULL) {
         err = programs_unpack(file->builtin, "-system.py", &path, info);
+
+        /* The 2 skips the "#!". */
         text_add_n(&text, file->head + 2, strcspn(file->head + 2, "\n"));
         text_add_char(&text, ' ');
         text_add_argument(&text, path.data);
@@ -160,6 +183,9 @@ static enum err write_call(const struct system_file *file, const char *command, 
 static enum err find_version(const struct system_file *file, struct programs *programs,
                              struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
+
+    /* `variables` is a list of NAME=value for the environment, which ends with a second NUL.
+     * The process has no pipes (-1) until it is started. */
     struct text path = text_in(variables, sizeof variables - 1), output = text_local(150);
     struct process process = { .in = -1, .out = -1, .variables = variables };
     text_add(&path, "PATH=");
@@ -172,6 +198,7 @@ static enum err find_version(const struct system_file *file, struct programs *pr
     if (err != ERR_NONE)
         return err;
 
+    /* Read until it ends.  Reading never blocks, so sleep a little whenever there is nothing. */
     const int64_t until_ns = sys_real_ns() + VERSION_NS;
     enum process_read got = PROCESS_NOTHING;
     while (got != PROCESS_ENDED && sys_real_ns() < until_ns) {
@@ -191,6 +218,8 @@ static enum err find_version(const struct system_file *file, struct programs *pr
     }
 
     const struct value title = value_of(file, "system"), install = value_of(file, "install");
+
+    /* Replace the output by the last line of its stderr, for the message. */
     output = text_in(output.data, output.bytes);
     process_last_stderr(&process, &output);
     process_close(&process);
@@ -242,12 +271,16 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     const bool has_file = find_file(programs->command, &file);
     const bool shipped = text_equal(programs->timeouts, "shipped");
     *has_clients = programs->client[0] != '\0' ? !text_equal(programs->client, "none") : has_file;
+
+    /* The system's own defaults: ours, until the file's head replaces them below. */
     struct settings own = { .nodes = NODES_DEFAULT,
                             .programs = { .failover_us = FAILOVER_US,
                                           .overlap_us = *has_clients ? 0 : OVERLAP_US } };
 #ifndef __linux__
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
+
+    /* ENGINE_THREADS is the engine that runs in real time. */
     if (settings->engine != ENGINE_THREADS)
         return programs_refuse_system(info);
 
@@ -265,6 +298,8 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
 
     if (!settings_have(settings, SETTING_NODES))
         settings->nodes = own.nodes;
+
+    /* The number in the file's head is also the least that will do. */
     if (settings_have(&own, SETTING_NODES) && settings->nodes < own.nodes)
         return err_describe(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
                             value_of(&file, "system").data, own.nodes, own.nodes);
@@ -293,12 +328,17 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     const char *given[JOB_COUNT] = { find_file(programs->command, &file) ? "" : programs->command,
                                      programs->state, programs->client, programs->client };
     add_path(&file, &path);
+
+    /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
+     * of each port. */
     text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").data);
 
     enum err err = programs_refuse_untrusted(programs->command, info);
     if (err == ERR_NONE)
         err = programs_open(info);
 
+    /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
+     * user's client does two jobs, and is told which. */
     for (int i = 0; err == ERR_NONE && i < (header->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
         if (given[i][0] == '\0')
             err = write_call(&file, programs->command, verbs[i], config.command[i], info);
@@ -320,6 +360,8 @@ struct exec_job {
  * All its output goes to the job's log. */
 struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
+
+    /* --run names this process, whose member it is. */
     text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
               (long)getpid(), node_name(node), (long)getpid());
 
@@ -330,6 +372,7 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     text_add_char(&line, ' ');
     text_add_argument(&line, command);
 
+    /* The line is `cut` if it did not fit. */
     struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
     err_info_describe(info, "no room for this command");
     if (self != NULL && programs_open(info) == ERR_NONE &&
@@ -357,6 +400,8 @@ void exec_job_close(struct exec_job *self) {
 /* Returns the job's exit status as a shell reports it, or -1 while it runs.  Meanwhile it keeps
  * the job's log from growing without bound. */
 int exec_job_status(struct exec_job *self) {
+    /* This does not block.  If the job has ended, it sets pid to 0 and kills the rest of its
+     * group. */
     process_reap(&self->process);
     const int status = self->process.status;
     if (self->process.pid == 0)

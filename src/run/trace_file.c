@@ -15,6 +15,7 @@
 /* Writes a line and flushes it, so that a reader of a pipe sees it at once.  On failure it keeps
  * errno in self->failure, and gives the file up. */
 static void write_line(struct trace_file *self, const struct text *line) {
+    /* A line that was `cut` did not fit into TRACE_LINE_BYTES, which is enough for every record. */
     ENSURE(!line->cut);
     if (fwrite(line->data, 1, line->length, self->file) == line->length &&
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)

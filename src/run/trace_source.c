@@ -3,7 +3,19 @@
  * A trace has one record of JSON on each line: a header, the events, and a verdict.  Logs are
  * read and analysed as a whole, and then give the same three things.  Which of the two a path
  * holds is told from its content.  A request for an event is answered with ENGINE_EVENT,
- * ENGINE_IDLE (a pipe has nothing yet), ENGINE_END or ENGINE_FAILED. */
+ * ENGINE_IDLE (a pipe has nothing yet), ENGINE_END or ENGINE_FAILED.
+ *
+ * For logs, self->reader has their lines, self->analysis what follows from them, and
+ * self->events turns that into events; all three are NULL for a trace.  self->t_us and self->seq
+ * are those of the last event.  self->of_trace tells callers that the source was taken for a
+ * trace.  From other modules:
+ *   lines_wait()               true if the next line would block on a slow pipe
+ *   lines_refuse()             puts FILE:LINE:COLUMN before a message, and returns ERR_TRACE
+ *   trace_or_logs_sniff()      finds that a file holds a TRACE, NOTHING (it is empty or
+ *                              unreadable) or something OTHER, as which pipes and folders count,
+ *                              too.  It fails only without memory
+ *   err_describe()             writes a message, and yields its second argument
+ *   IN_BROWSER                 true in the browser version, which has no code for logs */
 #include "run/trace_source.h"
 
 #include <inttypes.h>
@@ -168,15 +180,19 @@ static enum engine_answer next_of_trace(struct trace_source *self, struct event 
 /* Turns the analysis of the logs into a header, and prepares its events for reading. */
 enum err trace_source_make_events(struct trace_source *self) {
     self->events = calloc(1, sizeof *self->events);
+
+    /* False says that the logs are finished, and do not grow any more. */
     if (self->events == NULL || to_events_open(self->events, self->analysis, false) != ERR_NONE)
         return ERR_NO_MEMORY;
     self->header = self->events->header;
+
+    /* `program` is the name and version of ringleader itself. */
     text_copy(self->header.program, sizeof self->header.program, program_version);
     return ERR_NONE;
 }
 
 /* Takes the next event of the logs, and gives it the line number that it would have in a trace.
- * Returns false if there are no more; the verdict is then set. */
+ * Returns false if there are no more; the verdict is then set.  The header would be line 1. */
 static bool next_of_logs(struct trace_source *self, struct event *out) {
     self->has_verdict = !to_events_next(self->events, out);
     if (self->has_verdict)
@@ -226,11 +242,14 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
     if (*trace != NULL)
         return ERR_NONE;
 
+    /* A pipe shows only now what it holds.  If that is a trace, *trace is set, and the pipe
+     * stays open in self->lines. */
     const enum err err =
         log_operands_read(&self->reader, source, empty_is_trace, &self->lines, trace, info);
     if (err != ERR_NONE || *trace != NULL)
         return err;
 
+    /* Messages need one name for all the logs. */
     struct text name = text_in(self->name, sizeof self->name);
     text_addf(&name, "%.40s", text_equal(source->paths[0], "-") ? "stdin" : source->paths[0]);
     if (source->path_count > 1)
@@ -276,6 +295,8 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
         return take_in_browser(self, source, info);
 
     const char *trace;
+
+    /* Below, `several_traces` means that the command opens any further traces itself. */
     enum err err = find_trace_or_read_logs(self, source, true, &trace, info);
     if (err == ERR_NONE && trace == NULL) {
         err = trace_source_make_events(self);
@@ -285,6 +306,8 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
                          source->command, trace);
     } else if (err == ERR_NONE) {
         close_logs(self);
+
+        /* Without a buffer no pipe is open, so the trace is a file. */
         if (self->lines.unread.data == NULL)
             return trace_source_open(self, source->paths[0], info);
         err = read_header(self, info); /* of a pipe that is open already */
@@ -345,6 +368,7 @@ int64_t trace_source_until(const struct trace_header *header, int64_t last_us, i
  * Any other text is left to the caller. */
 enum err trace_source_moment(const struct trace_header *header, const char *option,
                              const char *text, int64_t *us, struct err_info *info) {
+    /* The result counts from the start of the logs, so an earlier time of day is negative. */
     if (text == NULL || !logs_parse_time(&header->logs, text, us))
         return ERR_NONE;
     if (*us < 0)

@@ -5,7 +5,19 @@
  * that gets none skips that neighbour.  The rules of the built-in election that matter here are:
  * 1, a free node starts a pre-vote; 2, it handles a pre-vote; 4, its heartbeat returns with
  * votes; 5, it sends a heartbeat and votes for itself; 6, it steps down when its lease is over.
- * Within a step, rule 6 comes first, then the message, then rule 5, then rule 1. */
+ * Within a step, rule 6 comes first, then the message, then rule 5, then rule 1.
+ *
+ * Events are numbered; a history keeps those from `first` to before `count`, and history_get()
+ * copies one.  An event happens at `node`.  A message has an `id`, goes over one hop `from` a
+ * node `to` another, and was begun by its `origin`; `message` is its kind.  `leader` is whom a
+ * VOTE or a FOLLOW is for, and `why` is the reason for a change of ROLE, whose rule is in
+ * reason_table.  A DROP whose reason has `arrived` happened at a node, not on a link.  A RELEASE
+ * frees a node from its promise to a leader.  Kinds of event with the trait OF_RING are about
+ * all nodes, and those with OF_STEP are part of a step.
+ *
+ * There are three levels of detail: TURNS is only what changes a node, NOTABLE adds lost and
+ * refused messages, and EACH adds the routine, too.  The large variables are static, so only one
+ * thread may use this file. */
 #include "run/why_look.h"
 
 #include "base/node.h"
@@ -44,7 +56,8 @@ static bool concerns(const struct event *event, uint8_t node) {
 
 /* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
  * and neither does following nobody or oneself.  The membership only follows a death or a
- * revival, and matters only under the quorum policy that uses it. */
+ * revival, and matters only under the quorum policy that uses it.  A line of a log matters if it
+ * has any weight, and a READ is the clients of a real system reading back. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows)
@@ -71,6 +84,8 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
     };
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
 
+    /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the
+     * last find.  It returns history->count if there is none. */
     for (size_t at = from;; at += forward) {
         at = history_find(history, wanted[steps], at, forward, &event);
         if (at >= end)
@@ -149,6 +164,8 @@ static bool find_answer(const struct history *history, size_t number, const stru
                 return true;
             break;
         case EVENT_DROP:
+            /* UNANSWERED means that passing it on was given up, which is no response to its
+             * arrival. */
             if (same && answer->id == event->id)
                 return answer->reason != DROP_UNANSWERED;
             break;
@@ -199,6 +216,8 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
         return cause;
 
     history_get(history, cause + 1, &first);
+
+    /* To give up is to end one's own role: the lease is over or never came, or the node resigns. */
     const bool stepped = first.kind == EVENT_ROLE && reason_gives_up(first.why);
     const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
     const bool same_step = first.node == event->node && first.t_us == event->t_us;

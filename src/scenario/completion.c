@@ -1,5 +1,10 @@
 /* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser
- * on the text before the word under the cursor, and offers what the parser wanted next. */
+ * on the text before the word under the cursor, and offers what the parser wanted next.
+ *
+ * The parser works on a `struct reader`, a cursor over words.  That lists in `wanted` all that
+ * was tried in vain at the current word, and has in `named` the nodes that may not be named
+ * again.  reader_more() is true if words are left, and reader_end() adds the end of the line to
+ * what is wanted. */
 #include "scenario/completion.h"
 
 #include <string.h>
@@ -43,6 +48,9 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
         return; /* the cursor is in a comment */
 
     reader_init(&in, text + from, out->start - from, nodes);
+
+    /* Only what the reader wants matters, so the results are thrown away.  The 1 is a line
+     * number, and `false` leaves out what only an `expect` may have. */
     if (settings)
         (void)settings_read(&(struct settings){ 0 }, &in, 1);
     else if (syntax == SYNTAX_STATEMENT)

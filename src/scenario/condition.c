@@ -10,7 +10,30 @@
  * no write succeeds.  Those clients can be told to read back all acknowledged writes.
  *
  * The read_...() functions take words from a `struct reader`, and return false on a syntax
- * error. */
+ * error.
+ *
+ * reader_word(), reader_node() and their like consume the current word if it fits; otherwise
+ * they note what was wanted and return false (reader_choice(): -1).  reader_fail() makes an
+ * error of these notes, keeps only the first error, and returns false.  reader_counted() reads a
+ * duration that may count timers, as in `2P`, where P is about the time of a failover;
+ * timers_duration_us() converts it.
+ *
+ * words.who[list] has a bit for each word of a list.  In a watch, since_us is since when the
+ * condition has held without a break (TIME_NEVER: it does not hold), `leader` is who led then,
+ * begun_us is when it was first checked, and `outage` is the longest that has ended.  An endless
+ * condition is `never leader` without `for`.  From other modules:
+ *   state_leaders()            the live nodes with the role of leader and a running lease
+ *   state_leader()             of those, the one with the highest term, or NODE_NONE
+ *   state_awake()              the nodes that are alive and not stalled
+ *   state_silent()             awake programs that never report whom they follow
+ *   state_agreed()             the leader that all awake nodes of a set acknowledge
+ *   state_next_change()        when time alone next changes the state, as when a lease ends
+ *   availability               `leaders` can act now, and that set last changed at since_us;
+ *                              `last` is the latest outage
+ *   state.broken               for each property, how often it was violated
+ *   state.refused              how many writes of leaders were refused for a stale term
+ *   writes.checked_us          all writes that were acknowledged until then have been read back;
+ *                              writes.lost counts those that were missing */
 #include "scenario/condition.h"
 
 #include <string.h>
@@ -108,8 +131,12 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
     if (self->kind == CONDITION_WRITE_REFUSED)
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
+
+    /* `standing` is the pre-vote of the built-in election. */
     if (asks_for(self, STATUS_PRE_CANDIDATE))
         return "a program that stands for election is a `candidate`";
+
+    /* PROPERTY_COUNT stands for any property. */
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
@@ -211,6 +238,8 @@ static bool read_span(struct reader *in, bool in_expect, struct condition *out) 
 /* Reads a condition: its keyword, its arguments and its span. */
 bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
     memset(out, 0, sizeof *out);
+
+    /* Kind 0 is CONDITION_NONE. */
     for (unsigned kind = 1; kind < CONDITION_COUNT; kind++) {
         if ((rows[kind].expect_only && !in_expect) || !reader_word(in, rows[kind].words))
             continue;
@@ -415,6 +444,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return is_read_back(watch, state) && state->writes.lost == 0;
     case CONDITION_OUTAGE: {
         if (state->has_clients) {
+            /* A shorter time than WRITES_GAP_US between two writes is no outage, so look again
+             * then. */
             watch->again_us = now_us + WRITES_GAP_US;
             return is_read_back(watch, state) &&
                    longest_outage(watch, state, now_us).length_us < limit_us;

@@ -10,7 +10,32 @@
  * allow.
  *
  * P is the promise timer, about the time of a failover.  Only the built-in election "has known
- * rules"; other nodes are the user's programs or a real system. */
+ * rules"; other nodes are the user's programs or a real system.
+ *
+ * The player's times: began_us is the start of the scenario, done_us the end of the previous
+ * line, start_us the start of this one, and held_us when what it waits for came true, or
+ * TIME_NEVER.  The stages wait for the line's time (NEXT), for a LEADER to resolve its words,
+ * for the EFFECT of its commands, for its condition (WATCH), or for the reader (ASK, KEY,
+ * CHOICE).  In EFFECT, `pending` counts the commands whose COMMAND event is still to come, and
+ * `awaited` has the nodes whose own event is.
+ *
+ * The page on display is the page_lines lines from `page` on.  `read` says that the reader has
+ * responded to it, `turned` that Enter has just turned it, and `eventful` that something has
+ * happened since the last key, so that it must stay.  `pressed` says that the reader has given
+ * the key that the line waits for, or Enter to skip it.  From other modules:
+ *   self->watch                the state of the wait for a condition.  `first` is the leader
+ *                              that words such as `others` refer to, which condition_pin() sets
+ *                              once.  since_us is since when the condition has held.  Only
+ *                              refused writes beyond the count `refused` meet `write refused`
+ *   condition.span             the D of `within D`, or of `for D` if it is `lasting`
+ *   endless                    `never leader` without `for`, which must hold to the end
+ *   condition_look()           returns when the condition came true, or TIME_NEVER
+ *   condition_is_lost()        it can no longer come true
+ *   state_reflects()           the command's effect is in place already
+ *   command_is_midway()        it strikes only during the node's next write or answer
+ *   writes_ready()             false only while a real system is still starting
+ *   runs_command               the nodes are programs or a real system
+ *   runs_in_real_time          the nodes are a real system */
 #include "scenario/player.h"
 
 #include <string.h>
@@ -112,6 +137,8 @@ void player_detour(struct player *self, const struct player *from, const struct 
     self->state = state;
     self->detour = true;
     self->start_us = now_us;
+
+    /* Forget for how long the condition has held in the other run. */
     condition_next(&self->watch);
 }
 
@@ -196,6 +223,7 @@ void player_event(struct player *self, const struct event *event) {
         condition_forget_outages(&self->watch, event->t_us);
     }
 
+    /* Let the watch note an outage that this event has ended. */
     condition_event(&self->watch, state);
     watch(self, event->t_us);
     if (self->stage == STAGE_ASK && self->held_us == TIME_NEVER && reader_has_acted(self, event))
@@ -208,6 +236,8 @@ void player_event(struct player *self, const struct event *event) {
 
         /* Only now is it known who will resign.  A program is free to ignore the request. */
         if (self->submitted == COMMAND_RESIGN && subject_info[state->subject].has_known_rules) {
+            /* Claimants are the nodes with the role of leader, whether or not their lease runs.
+             * One that is stalled cannot obey. */
             const struct node_set leaders = set_and(state_claimants(state), state_awake(state));
             self->awaited = set_or(self->awaited, set_and(event->command.who, leaders));
         }
@@ -313,6 +343,9 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     if (met && is_riddle(self)) { /* skip its solution */
         remark(self, false, "✓ solved, well done!", "");
         self->this_page.pauses = self->eventful = true;
+
+        /* The solution ends with an `expect` of the same condition, which next_line() then
+         * passes. */
         self->index = scenario_solution(self->line, self->count, self->index);
         self->detour = false;
     }
@@ -336,7 +369,7 @@ static bool begin_watch(struct player *self, int64_t now_us, struct player_actio
 
 /* Returns the nodes that will soon obey the command with an event: those that are not yet in the
  * state it asks for.  A midway command acts only during some later write or answer, so nobody is
- * waited for. */
+ * waited for.  A node is `frozen` while it is under a `stall` command. */
 static struct node_set affected_by(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes && !command_is_midway(command); node++) {
@@ -360,7 +393,9 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
     condition_pin(&self->watch, &current(self)->words, state, now_us);
     out->command_count = commands_of(self, state_leader(state, now_us), out->command);
     if (out->command_count == 0) {
-        /* It needs a leader.  The bound of the built-in election does not hold for programs. */
+        /* It needs a leader.  The bound of the built-in election does not hold for programs.
+         * That bound is for an old lease and its promises to run out, and for the next pre-vote
+         * and election, which get four trips round the ring (ring_us each). */
         const struct timers *timers = &state->elect.timers;
         const int64_t bound_us = timers->lease_us + timers->promise_us +
                                  timers->pre_vote_interval_us + 4 * timers->ring_us;
@@ -394,6 +429,8 @@ static bool await_reader(struct player *self, int64_t now_us, struct player_acti
     self->eventful = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
         return submit(self, now_us, out); /* the reader pressed Enter to have it done */
+
+    /* A question is several `choice` lines in a row; go to the last of them. */
     if (self->stage == STAGE_CHOICE)
         self->index += scenario_choices(self->line, self->count, self->index) - 1;
 
@@ -451,6 +488,8 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             self->held_us = now_us;
         return await_reader(self, now_us, out);
     case STATEMENT_ANSWER: {
+        /* `question` is the index of the first choice.  Choices count from 1, and a guess of 0
+         * is none. */
         const char *right = self->line[self->question + statement->right_choice - 1].statement.text;
         if (self->guess == statement->right_choice)
             remark(self, false, "✓ you were right", "");
@@ -461,6 +500,8 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         break;
     }
     case STATEMENT_PAUSE:
+        /* The dashboard reads these: it stops its clock while it waits for the reader, or slows
+         * it down. */
         self->this_page.pauses = true;
         break;
     case STATEMENT_SLOW:
@@ -629,6 +670,8 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
     } else if (self->stage != STAGE_EFFECT) {
         const struct condition *condition = &current(self)->condition;
         out->wants = is_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
+
+        /* `by_itself` says that the reader only has to watch. */
         out->by_itself = current(self)->kind == STATEMENT_EXPECT;
         if (self->stage == STAGE_LEADER)
             text_add(&text, "leader");
@@ -704,6 +747,7 @@ int player_asked(const struct player *self, struct command out[STATEMENT_COMMAND
 /* Tells whether the reader may give this command without leaving the lesson.  It must be
  * harmless, come during a `wait`, or do a part of what the current `ask` asks for. */
 bool player_allows(const struct player *self, const struct command *command) {
+    /* Only `note` and `read` disturb nothing. */
     if (!command_disturbs(command->kind))
         return true;
     if (self->stage == STAGE_WATCH)
@@ -726,7 +770,8 @@ bool player_allows(const struct player *self, const struct command *command) {
     if (count == 0 || !cuts_command(&wanted, &asked[0]) || !cuts_command(&given, command))
         return false;
 
-    /* The command may change only links that the `ask` would change. */
+    /* The command may change only links that the `ask` would change.  blocked[i] has a bit for
+     * each node that node i does not reach. */
     for (uint8_t i = 0; i < given.nodes; i++) {
         const unsigned now = self->state->cuts.blocked[i].bits;
         if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0)

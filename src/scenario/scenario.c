@@ -6,7 +6,13 @@
  *
  * A `struct reader` is a cursor over the words of one line.  The read_...() functions return
  * false on an error, which is then in the reader.  Their `line` is the line's number in the
- * file. */
+ * file.
+ *
+ * reader_is() only looks at the current word, and reader_more() tells whether there is one.
+ * reader_word() and its like consume it if it fits, and otherwise return false (reader_choice():
+ * -1).  reader_text() takes the rest of the line, and reader_end() fails unless the line is
+ * over.  The reader_fail...() functions keep the first error, and return false.  In the header,
+ * `given` has a bit for each setting that was chosen, and `line` says where. */
 #include "scenario/scenario.h"
 
 #include <string.h>
@@ -58,6 +64,8 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (!statement_needs_no_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
 
+    /* Only the built-in election plays a line that is marked `built-in`.  A step's `first` is
+     * the index of its first timed line. */
     next->built_in = take(in, "built-in");
     next->begins_step = out->exercise.step[out->exercise.step_count].first == out->count;
     next->column = reader_column(in);
@@ -74,6 +82,9 @@ static bool read_points(struct reader *in, uint32_t line, struct exercise *self)
     int64_t count;
     if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count))
         return false;
+
+    /* A criterion is something that every exercise is graded on.  That of recovery is judged by
+     * `check`, the model checker. */
     if (count == 0 && (reader_is(in, criterion_words[CRITERION_SWEEP]) ||
                        reader_is(in, criterion_words[CRITERION_RECOVERY])))
         return reader_fail_with(in,
@@ -84,6 +95,8 @@ static bool read_points(struct reader *in, uint32_t line, struct exercise *self)
         criterion >= 0 ? &self->points[criterion] : &self->step[self->step_count].points;
     if (!reader_end(in))
         return false;
+
+    /* Points have a line only once they are given. */
     if (points->line > 0)
         return reader_fail_with(in, "these points are given twice");
 
@@ -116,13 +129,16 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
 
 /* Reads a line that is not timed: a speaker's note, `step`, `points`, `needs`, `suits`, or a
  * line of the header.  `late` says that a timed line has come before it, which only the header
- * forbids. */
+ * forbids.  `needs` says what the scenario needs of the built-in election, and `suits` which
+ * programs it is meant for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
     struct exercise *exercise = &out->exercise;
     if (reader_is(in, "speaker")) {
         if (out->note_count == SPEAKER_NOTES_MAX)
             return reader_fail_with(in, "too many notes: a scenario holds at most 256");
         struct speaker_note *note = &out->note[out->note_count++];
+
+        /* The note belongs below so many timed lines. */
         note->below = out->count;
         return take(in, "speaker") &&
                (!reader_more(in) || reader_text(in, note->text, sizeof note->text));
@@ -204,7 +220,7 @@ int scenario_solution(const struct scenario_line *lines, int count, int riddle) 
 }
 
 /* Adds an error for each `choice`, `answer` or `riddle` that lacks the other lines it depends
- * on. */
+ * on.  A riddle asks the person who reads the lesson to make a condition true. */
 static void check_questions(const struct scenario *self, struct errors *errors) {
     bool has_page = false;
     for (int i = 0, choices = 0; i < self->count; i++) {
@@ -271,6 +287,9 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         struct reader in;
         size_t size;
         const char *text = text_next_line(&at, bytes + length, &size);
+
+        /* Accept the names of all possible nodes, since the command line may change their
+         * number. */
         reader_init(&in, text, size, NODES_MAX);
         if (!in.failed && !reader_more(&in))
             continue; /* the line is empty or a comment */
@@ -306,6 +325,7 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
         return errors.count;
     }
 
+    /* `break` switches off a rule of the built-in election on purpose. */
     if (!subject_info[run->subject].has_known_rules && settings_have(&self->header, SETTING_BREAK))
         add_error(&errors, self->header.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
@@ -313,10 +333,13 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const bool skipped = !subject_info[run->subject].has_known_rules && line->built_in;
+
+        /* statement_check() finds names and words that stand for no node of this run, which is a
+         * mistake even in a line that is skipped.  statement_suits() finds what this kind of
+         * node cannot do, so it matters only if the line is played.  Their column 1 means the
+         * statement as a whole. */
         if (!statement_check(&line->statement, run->elect.nodes, &error) ||
             (!skipped && !statement_suits(&line->statement, run, &error)))
-
-            /* Column 1 means the statement as a whole. */
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }
@@ -342,6 +365,8 @@ struct node_set scenario_may_end(const struct scenario *self) {
         may_end = set_or(may_end, condition_may_end(&statement->condition));
         if (!acts || statement->command.kind != COMMAND_KILL)
             continue;
+
+        /* who[0] has a bit for each such word in the command. */
         if (statement->words.who[0] != 0)
             return SET_EMPTY; /* a word such as `leader` may mean any node */
         killed = set_or(killed, statement->command.who);

@@ -4,7 +4,15 @@
  * list (`nodes=5,quorum=none`).  In struct settings, `given` has a bit for each that was chosen,
  * and `line` says where in a file; 0 is the command line.  `break` switches off rules of the
  * built-in election on purpose.  The read_...() functions take words from a `struct reader`, and
- * return false on an error, which the reader keeps. */
+ * return false on an error, which the reader keeps.
+ *
+ * reader_is() only looks at the current word, which is text[at, end), and reader_more() tells
+ * whether there is one.  reader_word() and its like consume it if it fits, and otherwise return
+ * false (reader_choice(): -1).  reader_end() fails unless the line is over.  The
+ * reader_fail...() functions keep the first error, and return false; statement_fail() does so
+ * for a column and a message.  A struct text is a bounded string, which is `cut` if something
+ * did not fit.  ring.count is 0 if no order of the nodes is given.  `unsafe` allows timers that
+ * would void the election's guarantees. */
 #include "scenario/setting.h"
 
 #include <ctype.h>
@@ -54,6 +62,7 @@ int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
         for (; count < QUORUM_COUNT; count++)
             words[count] = quorum_table[count].name;
     } else if (setting == SETTING_ENGINE) {
+        /* The engine after ENGINE_SIM is the model checker's, which cannot be chosen. */
         for (; count <= ENGINE_SIM; count++)
             words[count] = engine_name((enum engine_kind)count);
     } else if (setting == SETTING_TIMEOUTS) {
@@ -122,6 +131,9 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
                           &self->timers.drift_ppm);
     case SETTING_RING:
         self->ring.count = 0;
+
+        /* The reader refuses a node that is named twice, so the array cannot overflow.  It also
+         * notes the column of each name, for settings_check(). */
         while (reader_node(in, &node))
             self->ring.node[self->ring.count++] = node;
         memcpy(self->ring.column, in->column, sizeof self->ring.column);
@@ -144,6 +156,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
  * number 0, as "n0" does and "n10" does not. */
 static bool is_first_name(const char *name) {
     const size_t length = strlen(name);
+
+    /* What comes before the 0 must be no digit; letters come after '9'. */
     return isalpha((unsigned char)name[0]) && name[length - 1] == '0' &&
            (length < 3 || name[length - 2] > '9');
 }
@@ -215,6 +229,8 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     /* It is no setting.  The commonest mistake in a header is a statement without its time. */
     struct text word = text_local(16);
     text_add_n(&word, in->text + in->at, in->end - in->at);
+
+    /* COMMAND_COUNT means that no command begins with this word. */
     if (!text_equal(word.data, "expect") && command_by_word(word.data) == COMMAND_COUNT)
         return reader_fail(in);
 
@@ -360,7 +376,12 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
     out->seed = header->seed;
     out->timers = elect->timers;
     out->broken = elect->broken;
+
+    /* A trace of the model checker gets the default engine. */
     out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
+
+    /* The timers must satisfy some inequalities, such as that a lease ends before its promises.
+     * timers_broken() returns the first that fails, or INEQUALITY_COUNT if none does. */
     out->unsafe = timers_broken(&elect->timers) != INEQUALITY_COUNT;
     out->programs = header->programs;
     out->max_outage_us = header->max_outage_us;
@@ -375,6 +396,7 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
             out->given |= 1u << i;
     }
 
+    /* Programs and real systems have no quorum, timers or rules that we could set. */
     if (!subject_info[header->subject].has_known_rules)
         out->given &= ~SETTINGS_OF_ELECTION;
 }

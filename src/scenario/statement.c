@@ -6,7 +6,18 @@
  * `minority`).  A set of such words is a bit mask of enum who, and is resolved to nodes only
  * when the statement runs.  A `struct reader` is a cursor over the words of one line, which also
  * keeps the first error.  The subject of a run is what it tests: the built-in election, the
- * user's programs, or a real system such as etcd. */
+ * user's programs, or a real system such as etcd.
+ *
+ * reader_is() only looks at the current word, and reader_more() tells whether there is one.
+ * reader_word() and its like consume it if it fits, and otherwise return false.  reader_text()
+ * takes the rest of the line, and reader_end() fails unless the line is over.  The
+ * reader_fail...() functions record an error and return false.  command_read() consumes nothing
+ * if there is no command.
+ *
+ * words.who[i] is the mask of words in the statement's i-th list of nodes.  In a who_context,
+ * `leader` is who leads now, `first` is who led when a word such as `others` was first used, and
+ * elect->next[] is each node's successor in the ring.  name_column[] is where each node is first
+ * named, or 0. */
 #include "scenario/statement.h"
 
 #include <stdarg.h>
@@ -79,6 +90,7 @@ const char *const statement_help[][2] = {
 };
 /* clang-format on */
 
+/* Sets the error's column and message, as printf would.  Always returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...) {
     struct text message = text_in(error->message, sizeof error->message);
     va_list arguments;
@@ -118,6 +130,8 @@ static bool nodes_follow(const struct reader *in) {
     const char *skipped;
 
     ahead.nodes = NODES_MAX; /* even a node that this run lacks shows what was meant */
+
+    /* Skip the current word, and try to read a list of nodes. */
     (void)reader_any(&ahead, &skipped);
     return who_read(&ahead, 0, &words, &names);
 }
@@ -145,7 +159,8 @@ bool statement_is_misnamed_command(const char *text) {
 /* ---- reading and printing -------------------------------------------------------------------- */
 
 /* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait`
- * that is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error. */
+ * that is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error.  The flag
+ * of condition_read() allows what only an `expect` may have, such as `within D`. */
 static bool read_arguments(struct reader *in, struct statement *out) {
     char *text = out->text;
     int64_t number = 0;
@@ -294,6 +309,9 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
         command->from != NODE_NONE ? set_of(command->from) : who_nodes(context, words[0]);
     const struct node_set to =
         command->to != NODE_NONE ? set_of(command->to) : who_nodes(context, words[1]);
+
+    /* The shape is the syntax of its arguments.  `heal A B` and `cut A B` act both ways; `cut A
+     * > B` and faults such as `delay` do not. */
     const enum command_shape shape = command_info[command->kind].shape;
     const bool both_directions = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
@@ -338,6 +356,8 @@ int statement_commands(const struct statement *self, const struct who_context *c
         command.delay_us = timers_duration_us(&context->elect->timers, self->words.delay);
     if (command_affects_links(command.kind) && (words[0] != 0 || words[1] != 0))
         return resolve_links(&command, words, context, out);
+
+    /* Only a partition has groups. */
     if (command.group_count == 0)
         command.who = set_or(command.who, who_nodes(context, words[0]));
 
@@ -410,7 +430,9 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
 static const char *unsuitable(const struct statement *self, const struct trace_header *run) {
     const enum command_kind kind = self->command.kind;
 
-    /* These need clients that write.  W1 is the property that no acknowledged write is lost. */
+    /* These need clients that write.  W1 is the property that no acknowledged write is lost.
+     * KEPT is `nothing lost`, and condition_expected() has a bit for each property whose
+     * violation is asked for. */
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
     if (run->subject == SUBJECT_SYSTEM) {
@@ -418,6 +440,8 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
             return "nobody writes: give --client COMMAND";
         if (kind == COMMAND_DRIFT)
             return "a real system uses this machine's clock";
+
+        /* A midway command is `stall ... mid-duty` or `kill ... mid-answer`. */
         if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || command_is_midway(&self->command))
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
@@ -435,6 +459,8 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     return condition_unsuitable(&self->condition, run);
 }
 
+/* Returns false, with the reason in *error, if the run's kind of node cannot do what the
+ * statement asks.  Column 1 stands for the whole statement. */
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
     const char *problem = unsuitable(self, run);
