@@ -9,7 +9,14 @@
  * crashes part of the way through.
  *
  * JSON values, sets of them, local states and steps are known by numbers from 1.  After an
- * error, functions return 0 and self->err says why. */
+ * error, functions return 0 and self->err says why.
+ *
+ * Inputs are ordered: messages are below INPUT_WAKE, then comes the request to resign, and
+ * INPUT_INIT + n starts life n, from 1.  A step is `wrong` if the program broke the protocol or
+ * did not finish; its `end` says how the answer ended (ANSWER_WHOLE: with its `state` line, as
+ * it should).  An "index" is a hash table from a key, mostly a 64-bit fingerprint, to a number;
+ * index_find() returns 0 for an unknown key.  self->bytes is our memory, for the search's limit.
+ * A process with pid 0 does not run. */
 #include "check/cache.h"
 
 #include <stdlib.h>
@@ -39,6 +46,7 @@ enum {
     RANDOM_STEPS = 100, /* in cache_verify() */
 };
 
+/* Notes an error unless there is one already; a NULL text says that memory ran out.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE)
         return 0;
@@ -48,6 +56,7 @@ uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     return 0;
 }
 
+/* Returns the result of an allocation, and notes the error if it is NULL. */
 void *cache_allocated(struct cache *self, void *memory) {
     if (memory == NULL)
         cache_fail(self, ERR_NO_MEMORY, NULL);
@@ -83,6 +92,7 @@ static void free_step(struct step *step) {
     free(step->exit);
 }
 
+/* Ends the processes, and frees all that the cache owns. */
 void cache_close(struct cache *self) {
     for (int node = 0; node < EXPLORE_NODES_MAX; node++)
         process_close(&self->process[node]);
@@ -171,6 +181,7 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
  * cache), a set that is not known yet is not made, and the result is 0. */
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
     const uint32_t key = (uint32_t)set << 16 | value;
+    /* A set is its `highest` value and the set of the `rest`; set 0 is empty. */
     const struct value_set old = self->set[set];
     uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
     if (with != 0 || !alone || self->err != ERR_NONE)
@@ -211,6 +222,7 @@ uint16_t cache_local(struct cache *self, const struct local *local) {
 static uint16_t dead_local(struct cache *self, uint8_t node, struct reported reported,
                            uint16_t stored) {
     struct local dead;
+    /* Local states are compared as bytes, so the padding must be zero, too. */
     memset(&dead, 0, sizeof dead);
     dead.node = node;
     dead.reported = reported_dead(&reported);
@@ -295,6 +307,7 @@ static void parse_answer(struct cache *self, struct step *step) {
     if (step->input == INPUT_WAKE)
         after.waits = false;
 
+    /* A new life begins as a follower without a leader. */
     if (step->input >= INPUT_INIT) {
         after.alive = true;
         reported_restart(&after.reported);
@@ -314,6 +327,8 @@ static void parse_answer(struct cache *self, struct step *step) {
         if (parsed.kind == PARSED_UNKNOWN)
             step->wrong = true;
 
+        /* A `state` changes only the fields that it has.  `reports` collects what is new in it:
+         * that the node leads (REPORTS_LEADS), or follows another leader (REPORTS_FOLLOW). */
         if (parsed.kind == PARSED_STATE) {
             if ((parsed.fields & STATE_HAS_WAKE) != 0)
                 after.waits = parsed.wake_us != TIME_NEVER;
@@ -339,6 +354,7 @@ static void parse_answer(struct cache *self, struct step *step) {
             after.stored = send.body;
     }
 
+    /* Sort the messages by receiver, and leave out the stores. */
     for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
         for (int i = 0; i < outputs; i++) {
             if (output[i].to == to)
@@ -389,6 +405,8 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
 
 /* Replaces a process by the spare one, and starts another while this one answers. */
 static void replace_process(struct cache *self, struct process *process) {
+    /* Files in a program's folder are state that the search cannot roll back; the caller reports
+     * it. */
     self->wrote_files |= process_has_files(process);
     process_close(process);
     while (process->pid == 0 && self->err == ERR_NONE) { /* twice, if there was no spare one yet */
@@ -418,6 +436,7 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
 
     write_input(self, local, step->input, with_memory);
     step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+    /* Output that is left after the `state` breaks the protocol. */
     if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
         step->end = ANSWER_EXTRA;
     if (step->end == ANSWER_ENDED) {
@@ -449,6 +468,7 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
 
     struct step *step = &self->step[++self->steps];
     const struct local *node = &self->local[local];
+    /* If a probe gets no answer, that does not count as a timeout of the run. */
     *step = (struct step){ .local = local, .input = input, .answer.is_probe = speculative };
 
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
@@ -482,6 +502,7 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     return cache_index_add(self, &self->step_index, (uint64_t)local << 32 | input, self->steps);
 }
 
+/* Returns the step with which a node starts its first life, with an empty disk. */
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
     return cache_step(self, dead_local(self, node, reported_none(), 0), INPUT_INIT + 1, false);
 }
@@ -562,6 +583,7 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
                          struct memory_gap *gap) {
     size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
     for (; last < count; last++) {
+        /* The user has interrupted the check. */
         if (self->gives_up != NULL && self->gives_up())
             return true;
 

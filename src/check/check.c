@@ -2,7 +2,12 @@
  * user's programs, within bounds, and writes a counterexample if a property is violated.
  *
  * L1 is the property that a leader emerges once the faults are over.  N1 is that programs keep
- * to the node protocol, which includes that the `memory` they hand over has all that they know. */
+ * to the node protocol, which includes that the `memory` they hand over has all that they know.
+ *
+ * In the result, `broken` is the violated property, or PROPERTY_COUNT for none, and
+ * unjudged.why[] says why a property could not be judged.  stats.limit is what ended the search
+ * early (states, memory or an interrupt).  program.forgets says that the programs' `memory` has
+ * a "gap": it leaves out something that changes an answer. */
 #include "check/check.h"
 
 #include <inttypes.h>
@@ -44,6 +49,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
             "check: --liveness: nothing is promised with quorum none; use active or majority");
     }
 
+    /* Derive the timers that were not given, in the model's units of time. */
     if (!explore_configure(config, EXPLORE_UNIT_US)) {
         return err_describe(info, ERR_USAGE,
                             "check: these times are too long: a hop takes at most %d ticks, "
@@ -51,6 +57,8 @@ static enum err search_election(struct check *self, struct err_info *info) {
                             DELAY_TICKS_MAX, config->drift ? 50 : 250);
     }
 
+    /* The election's guarantees rest on inequalities between its timers.  This is the first that
+     * does not hold, or INEQUALITY_COUNT if all do; --unsafe explores such timers all the same. */
     const enum timer_inequality broken = timers_broken(&config->elect.timers);
     if (broken != INEQUALITY_COUNT && !self->request.settings.unsafe) {
         struct text text = text_local(300);
@@ -58,6 +66,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
         return err_describe(info, ERR_USAGE, "check: %s (--unsafe allows it)", text.data);
     }
 
+    /* With --start any, each combination of local states is a start state. */
     if (explore_starts(config) > self->request.limits.states_max) {
         return err_describe(info, ERR_USAGE,
                             "check: --start any: %" PRIu64
@@ -73,6 +82,8 @@ static enum err search_election(struct check *self, struct err_info *info) {
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
 
+    /* The search is complete if no limit ended it, every message fitted into its state, and no
+     * move was left out for its high term, unless --terms asked for that. */
     /* without --terms, no move was meant to be left out */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.overflows == 0 &&
                      (self->stats.beyond_terms == 0 || self->request.bounds_terms);
@@ -89,6 +100,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     struct program_check *check = &self->program;
     struct settings settings = self->request.settings;
     struct diagnostics diagnostics;
+    /* Make the header of the counterexample's trace, as if --nodes and --seed 0 had been given. */
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
@@ -98,6 +110,8 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     check->header.engine = ENGINE_CHECK;
     check->config = self->config;
 
+    /* Open the launcher, which starts all programs, and put a node's shell command into
+     * self->command. */
     enum err err = programs_prepare(&check->header, self->command, info);
     if (err != ERR_NONE)
         return err;
@@ -132,6 +146,7 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     const int64_t began_us = clock_now_us();
     if (progress_begin(self, out != NULL && !request->quiet))
         self->request.limits.progress = progress_show;
+    /* From here on, Ctrl-C or the time limit only interrupts the search, which still reports. */
     signals_install();
     if (request->time_limit_us > 0)
         signals_interrupt_after(request->time_limit_us);
@@ -140,12 +155,15 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     self->searched = err == ERR_NONE;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     self->steps_found = self->election.path.length;
+    /* `walked`: a random walk has found the violation, so there may be a shorter path. */
     self->walked = self->election.path.walked || self->program.walked;
 
+    /* Look for a shorter path, with fewer faults or nodes, unless --no-shorten was given. */
     if (self->searched && self->election.violated && !request->as_found)
         explore_shrink(&self->election, &self->request.limits);
     progress_end();
 
+    /* With a gap in `memory`, the path that was found means nothing. */
     if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets)
         err = counterexample_write(self, out, info);
     program_check_close(&self->program);

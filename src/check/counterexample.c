@@ -1,6 +1,13 @@
 /* Writes the counterexample of a check, as numbered steps for the user and as a trace.  The path
  * that the search has found is replayed as events.  They pass through the monitor, which judges
- * every other trace, too, and so confirms the violation and puts it into words. */
+ * every other trace, too, and so confirms the violation and puts it into words.
+ *
+ * monitor.judged has a bit for each property whose violations the monitor reports.  The
+ * "history" keeps the events, so that why_look() can explain one by the rules of the election.
+ * The built-in election passes messages round a ring of nodes: `origin` began a message, a
+ * `direct` one goes straight to its receiver instead, and a HOPACK acknowledges one hop.  In its
+ * path, `loop` is the step after which the moves repeat for ever (or -1), and `race` says that
+ * terms rise without end instead. */
 #include "check/counterexample.h"
 
 #include <inttypes.h>
@@ -69,6 +76,8 @@ static void describe_event(const struct event *event, bool last, struct text *ou
     /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
      * told. */
     case EVENT_SEND:
+        /* copy_of marks a duplicate made by the network.  `need` is the lowest term that would
+         * get the refused vote. */
         if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
             return;
         text_addf(out, "%s %s%s%s", node_name(event->from),
@@ -133,6 +142,7 @@ static void print_step(struct path_writer *self, const struct explore_step *step
             continue;
 
         print(self->text, "          %s\n", line.data);
+        /* Step 0 is the start, which needs no reasons. */
         if (step->number == 0)
             continue;
 
@@ -157,6 +167,7 @@ static void take_step(void *context, const struct explore_step *step) {
     const size_t first = self->history.count;
     for (int i = 0; i < step->events; i++)
         monitor_event(&self->monitor, &step->event[i]);
+    /* Steps beyond the path's length only repeat its loop. */
     if (self->text != NULL && step->number <= path->length)
         print_step(self, step, first);
 
@@ -221,11 +232,13 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     struct explore_path *path = &self->path;
     struct trace_header *header = &self->header;
     *path = self->check->election.path;
+    /* This only derives the timers again, in a larger unit that gives readable times. */
     (void)explore_configure(&path->config,
                             path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
     text_copy(header->program, sizeof header->program, program_version);
     header->engine = ENGINE_CHECK;
     header->elect = path->config.elect;
+    /* The nodes stand in the ring in the order of their numbers. */
     for (uint8_t i = 0; i < header->elect.nodes; i++)
         header->ring[i] = i;
 
@@ -251,6 +264,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     explore_replay(path, take_step, self);
 
     const bool verified = self->found || liveness;
+    /* Add the violation that the events alone do not show. */
     if (!self->found)
         monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
@@ -305,12 +319,15 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     if (self->text != NULL)
         print(out, "   0  %8s  all start at once\n", short_time(0).data);
 
+    /* The heading above was the first line of step 0. */
     self->lines = 1;
     monitor_init(&self->monitor, &check->header, &self->judged);
     self->monitor.judged = UINT32_C(1) << check->broken;
     trace_file_begin(&self->trace, &check->header, trace);
     const bool replayed = program_check_replay(check, &self->monitor.sink);
 
+    /* Let the time pass for which the judges still wait, as when two nodes have just begun to
+     * lead.  TIME_PAST says that they wait for nothing. */
     /* let the time pass for which the judges still wait */
     const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
     if (open_us != TIME_PAST)

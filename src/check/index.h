@@ -20,7 +20,7 @@ static inline struct index_entry *index_entry(const struct index *self, uint64_t
     return &self->entry[at];
 }
 
-/* 0: not found. */
+/* Returns the number under this key, or 0 if there is none. */
 static inline uint32_t index_find(const struct index *self, uint64_t key) {
     return self->entry == NULL ? 0 : index_entry(self, key)->number;
 }

@@ -20,7 +20,29 @@
  * term never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep
  * to the node protocol).  A "calm" search has no faults and judges none of them.  It asks
  * whether a leader can still come, so it reports one as a "violation" of L1, which ends the
- * search. */
+ * search.
+ *
+ * What this file uses of the cache:
+ * - A local state has `alive`, `waits` (it has asked for a wake), `memory` (the JSON value in
+ *   which the program hands over all it knows), `stored` (its disk) and `reported` (role,
+ *   term, leader).
+ * - An input is a message (sender << 16 | body), or one of the larger numbers INPUT_WAKE,
+ *   INPUT_HAND_OVER (resign) and INPUT_INIT + n (the start of the node's life n, from 1).
+ * - A step has `wrong` (it breaks the protocol or is unfinished), `term` and `leads` (both as
+ *   they are afterwards), `claims` (this very answer says that it leads) and `follows` (a
+ *   leader that it newly names).
+ * - An outcome has the `local` state after it, the count of its `sends`, and in `done` a bit for
+ *   each message or store that has happened; a message's `bit` is its place there.
+ * - cache_lookup() only reads, and returns 0 if the step is unknown.  cache_step() then asks the
+ *   program, which is allowed only while no other thread runs.  The first error stays in
+ *   cache.err.
+ * - A set of messages is a list: its `highest` body, and the set of the `rest`.
+ *
+ * A "scope" says which moves are made: `calm`; `sets` (message sets, see below); `symmetric`
+ * (see below); `guided` (only into local states that the caller has marked `on_path`); `terms`
+ * (the highest term to enter); `rng` (set in a random walk).  A "transition" is an action and
+ * the state after it.  A "fingerprint" is the 64-bit hash by which the search knows a state.
+ * explorer->led notes that some node has led in some state. */
 #include "check/model.h"
 
 #include <stdlib.h>
@@ -50,6 +72,9 @@ enum {
 };
 _Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
+/* PARALLEL_MIN: a level of the search with fewer states is left to one thread.
+ * PERMUTATIONS_MAX: 5!, for the most nodes that can be explored.
+ * ANY_MOVE: as the `broken` that is looked for, it matches every move. */
 enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
 enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* of one state; below successors_max */
 
@@ -70,7 +95,8 @@ struct expander {
 };
 
 /* Returns how many more faults of one kind may happen.  `unit` is KILL, LOSS, DUPLICATE or
- * RESIGN. */
+ * RESIGN.
+ * BOUND_MAX, 15, is the mask of four bits. */
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
     return state[self->budget] / unit & BOUND_MAX;
 }
@@ -130,6 +156,7 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
         }
 
         lost |= UINT64_C(1) << send->bit;
+        /* Only a second, slower search sets tracks_full, since the flag makes more states. */
         if (!repeated && self->tracks_full)
             state[self->full] = 1;
     }
@@ -150,11 +177,14 @@ uint64_t model_overflow(const struct explorer *self, const uint16_t *before, str
 
 /* ---- judging ---- */
 
+/* Has the user asked for this property?  `properties` has a bit for each. */
 static bool is_judged(const struct explorer *self, enum property property) {
     return (self->check->config.properties >> property & 1) != 0;
 }
 
-/* Returns the offset in a state of the entry for a term. */
+/* Returns the offset in a state of the entry for a term.
+ * Each term number has self->names entries: one, or if terms are named, one for no name and one
+ * for each node.  term % TERM_NAMES is that index. */
 static int term_at(const struct explorer *self, uint32_t term) {
     if (term == TERM_NONE)
         return self->links - 1;
@@ -188,6 +218,7 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
             return false;
         }
 
+        /* Message sets allow more than real links, so a leader there proves nothing. */
         if (!self->led && !self->check->sets)
             self->led = true;
         const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
@@ -196,6 +227,7 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
             return true;
     }
 
+    /* If it follows a node that has not led yet, follows_no_leader() will watch that node. */
     if (whole && step->follows != NODE_NONE && is_judged(self, PROPERTY_S6) &&
         !has_led(self, state, step->follows, at)) {
         state[at] |= 1u << step->follows << FOLLOWED;
@@ -227,6 +259,7 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
                 continue;
             if (self->check->sets)
                 return true; /* sets cannot tell whether news is still to come */
+            /* `in` is the term of this entry: the inverse of term_at(). */
             const uint32_t number = (uint32_t)((at - self->terms) / self->names);
             const uint32_t name = (uint32_t)((at - self->terms) % self->names);
             const uint32_t in =
@@ -234,6 +267,9 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
             const bool later = term != TERM_NONE && at != self->links - 1 && term > in;
             const bool settled = leader == action->node && later;
 
+            /* It is no violation yet while the followed node may still learn that it has won: a
+             * message is in flight or may have been lost, or a timer runs.  If it has just gone
+             * on to a later term, a message must be able to explain that. */
             /* no violation if a message may have made it go on, or may still come */
             bool excused = has_news(self, settled ? before : state);
             if (settled)
@@ -268,6 +304,7 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
     if (self->next[budget] != self->state[budget])
         sort = FAULT;
+    /* scope.wanted is drawn anew for each step: FAULT, OF_NODE, or a higher number. */
     if (sort == self->scope.wanted)
         sort = WANTED;
     if (action->broken != PROPERTY_COUNT)
@@ -295,6 +332,7 @@ static void end_move(struct expander *self, const struct action *action) {
         if (out->violation == 0 || rank < out->violation)
             out->violation = rank;
 
+        /* A successor without bytes is counted as a transition, but not followed. */
         successors_add(out, (struct successor){ .fault = true });
         return;
     }
@@ -315,6 +353,7 @@ static void end_move(struct expander *self, const struct action *action) {
     if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_path)
         return;
 
+    /* The search expects the new state at the end of its buffer, at states + used. */
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
     if (self->scope.symmetric)
         (void)model_symmetry_choose(explorer, self->next, chosen);
@@ -407,6 +446,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         return;
     }
 
+    /* --whole-answers rules out crashes in the middle of an answer. */
     const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
     for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
          action.outcome++) {
@@ -421,6 +461,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         if (action.outcome > 0)
             next[explorer->budget] -= KILL;
         next[action.node] = outcome->local;
+        /* With message sets, a node that has sent any message of an answer has sent them all. */
         for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
             add_message(self, action.node, step->send[i]);
         const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action);
@@ -735,6 +776,7 @@ void model_symmetry_open(struct explorer *self) {
         tuples *= (size_t)nodes;
     }
 
+    /* `image` needs as much space as `orbit` for each permutation. */
     struct symmetry *symmetry =
         cache_allocated(&self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
     self->symmetry = symmetry;
@@ -753,6 +795,7 @@ void model_symmetry_open(struct explorer *self) {
 
         for (int i = 0; i < nodes * nodes; i++)
             p.link[i] = link_at(self, p.to[i / nodes], p.to[i % nodes]);
+        /* A tuple has no repetition if it maps the set of all nodes to itself. */
         if (p.set[SET] == set_all((uint8_t)nodes).bits)
             symmetry->permutation[symmetry->count++] = p;
     }
@@ -847,6 +890,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     struct cache *cache = &self->cache;
     const uint16_t local = image_of(self, LOCALS, p, cache->step[number].local);
     uint32_t input = cache->step[number].input;
+    /* Only a message has names in it. */
     if (input < INPUT_WAKE) {
         const uint32_t from = self->symmetry->permutation[p].to[input >> 16];
         input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
@@ -926,6 +970,7 @@ int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t
     const uint16_t *link = state + self->links;
     const enum table table = self->check->sets ? SETS : VALUES;
     uint32_t hash[EXPLORE_NODES_MAX];
+    /* The factors are arbitrary odd numbers that mix the bits; 16 is more than a link holds. */
     for (int i = 0; i < nodes; i++)
         hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
 
@@ -991,6 +1036,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     if (self.unknown)
         cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 
+    /* The search counts `bytes` towards its limit on memory: the cache, and the leaderless
+     * states that are kept for judging L1. */
     scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
     if (scope->symmetric && !model_symmetry_holds(scope->explorer))
         return EXPAND_ABORT;
@@ -1019,7 +1066,10 @@ static bool prepare(void *context) {
     return cache->err == ERR_NONE;
 }
 
-/* Returns the callbacks and sizes with which the generic search explores this scope. */
+/* Returns the callbacks and sizes with which the generic search explores this scope.
+ * A state has at most one input for each link and node.  successors_max allows for each all
+ * outcomes twice (delivered, duplicated) and one move more (a loss or a crash).  With
+ * finish_level the search completes its level after a violation, to find the best one. */
 struct model model_for_search(struct scope *scope) {
     const struct explorer *self = scope->explorer;
     const size_t nodes = (size_t)self->nodes;

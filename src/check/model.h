@@ -96,8 +96,9 @@ void model_start_sets(struct explorer *self);
  * (its property + 1) << 8 | the faults before it. */
 struct model model_for_search(struct scope *scope);
 
-/* Makes a move from at[0] to at[1]: the first that violates `broken`; or, with PROPERTY_COUNT, that
- * leads to the fingerprint.  With scope->chance it draws one, and returns whether there is any. */
+/* Makes a move from at[0] to at[1]: the first that violates `broken` (PROPERTY_COUNT: nothing)
+ * and leads to the fingerprint (0: any).  With scope->rng it draws one, and returns whether
+ * there is any. */
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint);
 

@@ -15,7 +15,24 @@
  *
  * The properties are S1 (at most one leader in a term), S2 (no two leases at once), S3 (a node's
  * term never falls), S6 (a node that is followed has led in that term), N1 (programs keep to the
- * node protocol) and L1 (a leader can come once the faults are over). */
+ * node protocol) and L1 (a leader can come once the faults are over).
+ *
+ * What this file uses of others:
+ * - A local state has `alive`, `waits` (for a wake) and `reported` (role, term, leader).  A step
+ *   is `wrong` if it breaks the protocol or is unfinished.  Its outcome[0] is the whole
+ *   answer; in the others the node crashes midway.  Step 0 is none.
+ * - cache_fail() keeps the first error in cache.err and returns 0; cache_allocated() does that
+ *   if its argument is NULL, and returns it.
+ * - A "scope" says which moves the model makes: `calm` (no faults), `sets`, `symmetric`,
+ *   `guided`, and `terms` (the highest to enter).  A "transition" is an action and the state
+ *   after it.
+ * - model_find(scope, at, broken, fingerprint) writes to at[1] the move from at[0] that violates
+ *   `broken` and leads to the state with that hash (0: any).
+ * - search_run() is breadth first.  In its stats, `limit` says what ended it early, `overflows`
+ *   counts messages lost to full links, and `violation` is 0 or (property + 1) << 8 | faults,
+ *   by a move from state number `violating`.  STATE_NONE is no state's number.
+ * - `led` says that some node has led in some state.  check->unjudged.why[] says for each
+ *   property why it could not be judged; UNJUDGED_NOT means that it was. */
 #include "check/program_check.h"
 
 #include <pthread.h>
@@ -148,6 +165,7 @@ static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, 
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->length * sizeof *state;
 
+    /* A link has `channel` entries, and is empty if its first is 0. */
     for (int i = self->links; i < self->length && !self->check->sets; i += self->channel) {
         if (state[i] != 0)
             return true;
@@ -312,7 +330,9 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
 
 /* Extends the path beyond a stuck state, to show what goes on there: each timer runs out in
  * turn, until a state repeats (self->loop) or nothing can happen.  If neither comes about, terms
- * rise for ever (self->race), and only the first round is kept. */
+ * rise for ever (self->race), and only the first round is kept.
+ * self->stuck is the length of the path up to that state, and self->loop the number of last
+ * steps that repeat. */
 static void show_stuck(struct explorer *self) {
     uint32_t *steps = &self->check->steps, first_round = 0;
     struct walk walk = { .explorer = self, .records = true };
@@ -381,6 +401,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
     const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
+    /* Without any leader the whole check fails anyway, so L1 needs check->led, too. */
     const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0 && !cut;
     if (valid && check->stats.violation != 0) {
         check->broken = (enum property)((check->stats.violation >> 8) - 1);
@@ -439,6 +460,8 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
         if (limits.interrupted != NULL && limits.interrupted())
             break;
 
+        /* One move in `pace` (3 to 18) is meant to be a fault, and one a wake: model_find()
+         * draws a move, and prefers a fault if `wanted` is 0 and a wake if it is 1. */
         /* One move in `pace` is meant to be a fault, and one a wake. */
         const uint32_t pace = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
         if (!scope.guided)
@@ -451,6 +474,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
             if (path[i].action.broken == PROPERTY_COUNT)
                 continue;
 
+            /* From now on only shorter walks count, and only through these local states. */
             memcpy(best, path, sizeof best);
             length = i;
             mark_path(self, best, length);
@@ -469,6 +493,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     if (check->broken != PROPERTY_COUNT)
         return true;
 
+    /* The guided search has found nothing, so the best walk is the counterexample. */
     check->broken = (enum property)best[length].action.broken;
     while (check->steps < length && extend_path(self) != NULL)
         self->path[check->steps] = best[check->steps];
@@ -483,6 +508,7 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
                         bool *more) {
     struct program_check *check = self->check;
     const struct transition start = *self->path;
+    /* This sets check->sets and rewrites the start state, which is restored afterwards. */
     model_start_sets(self);
     search_reduced(self, *limits, scale * SET_STATES);
     *self->path = start;
@@ -519,6 +545,7 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     struct program_check *check = self->check;
     struct search_limits alone = *limits; /* so that a pass always ends at the same state */
     alone.jobs = 1;
+    /* first_pass is the number of states in the first pass; 0 asks for no passes. */
     const uint64_t first = check->config.first_pass;
     bool more = first > 0;
 
@@ -608,6 +635,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
+    /* The table of the nodes' permutations; if there is one, symmetry is tried. */
     if (check->config.symmetry)
         model_symmetry_open(self);
     search_in_passes(self, limits);
@@ -624,6 +652,8 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     if (steps == NULL)
         return;
 
+    /* cache_verify() lets each program take the counterexample's steps and then all others
+     * without being given its memory, and puts the first answer that differs into check->gap. */
     for (uint32_t i = 0; i < check->steps; i++)
         steps[i] = self->path[i + 1].action.step;
     if (check->broken == PROPERTY_COUNT)
@@ -643,6 +673,7 @@ static void summarize(struct explorer *self) {
     struct cache *cache = &self->cache;
     enum unjudged_reason *why = check->unjudged.why;
     check->has_terms = cache->has_terms;
+    /* S1 and S3 need nodes that report terms, and S6 a node that names another as its leader. */
     why[PROPERTY_S1] = why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
     why[PROPERTY_S6] = UNJUDGED_LEADER;
     why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
@@ -656,6 +687,7 @@ static void summarize(struct explorer *self) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2)
             why[i] = UNJUDGED_STOPPED;
+        /* A property that was not asked for needs no excuse. */
         if ((check->config.properties >> i & 1) == 0)
             why[i] = UNJUDGED_NOT;
     }
@@ -701,7 +733,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     cache->command = command;
     cache->launcher = launcher;
 
-    /* A program may take long to start.  Later, an answer that is cut short would be blamed. */
+    /* A program may take long to start.  Later, an answer that is cut short would be blamed.
+     * So Ctrl-C may end the wait for an answer, through launcher->gives_up, only here. */
     bool (*const gives_up)(void) = launcher->gives_up;
     launcher->gives_up = limits->interrupted;
     check->config.highest_term =
@@ -713,12 +746,15 @@ static enum err run(struct program_check *check, const char *command, struct lau
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
 
-        /* A message that found its link full may be to blame.  A slower search can tell. */
+        /* A message that found its link full may be to blame.  A slower search can tell.
+         * It notes in each state whether a link has been full (tracks_full), and excuses those
+         * states. */
         again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
                 (check->stats.overflows > 0 || check->walked) && !self->tracks_full;
         self->tracks_full |= again;
 
-        /* Terms may turn out to have names, and then states need entries for those. */
+        /* Terms may turn out to have names, and then states need entries for those.
+         * self->names is 1 while states are laid out without them. */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
 
@@ -747,6 +783,7 @@ enum err program_check_run(struct program_check *self, const char *command,
     return run(self, command, launcher, limits, info);
 }
 
+/* Ends the programs and frees the explorer.  The result stays valid, but cannot be replayed. */
 void program_check_close(struct program_check *self) {
     struct explorer *explorer = self->explorer;
     if (explorer == NULL)
@@ -764,7 +801,10 @@ void program_check_close(struct program_check *self) {
 
 /* Lets the host carry out the cached answer of an action, so that it emits the events.  Messages
  * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a
- * run.  `before` is the state before the action, or NULL at the start. */
+ * run.  `before` is the state before the action, or NULL at the start.
+ * The "host" is what runs programs in an ordinary run, on the simulator (`sim`) and its cluster
+ * (`ring`).  `done` and `overflow` have a bit for each message or store of the answer: it has
+ * happened; it has found its link full. */
 static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
                           struct action action) {
     const struct step *step = &self->cache.step[action.step];
@@ -777,6 +817,7 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         if (action.outcome > 0 && done >> bit == 0)
             break;
 
+        /* If the line is a message, it is in flight afterwards, with the id ring.last_id. */
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool left = (done >> bit & 1) != 0;
         if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0))
@@ -795,6 +836,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         text_copy(node->asked, sizeof node->asked, "init");
     node->process = self->cache.process[action.node];
     memset(&self->cache.process[action.node], 0, sizeof node->process);
+    /* The program has exited, or its answer did not end properly.  The time is only for the
+     * error's text: a program that has written nothing yet was given longer. */
     if (step->end == ANSWER_ENDED)
         host_ended(host, action.node, step->exit);
     else
@@ -803,7 +846,9 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 }
 
 /* Does in the host what an action does, except for the node's answer: a crash, a wake, a
- * restart, a request to resign, or the delivery or loss of the oldest message on a link. */
+ * restart, a request to resign, or the delivery or loss of the oldest message on a link.
+ * ring_command() emits a command as an event; a kill or a start is ours to do.  sim_time() fires
+ * the node's timer. */
 static void replay_action(struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
@@ -828,6 +873,8 @@ static void replay_action(struct host *host, struct action action) {
     if (action.from == NODE_NONE)
         return;
 
+    /* The list has the node's incoming messages by due time.  Those with id 0 are the host's own
+     * error replies. */
     const struct sim_flight *oldest = sim->first[action.node];
     while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
         oldest = oldest->next;
@@ -857,6 +904,7 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     (void)ring_set_links(ring, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
+        /* `begun` tells the host that the node has had its `init`, so it starts no process. */
         host->node[node].begun = true;
         ring_start(ring, node);
     }

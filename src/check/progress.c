@@ -1,6 +1,11 @@
 /* The line on stderr that says how far a check has come, and how long it may still take.  The
  * search is breadth first: its queue has the states that were found but not yet expanded, and a
- * "level" is all states at one depth. */
+ * "level" is all states at one depth.
+ *
+ * In the search's stats, `states` counts all that were found, `expanded` those whose moves were
+ * made, `judged` those that the later pass for liveness (L1) has done, and `bytes` the peak
+ * memory. check->searched is set once the search is over and only the counterexample is being
+ * shortened. */
 #include "check/progress.h"
 
 #include <inttypes.h>
@@ -73,6 +78,7 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
 void progress_show(const struct search_stats *stats) {
     const struct explore_result *result = &progress.check->election;
     const int64_t now_us = clock_now_us();
+    /* Random walks run beside a large search, and may find a violation before it. */
     if (result->violated && result->path.walked && !progress.told) {
         const enum property broken = result->path.violation.property;
         print(stderr, "%sa random walk violates %s (%s); looking for a shorter path\n",
@@ -112,6 +118,7 @@ void progress_show(const struct search_stats *stats) {
         text_addf(&line, ", depth %" PRIu32, stats->depth);
     add_outlook(stats, now_us, columns >= 80, &line);
 
+    /* "\r" returns to the start of the line, and "\033[K" erases the rest of it. */
     if (progress.terminal)
         print(stderr, "\r%.*s\033[K", columns - 1, line.data);
     else
@@ -133,6 +140,7 @@ bool progress_begin(const struct check *check, bool into_log) {
     return progress.terminal || into_log;
 }
 
+/* Erases the line from a terminal, if one was shown. */
 void progress_end(void) {
     if (progress.terminal && progress.shown_us > progress.began_us)
         fputs("\r\033[K", stderr);

@@ -4,7 +4,24 @@
  * S1, S3 and S6 are properties of safety: one leader in a term, terms never fall, and only
  * leaders are followed.  L1 says that a leader emerges once the faults are over, and N1 that
  * programs keep to the node protocol.  A "gap" is something that changes a program's answers but
- * is missing in the `memory` that it hands over. */
+ * is missing in the `memory` that it hands over.
+ *
+ * In a struct check, `config` has the bounds, `stats` the counts of the search, and either
+ * `election` or `program` the details; the other stays zero.
+ * - `broken` is the violated property, or PROPERTY_COUNT.  `fails` is also set if no program
+ *   ever leads (program.led).  `complete`: all within the bounds was seen.  program.forgets:
+ *   there is a gap.
+ * - stats.limit is what ended the search early.  `beyond_terms` counts moves that were not
+ *   followed since a term got too high, and `overflows` messages that did not fit into a
+ *   state.
+ * - request.bounds_terms: the user gave --terms.  config->any: the search starts from arbitrary
+ *   local states.  `channel` is how many messages a link holds.
+ * - unjudged.why[] is UNJUDGED_NOT for a property that was judged; writer_unjudged() lists the
+ *   others with their reasons.  liveness.unsure counts states from which a path leaves the
+ *   bounds.
+ * - A "reduction" explores fewer states for the same verdict.  program.answers counts the
+ *   different answers that the programs were asked for.
+ * - writer_put() writes a key and a value into the JSON; a NULL key adds to a list. */
 #include "check/report.h"
 
 #include <inttypes.h>
@@ -55,6 +72,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_put(out, "bytes", self->stats.bytes);
     writer_begin(out, "units", '{');
     writer_put(out, "tick", config->tick_us / config->unit_us);
+/* TIMERS() applies X to each timer.  A unit is the smallest time that matters to the model. */
 #define X(symbol, field, name, help)                                                               \
     writer_put(out, timer_key(name), config->elect.timers.field / config->unit_us);
     TIMERS(X)
@@ -66,6 +84,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     if (self->fails)
         writer_put(out, "steps", path->length);
 
+    /* steps_found is the length of the counterexample before shrinking. */
     if (path->length == self->steps_found)
         return;
     writer_begin(out, "shrunk", '{');
@@ -225,6 +244,8 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     fputs("safety: ", out);
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
+        /* Of the election, those are judged that `check` supports (FOR_CHECK) and that apply
+         * under its quorum policy. */
         const bool judged =
             self->request.programs
                 ? property == PROPERTY_S1 || property == PROPERTY_S3 || property == PROPERTY_S6

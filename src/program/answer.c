@@ -1,6 +1,11 @@
 /* Waiting for a program's answer in virtual time.  A program that plays a node answers each line
  * with any number of JSON lines, of which the last is a `state`.  Its first line is `init`, for
- * which it gets longer, since it has to start up.  Timeouts are in real time. */
+ * which it gets longer, since it has to start up.  Timeouts are in real time.
+ *
+ * ANSWER_STEP_NS (2 s) is the usual timeout; only that for `init` is longer.  An answer that
+ * ends as ANSWER_LACKS is whole but for a line that was too long.  The "launcher" starts all
+ * programs, and has the callbacks of its owner: slow_init tells the user that a program is slow
+ * to start. */
 #include "program/answer.h"
 
 #include <poll.h>
@@ -66,6 +71,7 @@ void answer_free(struct answer *self) {
  * the first and at the latest call. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
     const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
+    /* This says whether the program runs or waits for a CPU now, and updates last_ns. */
     const bool runs = process_is_busy(process, &self->last_ns);
     if (self->first_ns == 0)
         self->first_ns = self->last_ns;
@@ -93,6 +99,7 @@ static bool gives_up(const struct process *process) {
  * long. */
 static enum answer_end read_lines(struct answer *self, struct process *process, int64_t wait_ns,
                                   int *skipped) {
+    /* Only the kind of a line matters here, and parsing that needs no names of nodes. */
     static const struct trace_header no_nodes = { .elect.nodes = 0 };
     const int64_t until_ns = sys_real_ns() + wait_ns;
     for (;;) {
@@ -119,6 +126,8 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
         if (got != PROCESS_NOTHING)
             continue;
 
+        /* No line is there yet.  Wait for one, and also for space in its stdin if
+         * process_flush() could not write all that is queued. */
         struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
                                  { .fd = process->in, .events = POLLOUT } };
         const unsigned count = process_flush(process) ? 1 : 2;
@@ -129,6 +138,7 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
             return ANSWER_SILENT;
 
         (void)sys_poll(fds, count, time_min(left_ns, process->out < 0 ? ENDING_NS : LOOK_NS));
+        /* While it writes only to stderr, that file must not fill the disk. */
         if (fds[0].revents == 0)
             process_trim_log(process);
     }
@@ -155,6 +165,8 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
         if (timeout_ns > ANSWER_STEP_NS && sys_real_ns() - silence.from_ns >= ANSWER_STEP_NS)
             answer_note_slow_init(process->launcher);
     } while (!silence_is_too_long(&silence, process, timeout_ns));
+
+    /* Tell the launcher's owner, unless this was only a test on which no run depends. */
     if (process->launcher != NULL && !self->is_probe)
         process->launcher->timed_out = true;
 

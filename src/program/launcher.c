@@ -1,6 +1,10 @@
 /* Makes sure that no program outlives ringleader.  The launcher has a folder for the programs'
  * files, and runs the "guard", a few lines of shell.  When our end of the guard's pipe closes, even
- * by SIGKILL, it kills all programs and their descendants and removes the folder. */
+ * by SIGKILL, it kills all programs and their descendants and removes the folder.
+ *
+ * An empty self->folder means that the launcher is not open.  self->begun_ticks is when the
+ * guard started, in clock ticks since boot; it stays 0 unless we are a "subreaper" of Linux,
+ * which inherits the orphans among its descendants. */
 #include "program/launcher.h"
 
 #include <dirent.h>
@@ -60,6 +64,7 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
                                 (char[]){ "ringleader" }, self->folder,     NULL };
     int fds[2];
     const bool piped = sys_pipe(fds);
+    /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it. */
     const int error = !piped ? errno
                              : process_spawn_shell(&self->guard, arguments, environ, fds[0], -1,
                                                    "/dev/null", POSIX_SPAWN_SETPGROUP);
@@ -88,6 +93,7 @@ void launcher_close(struct launcher *self) {
     if (self->folder[0] == '\0')
         return;
 
+    /* End the idle processes that were kept for reuse. */
     pool_free_all(self);
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
@@ -118,6 +124,7 @@ void launcher_close(struct launcher *self) {
         struct process_seen seen;
         any = false;
 
+        /* process_next() reads one process after the other from /proc. */
         while (process_next(proc, &seen)) {
             if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
                 continue;

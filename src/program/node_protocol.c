@@ -5,7 +5,14 @@
  *
  * A JSON value is passed as a pointer to its first character, within a line that has been
  * checked.  A parameter `wrong` collects the words that tell the user what is wrong with a line.
- * Programs "for Maelstrom" (--leader-sends) know nothing of our additions. */
+ * Programs "for Maelstrom" (--leader-sends) know nothing of our additions.
+ *
+ * `header` describes the run: elect.nodes is the number of nodes, `ring` their order, and
+ * programs.names what programs call the first.  json_next() steps through the members of an
+ * object or list.  json_string_is() compares exactly, json_name_is() ignores case and
+ * underscores, and json_integer() fails outside the given range.  text_nearest() finds the word
+ * that a misspelling may mean, or NULL.  In a struct parsed_line, `fields` has a STATE_HAS_...
+ * bit for each field that a `state` has. */
 #include "program/node_protocol.h"
 
 #include <ctype.h>
@@ -34,6 +41,7 @@ static const char *our_name(const struct trace_header *header) {
     return as_client ? "c0" : "ringleader";
 }
 
+/* Returns what programs call a node, or with NODE_NONE ringleader. */
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node) {
     return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
 }
@@ -73,6 +81,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
         return;
     }
 
+    /* "ringleader":1 tells a program that it runs here, and may use our additions. */
     text_add(out, "],\"ringleader\":1,\"stored\":");
     text_add(out, stored != NULL ? stored : "null"); /* as it is: %s would escape it */
     text_addf(out, ",\"life\":%u}", life);
@@ -108,6 +117,7 @@ static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
     struct json_member first, name, more;
     int64_t number;
+    /* Numbers from TERM_NAMED (2^31) on are reserved for the pairs that term_with_name() packs. */
     if (json_integer(value, 0, TERM_NAMED - 1, &number)) {
         *out = (uint32_t)number;
         return true;
@@ -268,6 +278,7 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
                 out->stored_value = member.value;
         }
 
+        /* A `value` that was found has replaced the body. */
         if (out->stored_value == out->body)
             text_add(wrong, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
@@ -405,6 +416,7 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
         if (type == JSON_OBJECT && json_name_is(member.name, "body"))
             body = member.value;
 
+        /* names_src says that the line names a known sender; NODE_NONE is then ringleader. */
         if (type == JSON_STRING && json_name_is(member.name, "src")) {
             out->src = read_node(header, member.value);
             out->names_src =
@@ -450,7 +462,8 @@ struct reported reported_none(void) {
     return self;
 }
 
-/* Returns what is left of a node's reports after a crash. */
+/* Returns what is left of a node's reports after a crash.
+ * That is its last term, to notice if terms fall, and whether it has ever named a role. */
 struct reported reported_dead(const struct reported *self) {
     struct reported dead = reported_none();
     dead.says_role = self->says_role;
@@ -458,6 +471,7 @@ struct reported reported_dead(const struct reported *self) {
     return dead;
 }
 
+/* Makes the node a follower without a leader, as at the start of a life. */
 void reported_restart(struct reported *self) {
     *self = reported_dead(self);
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
@@ -466,7 +480,9 @@ void reported_restart(struct reported *self) {
 /* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits
  * for what is new.  A field that is left out keeps its value, but is not claimed again.  A
  * program that never names its role leads when it names itself as the leader, or has a lease and
- * names none. */
+ * names none.
+ * REPORTS_ROLE is another role or term; REPORTS_LEADS that it leads from now, in another term or
+ * for longer; REPORTS_FOLLOW another leader, or the same in another term. */
 unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state) {
     const bool has_leader = (state->fields & STATE_HAS_LEADER) != 0;
     const bool has_lease = (state->fields & STATE_HAS_LEASE) != 0;

@@ -6,7 +6,12 @@
  * file, no process of that command is reused any more.
  *
  * Those lines are the "probe".  A "life" of a node lasts from an `init` to a crash, and `memory`
- * is the JSON value in which a program hands over all that it knows. */
+ * is the JSON value in which a program hands over all that it knows.
+ *
+ * The "host" runs the programs of one run; the "launcher" starts those of all runs and owns the
+ * pools.  A process with pid 0 does not run, and -1 is a closed pipe.  process_has_files() says
+ * whether a program has written into its own folder ($NODE_DIR), which is state that `init` does
+ * not clear.  process_kill() keeps that folder for the next start; process_close() gives it up. */
 #include "program/pool.h"
 
 #include <pthread.h>
@@ -70,6 +75,7 @@ struct process_pool *pool_open(const struct host *host, bool *records) {
  * probe is not full.  The first line is `init`; it is recorded as that of a second life. */
 void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
     struct probe *probe = &self->probe[node];
+    /* `asked` is the type of the node's last line, and host->line is that line. */
     const char *type = host->node[node].asked, *line = host->line;
     size_t length = host->line_bytes;
     struct text init = text_local(1024);
@@ -84,6 +90,7 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
     if (probe->lines.count == 0) {
         program_begin_line(&host->header, &(struct line_head){ .from = NODE_NONE, .to = node },
                            &init);
+        /* Nothing is stored (NULL), and the life is number 2. */
         program_add_init(&host->header, node, NULL, 2, &init);
         text_add_char(&init, '}');
         line = init.data;
@@ -97,6 +104,8 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
 /* Writes all lines of a probe to a process, and collects its answers in *out.  Returns false if
  * one was not whole, or if the process wrote more. */
 static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
+    /* is_probe keeps silence from counting as a timeout of the run.  The lines are written as
+     * one, without the last newline, which process_write_line() adds. */
     struct answer one = { .is_probe = true };
     bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
     for (int i = 0; i < probe->lines.count && whole; i++) {
@@ -134,6 +143,7 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
         return false;
 
     struct answer got = { .count = 0 };
+    /* answer_difference() returns the end of the answers if they are equal. */
     const bool same = !process_has_files(process) && run_probe(probe, process, &got) &&
                       got.lines.end == probe->expected.lines.end &&
                       answer_difference(&got, &probe->expected) == got.lines.end;
@@ -177,6 +187,7 @@ void pool_return(struct process_pool *self, struct host *host, bool records) {
     self->recorded |= records;
     for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
         struct host_node *program = &host->node[node];
+        /* Output that has not been taken would be mistaken for the answer to the next probe. */
         if (host->sim.ring.err != ERR_NONE || !program->has_memory || program->mistakes != 0 ||
             program->process.pid == 0 || buffer_bytes(&program->process.output) > 0)
             continue;

@@ -4,7 +4,13 @@
  * shell that kills all programs if ringleader dies (launcher.c).
  *
  * A process whose `launcher` is NULL has never been started, and one whose `pid` is 0 does not
- * run. */
+ * run.
+ *
+ * `in` and `out` are our ends of its stdin and stdout, or -1 once closed; sys_close() sets that.
+ * The buffer `input` has what is not yet written to it, and `output` what was read but not yet
+ * taken, each from `begin` to `end`.  The first `searched` bytes of the output have no newline,
+ * and `skips` says that we are within a line that is too long.  `folder` is the number of its
+ * folder, from 1, and log_begin the offset in the log at which its last start began. */
 #include "program/process.h"
 
 #include <ctype.h>
@@ -103,6 +109,7 @@ bool process_inspect(long pid, struct process_seen *out) {
         return false;
 
     const char *name = line + strcspn(line, "(") + 1;
+    /* The state follows the name: R runs or is ready to, D waits for a disk. */
     *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
     snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
 
@@ -164,6 +171,7 @@ static struct path path_of(const struct process *self, const char *suffix) {
     return path;
 }
 
+/* Adds the path of the log to a text. */
 void process_log(const struct process *self, struct text *path) {
     text_addf(path, "%s", path_of(self, ".log").at);
 }
@@ -224,7 +232,8 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
         return errno;
 
-    /* Our environment, then its own variables: of two with one name the shell takes the later. */
+    /* Our environment, then its own variables: of two with one name the shell takes the later.
+     * self->variables is NULL or a list "NAME=value\0...\0". */
     size_t count = 0, more = 0;
     while (environ[count] != NULL)
         count++;
@@ -314,11 +323,13 @@ void process_reap(struct process *self) {
     siginfo_t ended = { .si_pid = 0 };
     if (self->pid == 0)
         return;
+    /* WNOWAIT leaves it a zombie, so that no other process can get the number of its group. */
     const int answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | WNOHANG);
     if (answer != 0 || ended.si_pid != 0)
         kill_group(self);
 }
 
+/* Kills the whole group if it runs, waits for its first process, and closes the pipes. */
 void process_kill(struct process *self) {
     if (self->pid != 0)
         kill_group(self);
@@ -404,7 +415,8 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
     if (skipped || *length > PROGRAM_LINE_BYTES)
         return PROCESS_LONG;
 
-    /* Two threads that print at once may put two messages on one line. */
+    /* Two threads that print at once may put two messages on one line.
+     * json_check() then fails where the second begins, and that one is left for the next call. */
     if (memmem(from, *length, "}{", 2) != NULL && !json_check(from, *length, &second) &&
         second > 0 && second < *length && from[second - 1] == '}' && from[second] == '{') {
         self->output.begin -= bytes + 1 - second;
@@ -472,6 +484,7 @@ static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES])
     return end > 0;
 }
 
+/* Adds the last line of a text that is not blank. */
 void process_log_last_line(const char *log, size_t length, struct text *out) {
     char line[TAIL_BYTES];
     if (previous_line(log, &length, line))
@@ -534,6 +547,7 @@ static size_t read_tail(const struct process *self, int64_t from_byte, char tail
     return length > 0 ? (size_t)length : 0;
 }
 
+/* Adds the last line of the log that is not blank, from any start of the program. */
 void process_last_stderr(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
     process_log_last_line(tail, read_tail(self, 0, tail), out);

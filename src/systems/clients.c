@@ -6,7 +6,18 @@
  * was asked for after reading.until_us, so that its replica does not merely lag.  A number that
  * was acknowledged by then is lost if a read that counts lacks it.  Writes are reported in
  * batches, by node and by whether that node is the leader that took them (by_leader) or only the
- * client's own. */
+ * client's own.
+ *
+ * Times are cluster time; the caller sets self->now_us.
+ * - Number n is written[n - 1].  Its acknowledged_us is TIME_NEVER if it was not acknowledged or
+ *   has been reported as lost, and found_by has the clients whose last read had it.
+ * - A client's `number` is the one it is writing, or 0.  write_us and read_us are the earliest
+ *   times for its next write and read, reading_us is when its last read began, and `reads`
+ *   counts those under way.
+ * - newest_us is when the newest acknowledged write was asked for.  wanted_us is when a reading
+ *   was last asked for, or 0 if none is due.
+ * - A reading has its `readers` (empty: there is no reading), of which those in `asked` are
+ *   reading now.  `judged` counts the numbers that report_lost() has gone through. */
 #include "systems/clients.h"
 
 #include <stdlib.h>
@@ -52,6 +63,7 @@ static void emit_all(struct clients *self, enum event_kind kind) {
 static bool add(struct clients *self, enum event_kind kind, const struct written *write) {
     struct batch *batch = &self->batch[kind == EVENT_LOST][write->node][write->by_leader];
     const int64_t t_us = write->acknowledged_us;
+    /* Writes that are less than WRITES_GAP_US (half a second) apart belong together. */
     const bool paused = llabs(t_us - batch->until_us) > WRITES_GAP_US;
     if (paused)
         (void)emit(self, kind, write->node, write->by_leader);
@@ -109,6 +121,7 @@ void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint
         emit_all(self, EVENT_ACKNOWLEDGED); /* report a recovery at once */
 }
 
+/* Forgets the write and the reads of a client whose node has died, and asks for a reading. */
 void clients_forget(struct clients *self, uint8_t client) {
     self->client[client] = (struct client){ .number = 0 };
     clients_want_read(self);
@@ -205,7 +218,8 @@ static struct node_set valid_readers(const struct clients *self) {
 
 /* Goes on through the acknowledged writes, and reports those that any of `readers` has not found
  * as lost.  Returns false if there is more to report than fits into one step; the next call goes
- * on. */
+ * on.
+ * A "step" is one hold of the cluster's lock, which may emit only so many events. */
 static bool report_lost(struct clients *self, struct node_set readers) {
     for (int events = 0; self->reading.judged < self->count;) {
         if (events == 2 * NODES_MAX)
@@ -214,6 +228,7 @@ static bool report_lost(struct clients *self, struct node_set readers) {
         struct written *write = &self->written[self->reading.judged++];
         if (write->acknowledged_us > self->reading.until_us)
             continue;
+        /* A write that all have found ends the run of lost ones before it. */
         if (set_is_empty(set_minus(readers, write->found_by))) {
             events += emit(self, EVENT_LOST, write->node, write->by_leader);
         } else {
@@ -247,7 +262,6 @@ struct node_set clients_report(struct clients *self) {
 
     if (set_is_empty(reading->fresh)) {
         /* Reads that stay stale also lack what was acknowledged while they were being repeated. */
-        /* Reads that stay stale also lack what was confirmed while they were being repeated. */
         int64_t first_us = TIME_NEVER;
         for (uint8_t i = 0; i < NODES_MAX; i++)
             if (set_has(readers, i))
@@ -262,6 +276,7 @@ struct node_set clients_report(struct clients *self) {
     event.readers = readers;
     event.checked_until_us = reading->until_us;
     self->sink->put(self->sink, &event);
+    /* A fault after until_us still needs a reading of its own. */
     if (self->wanted_us <= reading->until_us)
         self->wanted_us = 0;
 

@@ -60,19 +60,21 @@ struct clients {
     } reading;
 };
 
-/* The number that this client is to write now; 0: none. */
+/* Returns the number that this client is to write now, or 0 if it is not to write. */
 size_t clients_next_write(struct clients *self, uint8_t client);
 
-/* The client's answer.  leader: the node that it says took the write, or NODE_NONE. */
+/* Takes the client's answer to its write.  `leader` is the node that it says took the write, or
+ * NODE_NONE. */
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader);
 
-/* Its node has died: pending answers will not come. */
+/* Is called when the client's node has died, so that its pending answers will not come. */
 void clients_forget(struct clients *self, uint8_t client);
 
 /* Discards the read under way and asks for a new one. */
 void clients_want_read(struct clients *self);
 
-/* The clients that are to start reading now.  able: those that can; empty: not now. */
+/* Returns the clients that are to start reading now.  `able` has those that can, and is empty if
+ * no reading may begin; `leader` has the leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader);
 

@@ -5,7 +5,11 @@
  * are shell commands: the service itself (JOB_START), one that prints the member's state, a
  * client that writes the numbers it is given, and one that reads them back.  It takes requests
  * from ringleader on stdin (freeze, thaw, shutdown, disk, write, read), and reports on stdout
- * (state, wrote, found, read, note, warning, error).  Times are real time. */
+ * (state, wrote, found, read, note, warning, error).  Times are real time.
+ *
+ * A struct process serves here only to read lines from its descriptor `out`, which becomes -1 at
+ * the end of the input.  sandbox_send_fd() and sandbox_receive_fd() pass a descriptor, or -1,
+ * over a socket.  A disk's delay of DISK_FAILS (-1) makes calls fail at once. */
 #include "systems/member.h"
 
 #include <dirent.h>
@@ -155,6 +159,8 @@ static int disk_intercept(void) {
         [1 + CALLS] = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF),
     };
+    /* Each comparison jumps to the last instruction, which asks us, if the call's number
+     * matches. */
     for (int i = 0; i < CALLS; i++)
         code[1 + i] =
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
@@ -205,6 +211,7 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
 static int64_t serve_disk(struct member_process *self) {
     struct disk *disk = &self->disk;
     int waiting = 0;
+    /* Tell the user, once in each hang, that the service has run into it. */
     if (disk->delay_us == TIME_NEVER && disk->count > 0 && !self->noted_wait) {
         self->noted_wait = true;
         report("note ", MEMBER_WAITS);
@@ -288,6 +295,7 @@ static void end_job(struct member_process *self, enum member_job which) {
         return;
 
     (void)kill(-job->pid, SIGKILL);
+    /* A state command may print once and exit; only one that has printed nothing has failed. */
     if (which == JOB_STATE && !job->has_output)
         set_state(self, "unknown");
     if (which == JOB_WRITE)
@@ -348,6 +356,8 @@ static bool serve_job(struct member_process *self, enum member_job which) {
         on_output(self, which, rest.data);
     }
 
+    /* The writing client may be silent while it has no write to do.  A read has all numbers to
+     * fetch, and gets longer. */
     const bool owes = which != JOB_WRITE || self->writes;
     const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
     if (job->exited || (owes && self->now_us > job->since_us + timeout_us))
@@ -397,6 +407,7 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_starts(line, "disk ")) {
         set_disk(self, argument);
     } else if (text_starts(line, "write ") && client->pid == 0) {
+        /* There is no client just now, so the write has certainly not happened. */
         report("wrote ", "no");
     } else if (text_starts(line, "write ")) {
         self->writes = true;
@@ -476,6 +487,7 @@ static _Noreturn void serve(struct member_process *self) {
             fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
         }
 
+        /* States are passed on at most once in TICK_US. */
         if (!self->frozen && self->now_us > self->unknown_us)
             set_state(self, "unknown");
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
@@ -496,6 +508,7 @@ void member_main(void) {
     const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
     struct err_info info;
 
+    /* The jobs' commands come in variables, which the jobs are not to inherit. */
     for (int i = 0; i < JOB_COUNT; i++) {
         self.job[i].command = getenv(member_job_variables[i]);
         (void)unsetenv(member_job_variables[i]);
@@ -509,6 +522,7 @@ void member_main(void) {
 
     /* Nodes are named A, B, C ..., and $NODES has their letters with a separator between them. */
     const uint8_t node = (uint8_t)(name[0] - 'A'), nodes = (uint8_t)(strlen(names) / 2 + 1);
+    /* This moves us into new namespaces, in which our next child is process 1. */
     const int packets = sandbox_open(node, nodes, &info);
     if (packets < 0)
         fail("", info.text);
@@ -522,6 +536,8 @@ void member_main(void) {
     if (getpid() != 1)
         fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    /* Mount the sandbox's own /proc, /run and /etc/hosts; the run's folder and logs stay
+     * visible. */
     if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
         fail("", info.text);
 
@@ -616,6 +632,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         (void)setenv(variables[i], value.data, 1);
     }
 
+    /* Only children get into the sandbox's namespace of processes, hence the fork. */
     const pid_t pid = sandbox_enter(member) ? fork() : -1;
     if (pid < 0)
         return err_describe(info, ERR_NO_SANDBOX, "exec: cannot enter %s: %s", node_name(node),

@@ -93,6 +93,8 @@ static struct capabilities capabilities(void) {
  * example, needs them to add an address. */
 static void pass_on_capabilities(void) {
     struct capabilities ours = capabilities();
+    /* The 64 bits of each set are in two words.  Only an inheritable capability can be made
+     * "ambient", which keeps it across exec. */
     for (int i = 0; i < 2; i++)
         ours.data[i].inheritable = ours.data[i].permitted;
     (void)syscall(SYS_capset, &ours.header, ours.data);
@@ -116,6 +118,7 @@ static bool make_namespaces(void) {
         return false;
 
     pass_on_capabilities();
+    /* The kernel lets an ordinary user map a group only after setgroups() has been denied. */
     return write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", user) &&
            write_file("/proc/self/gid_map", group);
 }
@@ -214,6 +217,7 @@ static bool make_interfaces(uint8_t node) {
     const bool answered = send(kernel, &request, request.head.nlmsg_len, 0) > 0 &&
                           recv(kernel, &answer, sizeof answer, 0) == sizeof answer;
     close(kernel);
+    /* The kernel's answer has 0 or a negative errno. */
     if (answered)
         errno = -answer.error.error;
 
@@ -273,6 +277,7 @@ static int open_network(uint8_t node, uint8_t nodes) {
     if (packets < 0 || bind(packets, (const struct sockaddr *)&at, sizeof at) != 0)
         return -1;
 
+    /* Ask for a buffer of 4 MB, so that a burst of frames is not dropped. */
     (void)setsockopt(packets, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
     return packets;
 }
@@ -281,6 +286,7 @@ static int open_network(uint8_t node, uint8_t nodes) {
  * advice in *info. */
 int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const char *help = advice();
+    /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool made = make_namespaces() && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0)
@@ -302,6 +308,7 @@ static bool remount_folder(const char *folder, int fd) {
     if (access(folder, F_OK) == 0)
         return true;
 
+    /* Make each folder on the path, and then mount the covered one there, by its descriptor. */
     for (const char *end = folder; *end != '\0';) {
         end += 1 + strcspn(end + 1, "/");
         snprintf(path, sizeof path, "%.*s", (int)(end - folder), folder);

@@ -6,7 +6,19 @@
  * The "ring" is the cluster: its nodes, links and time.  Other threads take its lock with
  * cluster_begin_step(); a "step" is one hold of that lock, and may emit only so many events.  P
  * (promise_us) is how long the system is expected to take for a failover.  `id` is the number of
- * a node. */
+ * a node.
+ *
+ * The "host" (host.c) is shared with nodes that are programs.  It has each node's `process` (pid
+ * 0: it has ended; `out` is its stdout, or -1) and `reported` role, and in `sim` the frames in
+ * flight.  host_state() takes a role, term and leader, and emits events for what is new.
+ * host_kill() ends a life, and with `true` the process, too; host_ended() also reports an error.
+ * ring_runs() means alive and not stalled.
+ *
+ * The "pacer" turns real time into cluster time, and pauses by itself at limit_us.  base.begun
+ * says that cluster time has begun, and `broken` that memory has run out, which stops the
+ * cluster; cluster_begin_step() then returns false, without the lock.  Of the clients, newest_us
+ * is when the newest acknowledged write was asked for, and wanted_us when a reading was asked
+ * for; 0 is none.  A tick is WRITE_EVERY_US, 100 ms. */
 #include "systems/system.h"
 
 #include <errno.h>
@@ -93,7 +105,8 @@ static struct system *system_of(struct ring *ring) {
     return (struct system *)((char *)ring - offsetof(struct system, host.sim.ring));
 }
 
-/* Is there space in this step for the events of one more frame, line or tick? */
+/* Is there space in this step for the events of one more frame, line or tick?
+ * A tick emits most: those of the clients, and a few (8 at most) of its own. */
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
@@ -135,10 +148,12 @@ static bool send_frames(struct system *self, uint8_t from) {
 
         /* A node's Ethernet address is 02:00:00:00:00 and its number + 1.  A switch floods all
          * others. */
-        const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0; /* a switch floods the rest */
+        const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0;
         for (uint8_t to = 0; to < self->nodes; to++) {
             if (to != from && (!for_one || frame[5] == to + 1)) {
                 struct ring *ring = &self->host.sim.ring;
+                /* traffic_packet() names the frame, and chooses the few that become events.  The
+                 * others travel `unreported`. */
                 struct packet_summary summary = { .term = TERM_NONE };
                 const bool reported = traffic_packet(&self->traffic, ring->now_us, from, to, frame,
                                                      (size_t)length, &summary);
@@ -212,6 +227,7 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
     const bool leads = strcasecmp(role, "leader") == 0 || strcasecmp(role, "master") == 0 ||
                        strcasecmp(role, "primary") == 0;
     text_copy(state.role, sizeof state.role, leads ? "leader" : role);
+    /* Numbers from TERM_NAMED (2^31) on would be taken for a term with a node's name. */
     if (text_parse_uint(term, strlen(term), &number) && number < TERM_NAMED) {
         state.fields |= STATE_HAS_TERM;
         state.term = (uint32_t)number;
@@ -244,6 +260,8 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     } else if (text_starts(line, "wrote ")) {
         clients_wrote(clients_of(self), id, text_equal(first, "yes"), find_node(self, second));
     } else if (text_starts(line, "read ")) {
+        /* Once a client has printed something that is not a number (a mistake), its reads do not
+         * count. */
         clients_read(clients_of(self), id,
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
     } else if (!text_starts(line, "found ")) {
@@ -351,6 +369,7 @@ static struct node_set readers(const struct system *self) {
         (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.promise_us))
         return SET_EMPTY;
 
+    /* `near` has the leader and the running nodes whose links with it work both ways. */
     const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
     if (2 * set_count(near) <= set_count(running))
         return SET_EMPTY;
@@ -365,6 +384,7 @@ static void note_time_of_day(struct system *self) {
     struct text date = text_local(32), time = text_local(32);
     const int64_t day_us = sys_day_us(),
                   moved_us = day_us - self->host.sim.ring.now_us - self->zero_us;
+    /* Without a folder for the logs they are not kept, and need no note. */
     if (self->host.header.log_folder[0] == '\0' || llabs(moved_us) < SLIP_US)
         return;
 
@@ -381,6 +401,7 @@ static void tick(struct system *self) {
     struct clients *clients = clients_of(self);
     self->tick_us = (ring->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
     note_time_of_day(self);
+    /* This emits the clients' events, and returns those whose reads it has just given up on. */
     const struct node_set failed = clients_report(clients);
 
     if (!set_is_empty(failed)) {
@@ -410,6 +431,8 @@ static void tick(struct system *self) {
         if (set_has(reads, id))
             send_line(self, id, "read");
 
+        /* A closed stdout cannot be watched, so its exit is looked for at each tick.  Once a
+         * second, a log that has grown huge is emptied. */
         self->node[id].more |= self->host.node[id].process.out < 0;
         if (self->tick_us % US_PER_S == 0)
             process_trim_log(&self->host.node[id].process);
@@ -443,6 +466,8 @@ static int64_t work(struct system *self) {
     freeze(&sim->ring);
     if (cluster->pacer.paused)
         return 1000 * WRITE_EVERY_US;
+    /* The factors of 1000 here turn microseconds into nanoseconds.  A pause of over a second is
+     * noted. */
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
         note(self, "the members' clocks kept running during the pause: time-outs may have expired");
 
@@ -525,6 +550,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     for (int i = 0; i < JOB_COUNT; i++)
         add_variable(&variables, member_job_variables[i], self->config.command[i]);
 
+    /* Its stdin is a socket, so that it can pass a descriptor back to us. */
     process->variables = variables.data;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
@@ -545,6 +571,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
 static bool start(struct ring *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
     self->host.node[id].begun = true; /* it gets no `init` */
+    /* The callback for programs resets the node's reports and emits the event. */
     (void)program_nodes.start(ring, id, event);
     send_line(self, id, text_temp("disk %" PRId64, self->node[id].disk_us));
     on_state(self, id, starting);
@@ -563,6 +590,7 @@ static void stop(struct ring *ring, uint8_t id) {
  * nothing runs in their sandboxes. */
 static void end_members(struct system *self, struct node_set who) {
     const int64_t until_ns = sys_real_ns() + END_NS;
+    /* A member kills its sandbox and exits when its stdin closes. */
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (set_has(who, id))
             process_hang_up(&self->host.node[id].process);
@@ -603,6 +631,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
     struct node_set revived = SET_EMPTY;
     if (command->kind == COMMAND_KILL)
         (void)power_off(self, command->who, true);
+    /* A member that is still shutting down is killed first; one that runs stays as it is. */
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->who, false);
 
@@ -684,6 +713,8 @@ static void close_system(struct ring *ring) {
             close(self->node[id].packets);
         snprintf(folder, sizeof folder, "%s/%u", self->host.launcher->folder,
                  self->host.node[id].process.folder);
+        /* nftw() takes contents first, follows no links, stays on one file system, and keeps at
+         * most 16 folders open. */
         (void)nftw(folder, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
     }
 
@@ -698,10 +729,12 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
         return ERR_NO_FD;
 
+    /* The members read the machine's clock, so the speed cannot be changed. */
     self->base.has_fixed_speed = true;
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...",
                             self->config.ports);
+    /* `started` counts the launcher's processes, and so gives each run another folder. */
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
              atomic_load(&launcher->started));
     if (mkdir(self->shared, 0700) != 0)

@@ -5,7 +5,13 @@
  *
  * A payload is a range of a packet's bytes; reading beyond its end gives 0 or nothing, so no
  * reader checks lengths.  The read_PROTOCOL functions take the data of one TCP or UDP packet,
- * and return the name of the most interesting message in it. */
+ * and return the name of the most interesting message in it.
+ *
+ * A "link" is one direction between two nodes.  A payload's to_server says that it goes to the
+ * listed port.  Its `memory` is what its link keeps for naming later packets, and `back` that of
+ * the opposite link.  A link also has three small caches (`names`, `sizes`, `connections`), in
+ * which key 0 marks a free entry, and for each rate limit the time at which its bucket is full
+ * again. */
 #include "systems/traffic.h"
 
 #include <string.h>
@@ -183,6 +189,7 @@ static struct packet_name read_redis(struct payload payload) {
     };
 
     if (skip_past(&payload, BYTES("\nis-master-down-by-addr\r\n"))) {
+        /* After the command, line 5 (from 0) is the epoch and line 7 the candidate. */
         if (starts(skip_lines(payload, 7), BYTES("*")))
             return NAME(ELECTION("is master down?"));
         return in_term(NAME(ELECTION("vote request")), decimal(skip_lines(payload, 5)));
@@ -268,6 +275,8 @@ static struct packet_name read_etcd(struct payload payload) {
 
         while (last < REJECT) {
             const uint64_t key = take_varint(&message), field = key >> 3;
+            /* Up to INDEX the fields are integers and none is missing; later ones need only
+             * rise. */
             if (last < INDEX ? key != (last + 1) << 3 : field <= last || field > REJECT)
                 break;
 
@@ -378,6 +387,7 @@ static struct packet_name read_zookeeper_quorum(struct payload payload) {
     };
     struct packet_name best = BACKGROUND("data");
 
+    /* 20 bytes are the shortest message: type, zxid and two lengths. */
     while (payload.length >= 20) {
         const uint64_t type = payload_number(payload, 0, 4), bytes = payload_number(payload, 12, 4);
         struct packet_name name = BY_TYPE(names, type);
@@ -410,6 +420,9 @@ static struct packet_name read_nats(struct payload payload) {
         uint64_t term = little_endian(body, 0, 8);
         line.length -= body.length;
 
+        /* A vote request has 32 bytes, a vote 17 (the last says whether it is granted), and the
+         * reply to an append 25.  An append has its term at byte 8, and the count of its entries
+         * at 40. */
         if (starts(line, BYTES("V.")) && skip_past(&line, BYTES(" 32\r"))) {
             name = NAME(ELECTION("vote request"));
         } else if (starts(line, BYTES("R.")) && skip_past(&line, BYTES(" 17\r"))) {
@@ -457,6 +470,8 @@ static struct packet_name read_erlang_message(struct payload header) {
     bool granted = false;
 
     for (size_t i = 0; i < count && payload.length > 0; i++) {
+        /* Three bits of the flags and the next byte are the atom's place; we add 1, so that 0 is
+         * none.  The fourth bit says that a length and the atom's text follow. */
         const uint64_t flags = payload_number(header, 1 + i / 2, 1) >> (i % 2 * 4);
         const uint16_t place = (uint16_t)(((flags & 7) << 8 | payload.data[0]) + 1);
         const bool spelled = (flags & 8) != 0;
@@ -507,6 +522,7 @@ static struct packet_name read_erlang(struct payload payload) {
     for (struct payload rest = payload_from(payload, 4); skip_past(&rest, BYTES("\x83"));) {
         const uint64_t length = payload_number(payload, payload.length - rest.length - 5, 4);
         const bool whole = starts(rest, BYTES("D"));
+        /* Any other byte 131 is mere data, so we ask for a plausible length, below 128 KB. */
         if (length == 0 || length >= 1 << 17 || !(whole || starts(rest, BYTES("E"))))
             continue;
         best = better(best, read_erlang_message(payload_from(rest, whole ? 1 : 17)));
@@ -542,6 +558,8 @@ struct rate {
 };
 static const struct rate election_rate = { 500, 20 }, news_rate = { 5000, 4 },
                          heartbeat_rate = { 950, 1 }, data_rate = { 8000, 1 };
+/* A name is news if the link has not carried it for LATELY_S.  The same election message within
+ * COPY_MS is a copy.  A guessed heartbeat has an interval between the last two. */
 enum { LATELY_S = 90, COPY_MS = 10, HEARTBEAT_MIN_MS = 20, HEARTBEAT_MAX_MS = 31000 };
 
 struct packet {
@@ -623,6 +641,7 @@ static void read_ports(const struct traffic_namer *self, struct payload segment,
 
         out->port = port->number;
         data.to_server = port->number == to;
+        /* Protocol 0 has no reader: the port's word is only a label. */
         if (data.length > 0 && port->protocol != 0)
             out->name = protocols[port->protocol].read(data);
         if (out->name.kind == PACKET_UNNAMED)
@@ -638,6 +657,8 @@ static void read_ports(const struct traffic_namer *self, struct payload segment,
 static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                      struct payload segment, struct packet *out) {
     enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
+    /* A TCP header has the two ports at byte 0, the sequence number at 4, its own length in
+     * words of four bytes in the upper half of byte 12, and the flags at 13. */
     const uint64_t flags = payload_number(segment, 13, 1);
     const uint32_t sequence = (uint32_t)payload_number(segment, 4, 4);
     const struct payload data = payload_from(segment, (payload_number(segment, 12, 1) >> 4) * 4);
@@ -648,6 +669,7 @@ static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link
     uint32_t *next =
         &cache_touch(link->connections, (uint32_t)payload_number(segment, 0, 4), now_us, &ago_us)
              ->value;
+    /* Sequence numbers wrap round, so a difference of up to 2^31 counts as being behind. */
     const uint32_t behind = *next - sequence;
     const bool repeats = ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
     const struct payload fresh = payload_from(data, repeats ? behind : 0);
@@ -690,6 +712,8 @@ static bool read_frame(const struct traffic_namer *self, struct traffic_link *li
         return true;
     }
 
+    /* IPv4 has its header's length in words in byte 0, the total length at 2, the offset of a
+     * fragment at 6, and the protocol at 9.  Only a first fragment has a header to read. */
     const bool later_fragment = (payload_number(ip, 6, 2) & 0x1fff) != 0;
     if (payload_number(frame, 12, 2) != IPV4 || later_fragment)
         return false;
@@ -778,6 +802,7 @@ static bool is_chosen(struct traffic_namer *self, struct traffic_link *link, int
                rate_allows(&link->election_us, now_us, election_rate);
     }
 
+    /* Once any heartbeat has been recognised by name, we no longer guess. */
     if (kind == PACKET_HEARTBEAT)
         self->knows_heartbeats = true;
     if (kind == PACKET_UNNAMED && !self->knows_heartbeats && is_regular(link, now_us, packet)) {
