@@ -44,6 +44,7 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
 
+    /* This does not return. */
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
 
@@ -70,11 +71,14 @@ int main(int argc, char **argv) {
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
 
+    /* `options` borrows from argv. */
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
         return setup_fail(err, &info);
 
     const int code = subcommand_run(&options);
+    /* The launcher starts the programs of all runs, and is closed only here. */
     launcher_close(&programs_launcher);
+    /* After a signal that a command has noted, exit with 128 + its number, as shells do. */
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }

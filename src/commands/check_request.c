@@ -1,6 +1,10 @@
 /* Turns the options of `check` into a request for the model checker.  The nodes run either the
  * built-in election or the user's programs.  S1, S3 ... are safety properties; L1 is the
- * liveness property that a leader emerges once faults stop. */
+ * liveness property that a leader emerges once faults stop.
+ *
+ * The checker's time passes in ticks.  A reduction is a technique that explores fewer states
+ * with the same verdict.  A bound is the number of faults of one kind that may happen on a path.
+ * A set of properties has a bit for each enum property. */
 #include "commands/check_request.h"
 
 #include <string.h>
@@ -33,6 +37,7 @@ static void read_search(struct check_request *self, const struct options *option
     /* --memory is about the whole process, so the search gets what the rest leaves. */
     bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
 
+    /* The caps on states and bytes stay well below the ranges of their types. */
     self->limits = (struct search_limits){
         .jobs = options_jobs(options, SEARCH_JOBS_MAX),
         .states_max = options_number(options, "states", UINT32_MAX / 2),
@@ -40,6 +45,11 @@ static void read_search(struct check_request *self, const struct options *option
         .interrupted = signals_interrupt,
     };
 
+    /* `channel` is how many messages may wait for a stalled node or on a program's link.  A
+     * timer of 0 ticks is derived from the others.  Word 1 of --clocks is "drift", and of
+     * --start "any" (arbitrary start states).  The last three members are for programs: no crash
+     * in the middle of an answer; one state for all that differ only in node names; and the
+     * number of states after which the search tries message sets (0: never). */
     self->config = (struct explore_config){
         .elect = { .nodes = number(options, "nodes", 3),
                    .policy = options->settings.quorum,
@@ -58,6 +68,7 @@ static void read_search(struct check_request *self, const struct options *option
         .first_pass = reduce ? FIRST_PASS : 0,
     };
 
+    /* A highest term of 0 lets the search derive it. */
     if (programs)
         self->config.highest_term = number(options, "terms", 0);
     else
@@ -80,6 +91,7 @@ static void read_search(struct check_request *self, const struct options *option
 /* Returns ERR_USAGE, with a message in *info, if an option or a property was given that makes
  * sense only for the built-in election.  The nodes are known to be programs. */
 static enum err refuse_for_programs(const struct options *options, struct err_info *info) {
+    /* The options that apply to programs, with a blank on both sides of each name. */
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states "
         "memory time jobs trace format force quiet no-reduction judge whole-answers ";
@@ -95,6 +107,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
             options->value[i].name);
     }
 
+    /* One leader in a term, terms never go back, followers name a true leader, and recovery. */
     const uint64_t judged =
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
     if ((options_word_bits(options, "property", 0) & ~judged) != 0)
@@ -107,6 +120,8 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
 /* Reads the options, and refuses those that do not apply if the nodes are programs. */
 enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info) {
+    /* `bounds_terms` says that higher terms are left out on purpose, and `as_found` that the
+     * counterexample is not shortened.  A time limit of 0 is none. */
     *self = (struct check_request){
         .programs = settings_have(&options->settings, SETTING_PROGRAM),
         .settings = options->settings,

@@ -1,5 +1,8 @@
 /* `check`: the model checker.  It explores every behaviour of a small cluster, whose nodes run
- * the built-in election or the user's programs. */
+ * the built-in election or the user's programs.
+ *
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <stdio.h>
 
 #include "base/error.h"
@@ -72,6 +75,7 @@ static int check_main(const struct options *options) {
     struct check_request request;
     struct err_info info = { "" };
 
+    /* Refuse a trace file that may not be replaced now, not after a long search. */
     const char *trace = options_text(options, "trace");
     enum err err = ERR_NONE;
     if (trace != NULL)
@@ -84,6 +88,8 @@ static int check_main(const struct options *options) {
     /* A trace on stdout has it to itself. */
     FILE *out = trace != NULL && text_equal(trace, "-") ? stderr : stdout;
     struct writer writer = { .out = out, .json = options_json(options) };
+    /* This also prints the counterexample, unless the output is JSON.  `searched` says that
+     * there is a result, and `fails` that a property is broken or no program ever leads. */
     err = check_run(&check, &request, writer.json ? NULL : out, &info);
     const int code = setup_fail(err, &info);
     if (!check.searched)
@@ -94,6 +100,9 @@ static int check_main(const struct options *options) {
     if (check.fails)
         return EXIT_VIOLATED;
 
+    /* `complete`: every state within the bounds was seen.  `unsure` counts states whose liveness
+     * is open, because a path from them leaves the bounds.  Last, no property that --judge names
+     * may have been left unjudged. */
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
                       !unjudged_any(&check.unjudged, options_word_bits(options, "judge", 0));
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;

@@ -1,7 +1,18 @@
 /* `compare`: plays a scenario in several worlds and prints their figures side by side.  A world
  * is one choice of settings, given by --with; by default there is one for each quorum policy.
  * Each world is played once for each seed.  A run "holds" if it meets the scenario's
- * expectations and violates no property. */
+ * expectations and violates no property.
+ *
+ * A session is one run: session_next() waits for its next event, and its monitor judges the
+ * events and sums them up in a state.  setup_header() lays settings over those of a scenario and
+ * checks them, which gives the header that configures a run; diagnostics_print() prints the
+ * errors and warnings, and returns the exit code of the first error.  setup_fail() prints an
+ * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
+ * error and returns EXIT_USAGE.
+ *
+ * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
+ * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
+ * writer_end() bracket a JSON object or list. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -121,6 +132,7 @@ static int play(const struct options *options, const struct scenario *scenario,
                                              .scenario = scenario,
                                              .for_us = options_us(options, "for", 0) };
 
+    /* `opening` points to this copy of the header, so it gets the seed, too. */
     header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
 
@@ -130,6 +142,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     while (!session.ended) {
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
+        /* A node begins to lead with its first lease. */
         if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER)
             figure[LEADER] = event.t_us;
 
@@ -138,24 +151,30 @@ static int play(const struct options *options, const struct scenario *scenario,
             continue;
         if (event.kind == EVENT_EXPECT && !event.met)
             snprintf(run->wrong, sizeof run->wrong, "line %" PRIu32, event.scenario_line);
+        /* A violation that the scenario expects does not fail the run. */
         if (event.kind == EVENT_VIOLATION && monitor_fails(&session.monitor, &event))
             text_copy(run->wrong, sizeof run->wrong, property_name((enum property)event.property));
     }
 
     const int code = setup_fail(session_close(&session), &session.info);
 
+    /* These times add up over the run: without a leader, with two (split), with no leader that
+     * could commit (unable), and with two that could, or with real clients did (harm).
+     * `longest` is the longest single time without a leader. */
     const struct availability availability = state_availability(state, session.now_us);
     figure[LEADERLESS] = availability.leaderless_us;
     figure[OUTAGE] = availability.longest.length_us;
     figure[SPLIT] = availability.split_us;
     figure[UNABLE] = availability.unable_us;
     figure[HARM] = availability.harm_us;
+    /* The built-in election's messages are counted by kind, those of programs by type. */
     for (int i = 0; i < MESSAGE_COUNT; i++)
         figure[MESSAGES] += (int64_t)verdict->messages[i];
     for (int i = 0; i < verdict->type_count; i++)
         figure[MESSAGES] += (int64_t)verdict->type[i].count;
 
     figure[ELECTIONS] = (int64_t)state->elections;
+    /* The shared resource refuses a write with an old term. */
     figure[REFUSED] = (int64_t)state->refused;
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
     figure[LOST_WRITES] = (int64_t)state->writes.lost;
@@ -198,6 +217,7 @@ static void print_medians(const struct comparison *self, const struct variant *w
             values[i] = world->runs[i].figure[figure];
         qsort(values, (size_t)count, sizeof values[0], by_value);
         const int64_t median = values[(count - 1) / 2];
+        /* A figure is a duration if its key says so. */
         if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
             print(stdout, "%*s", figures[figure].width, short_time(median).data);
         else
@@ -269,6 +289,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     writer_seed(out, "seed", run->seed, "%s");
 
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
+        /* The verdict's two columns stand before this figure's. */
         if (i == UNABLE) {
             writer_show(out, "holds", run->holds, ",%s,");
             writer_show(out, "wrong", run->holds ? NULL : run->wrong, "%s");
@@ -322,6 +343,7 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     static const char *const policies[] = { QUORUM_POLICIES(X) };
 #undef X
 
+    /* Without --seeds the span is 0, so each world has one run. */
     const struct option_range given =
         options_range(options, "seeds", (struct option_range){ 0, 0 });
     const uint64_t span = given.last - given.first;
@@ -338,6 +360,7 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     self->run_count = (int)span + 1;
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
 
+    /* `repeated` has the texts of --with; "as-is" is a world that changes no setting. */
     for (int i = 0; i < self->world_count; i++) {
         const char *text = options->repeated_count > 0 ? options->repeated[i] : policies[i];
         struct settings *settings = &self->world[i].settings;
@@ -365,6 +388,7 @@ static int make_header(const struct options *options, const struct scenario *sce
     struct settings all = options->settings;
     struct diagnostics wrong;
     settings_override(&all, &world->settings);
+    /* `given` has a bit for each setting that was stated and is not just a default. */
     const uint32_t given = all.given | scenario->header.given;
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;
@@ -404,6 +428,8 @@ static int compare_main(const struct options *options) {
         code = setup_fail(ERR_NO_MEMORY, NULL);
 
     signals_install();
+    /* `runs` holds the runs of one world after those of the other.  Without --seeds a world uses
+     * the seed of its own header. */
     for (int i = 0; runs != NULL && i < total && code == EXIT_HOLDS; i++) {
         struct variant *world = &self.world[i / self.run_count];
         const int nth = i % self.run_count;
@@ -415,6 +441,7 @@ static int compare_main(const struct options *options) {
     }
 
     if (code == EXIT_HOLDS) {
+        /* Format 0 is "text". */
         if (options_word_index(options, "format", 0) == 0)
             print_table(&self);
         else

@@ -1,4 +1,8 @@
-/* `exec`: a command inside a member of a real system that is running. */
+/* `exec`: a command inside a member of a real system that is running.
+ *
+ * A member is one node of the system, and its sandbox is the set of namespaces that it runs in.
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <unistd.h>
 
 #include "base/error.h"
@@ -26,6 +30,7 @@ static int exec_main(const struct options *options) {
         return setup_refuse(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
 
+    /* Without --run, 0 stands for the only ringleader process that runs a system. */
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
                                      options->operands + 1, &status, &info);
 

@@ -5,7 +5,18 @@
  * story is the list of its main steps.  The window is the span of time to show.
  *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
- * and is escaped by the rules of the format. */
+ * and is escaped by the rules of the format.
+ *
+ * The history keeps the events that were read, numbered from 0; history_until() counts those up
+ * to a time.  A state, and the view around it, describe the cluster after some of them.  In the
+ * built-in election a heartbeat travels round the ring from its `origin` and collects votes, and
+ * a HOPACK acknowledges one hop.  header->ring lists the nodes in the order of the ring.  Other
+ * subjects have their own types of message (names_messages).  A flight is a message on its way.
+ * drop_table[].arrived tells a message that had no effect from one that was lost.  Logs have
+ * times of day (has_wall_clock) and names for their nodes (has_member_names).
+ *
+ * writer_put() writes a JSON value under a key; writer_begin() and writer_end() bracket an
+ * object or a list.  output_note() remembers why a write failed, for the message at exit. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -141,6 +152,7 @@ static void keep_notes(struct chart *self, const struct story *story) {
 static void rate_incident(struct chart *self) {
     enum interest interest = self->failed ? INTEREST_FAILURE : INTEREST_ANY;
     for (int i = 0; i < self->current.count && !self->failed; i++) {
+        /* STORY_LEAD is the step in which a node becomes the leader. */
         if (self->current.step[i].kind == STORY_LEAD)
             interest = INTEREST_ELECTION;
     }
@@ -164,6 +176,8 @@ static void end_incident(struct chart *self) {
 /* Keeps self->current up to date with the story after this event, and rates each incident when
  * it ends.  One event may end an incident and begin another. */
 static void track_incidents(struct chart *self, const struct event *event) {
+    /* An incident is identified by the number of its first event.  `over` says that the cluster
+     * has settled; after that, self->current stays as it is until a new one begins. */
     const struct story *story = &history_newest(&input->history)->story;
     const bool was_over = self->current.over;
     const bool is_new = story->count > 0 && story->step[0].first != self->current.step[0].first;
@@ -184,6 +198,7 @@ static void track_incidents(struct chart *self, const struct event *event) {
 static void add_label(struct text *out, const char *words) {
     for (const char *at = words; *at != '\0'; at++) {
         const unsigned char c = (unsigned char)*at;
+        /* Bytes from 0x80 on are parts of UTF-8 characters; `| 32` makes a letter lower case. */
         const bool plain =
             c >= 0x80 || (c >= '0' && c <= '9') || ((c | 32) >= 'a' && (c | 32) <= 'z');
 
@@ -279,12 +294,14 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
 static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_loss) {
     for (; self->notes_drawn < self->note_count; self->notes_drawn++) {
         const struct story_step *step = &self->notes[self->notes_drawn];
+        /* step->first is the number of the step's first event. */
         const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
         if (step->t_us > t_us || (step->t_us == t_us && later))
             break;
 
         struct text words = text_local(120);
         story_step_describe(step, false, &words);
+        /* STORY_FREE, that the promises of votes have run out, is about all nodes. */
         draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.data);
     }
 }
@@ -295,6 +312,8 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
 static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
+    /* A real system marks its routine messages; a program's are those of a frequent type from a
+     * node whose role has not changed.  state_acknowledged() is the leader that a node follows. */
     if (subject->names_messages) {
         if (!event->routine &&
             !view_is_routine(view, event->from, event->message_type, event->t_us))
@@ -378,6 +397,7 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
     (void)number;
     const bool is_line = event->kind == EVENT_LOG;
     const bool of_member = event->node < header->elect.nodes;
+    /* `caused`: the line is about a message, named in `topic`, that `from` logged sending. */
     if (is_line && event->logged.caused && of_member && event->from < header->elect.nodes) {
         const char *label = event->topic[0] != '\0' ? event->topic : "message";
         draw_arrow(self, event->from, "->>", event->node, text_temp("%s", label), NULL);
@@ -388,6 +408,7 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
     logged_describe(header, &names, event, false, &note);
+    /* `inferred`: no line says so, but it follows from this one. */
     if (is_line && event->logged.inferred)
         text_add(&note, " (inferred)");
     if (note.length > 0)
@@ -459,6 +480,7 @@ static void add_exact_time(int64_t t_us, struct text *out) {
         return;
     }
 
+    /* The date and time are local to the logs; 6 is the number of decimals. */
     calendar_add_date(out, logs_local_us(&header->logs, t_us), true);
     text_add_char(out, 'T');
     logs_add_time(&header->logs, t_us, 6, out);
@@ -470,6 +492,7 @@ static void end_full_chart(struct chart *self, int64_t rest_us) {
     struct text rest = text_local(32);
     add_exact_time(rest_us, &rest);
     self->full = false;
+    /* Keep only the space for the line's newline and the final NUL. */
     self->reserve_bytes = 2;
     draw_note(self, SET_EMPTY, rest_us, "to be continued");
     print(stderr,
@@ -486,6 +509,7 @@ static void draw_events(struct chart *self) {
     if (!window.given && story->count > 0) {
         keep_notes(self, story);
         number = story->step[0].first;
+        /* The window ends with the last time at which any of the steps happened. */
         window.to_us = story->began_us;
         for (int i = 0; i < story->count; i++)
             window.to_us = time_max(window.to_us, story->step[i].last_us);
@@ -509,6 +533,7 @@ static void draw_events(struct chart *self) {
 static void export_mermaid(void) {
     static struct chart self; /* large */
     memset(&self, 0, sizeof self);
+    /* No incident is open before the first event. */
     self.current.over = true;
     self.reserve_bytes = ENDING_BYTES;
     self.out = text_in(self.buffer, CHART_BYTES_MAX);
@@ -673,10 +698,12 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
               status == STATUS_STALLED || reported[0] == '\0' ? status_in_json(status) : reported);
     if (status == STATUS_LEADER || status == STATUS_CANDIDATE)
         term_describe(", ", node->term, &out[0]);
+    /* A program that leads without reporting a lease has one that ends at TIME_NEVER. */
     if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER)
         text_add(&out[1], "lease");
     if (node->role != ROLE_FOLLOWER)
         return;
+    /* Only the built-in election has promises: until promise_us a node votes only for `voted`. */
     if (t_us < node->promise_us && node->voted != NODE_NONE)
         text_addf(&out[1], "vote promised to %s", node_name(node->voted));
     else if (!subject->has_promises && node->follows != NODE_NONE)
@@ -707,6 +734,7 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     }
 
     const uint8_t member = (uint8_t)(track - 1);
+    /* TERM_NONE: the logs tell no term.  logs.term is the system's own word for one. */
     const uint32_t term = view->state->node[member].term;
     text_add(&out[0], member_status_info[view->state->logs.member[member].status].word);
     if (term != TERM_NONE)
@@ -769,6 +797,8 @@ static void pass_time(struct timeline *self, int64_t until_us) {
 static void begin_instant(struct timeline *self, const struct event *event, uint8_t node,
                           const char *name, const char *flow) {
     struct writer *out = &self->out;
+    /* `place` is the node's position in the ring.  An event of no node goes to track 0.  "s":
+     * "t" confines an instant to its track. */
     const int track = node < self->view.nodes ? self->view.place[node] + 1 : 0;
     begin_record(out, flow != NULL ? "X" : "i", track, flow != NULL ? "message" : "event",
                  self->now_us);
@@ -876,6 +906,7 @@ static const struct timeline_style *timeline_style(void) {
 static void export_perfetto(void) {
     static struct timeline self; /* large */
     const struct event *event = &input->event;
+    /* now_us begins before 0, so that the first event counts as a new instant. */
     self = (struct timeline){ .style = timeline_style(),
                               .out = { .out = stdout, .json = true },
                               .now_us = -1 };
@@ -889,6 +920,7 @@ static void export_perfetto(void) {
         self.now_us = event->t_us;
         self.begun |= event->t_us >= window.from_us;
         if (self.begun)
+            /* The state is still that before the event, so it has the flight of a delivery. */
             self.style->put_instant(&self, event);
 
         view_event(&self.view, event);
@@ -896,6 +928,8 @@ static void export_perfetto(void) {
         output_note(stdout);
     }
 
+    /* Go on to the end of the window if the trace does, and close all slices 1 us later, so that
+     * those of the last instant have a length. */
     pass_time(&self, input->source.t_us > window.to_us ? window.to_us + 1 : self.now_us);
     update_slices(&self, self.now_us + 1, true);
     fputc('\n', stdout);
@@ -924,6 +958,7 @@ static enum err read_window(const struct options *options, struct err_info *info
 
 /* Opens the trace or logs, exports them in the chosen format, and returns the exit code. */
 static int export_main(const struct options *options) {
+    /* Format 0 is "mermaid". */
     const bool is_mermaid = options_word_index(options, "format", 0) == 0;
     input = trace_input_open(options);
     header = &input->source.header;
@@ -933,6 +968,7 @@ static int export_main(const struct options *options) {
         return trace_input_close(input);
 
     subject = &subject_info[header->subject];
+    /* Names are shortened to 24 columns for the heads of a diagram, and kept distinct. */
     if (subject->has_member_names)
         names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
     if (is_mermaid)

@@ -9,7 +9,19 @@
  *
  * The properties are S1 (one leader in a term), S3 (terms never go back), S6 (followers name a
  * true leader), L1 (a leader emerges once faults stop) and N1 (the program keeps to the protocol
- * for nodes). */
+ * for nodes).
+ *
+ * A program answers each input with some lines, such as a `store` to stable storage and
+ * messages.  `check` may crash it between two such lines, unless --whole-answers is given.  A
+ * set of properties has a bit for each enum property.  signals_interrupt() is true after a
+ * signal, or once --timeout has passed.  programs_launcher starts all programs, and notes if one
+ * did not answer in time (timed_out) or two copies of it answered differently (unrepeatable).
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE.
+ *
+ * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
+ * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
+ * writer_end() bracket a JSON object or list. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -196,6 +208,7 @@ static const struct options *begin_line(const struct grading *self, const char *
     if (self->exit != EXIT_HOLDS)
         return NULL;
 
+    /* The caller has loaded the scenario, so "-" only stands in for the operand. */
     char *rest =
         text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
     while ((argv[count] = strsep(&rest, " ")) != NULL)
@@ -203,6 +216,7 @@ static const struct options *begin_line(const struct grading *self, const char *
     ENSURE(options_parse(&options, count, argv, &info) == ERR_NONE);
     settings_override(&options.settings, &self->options->settings);
 
+    /* A -j in `words` wins over that of `grade`. */
     const uint64_t jobs =
         options_number(&options, "jobs", (uint64_t)options_jobs(self->options, JOBS_MAX));
     options_set(&options, (struct option_value){ "jobs", .number = jobs });
@@ -286,6 +300,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     struct settings settings = self->scenario->header;
     struct text words = text_local(200);
     struct err_info info = { "" };
+    /* Of the exercise's settings, print only these as options. */
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
     text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
     settings_print_options(&settings, &words);
@@ -298,6 +313,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     const struct sweep_options how = options_sweep(options);
     self->exit = setup_fail(sweep_run(&sum, &how, &info), &info);
     out->holds = sum.counts.failed == 0;
+    /* `described` counts the failures that were kept; `replay` is the command that repeats one. */
     if (sum.described > 0) {
         text_format(out->seen, sizeof out->seen, "seed %" PRIu64 ": %s", sum.failures->seed,
                     sum.failures->detail);
@@ -320,6 +336,7 @@ static enum err check_silently(const struct options *options, struct finding *ou
     if (err != ERR_NONE)
         return err;
 
+    /* The lowest term in which a node has led, if --terms would accept it. */
     const uint32_t first_term = check.program.first_term;
     out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
     out->unjudged = check.unjudged;
@@ -373,6 +390,7 @@ static void search_once(struct grading *self, enum grade_search search) {
     try_check(self, words.data, &found);
     if (found.first_term > 0 && search == SEARCH_CALM)
         self->first_term = found.first_term;
+    /* If one of the open properties is broken, the result is only about that one. */
     if ((open >> found.broken & 1) != 0)
         open = 1u << found.broken;
 
@@ -395,6 +413,7 @@ static const struct finding *search_for(struct grading *self, enum grade_search 
             return wider;
     }
 
+    /* Each search settles at least one open property, by giving its result a command. */
     while (found->command[0] == '\0' && self->exit == EXIT_HOLDS)
         search_once(self, search);
     const bool goes_deeper = found->holds && !found->complete && deeper != SEARCH_COUNT &&
@@ -409,6 +428,7 @@ static void mark_by_check(struct grading *self, struct mark *mark, enum grade_se
                           const struct grading_rule *rule) {
     struct finding *found = &mark->finding;
     *found = *search_for(self, search, rule->property);
+    /* A property is left unjudged if the program never reports a term, or a leader. */
     const enum unjudged_reason why = found->unjudged.why[rule->property];
     mark->result = MARK_UNJUDGED;
     if (found->broken == rule->property) {
@@ -470,6 +490,7 @@ static const struct mark *mark_criterion(struct grading *self, enum criterion cr
     mark_by_check(self, mark, rule->search, rule);
     if (mark->result != MARK_HOLDS)
         return mark;
+    /* A majority has to be right for an even and for an odd number of nodes. */
     if (criterion == CRITERION_MAJORITY)
         mark_by_check(self, mark, SEARCH_FIVE, rule);
 
@@ -514,6 +535,8 @@ static const struct mark *mark_step(struct grading *self, int step) {
     }
 
     mark->result = MARK_HOLDS;
+    /* The mark stands if the step plays an expectation that applies to programs; they skip the
+     * lines that are only for the built-in election (`built_in`). */
     for (int i = 0; i < scenario->count; i++) {
         const struct scenario_line *line = &scenario->line[i];
         if (exercise_plays(&scenario->exercise, step, i) && !line->built_in &&
@@ -575,6 +598,7 @@ enum { COLUMNS = 80, INDENT = 9 };
 /* Writes `words` as indented text, broken at blanks to fit COLUMNS.  The JSON gets nothing. */
 static void put_wrapped(struct writer *out, const char *words) {
     for (size_t length; *words != '\0'; words += length + strspn(words + length, " ")) {
+        /* Take as many bytes as fit, and go back to a blank.  A longer word stays whole. */
         length = text_fit(words, COLUMNS - INDENT);
         while (length > 0 && words[length] != ' ' && words[length] != '\0')
             length--;
@@ -640,6 +664,8 @@ static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat
 static int sort_marks(const struct grading *self, const struct mark *out[MARK_COUNT]) {
     const int steps = self->scenario->exercise.step_count + 1;
     int count = 0;
+    /* The last round, in which step % steps is 0, takes the marks of no step.  The index begins
+     * at MARK_OF_STEP and wraps round, so that scenarios come before criteria. */
     for (int step = 1; step <= steps; step++) {
         for (int i = 0; i < MARK_COUNT; i++) {
             const struct mark *mark = &self->mark[(MARK_OF_STEP + i) % MARK_COUNT];
@@ -737,6 +763,7 @@ static int grade_main(const struct options *options) {
         return setup_refuse("grade: the commands that it prints need a file, not stdin");
 
     struct scenario *scenario = setup_load(source, &wrong);
+    /* This only checks that the settings and the scenario suit each other. */
     if (scenario != NULL)
         (void)setup_header(&options->settings, scenario, source, &header, &wrong);
     int code = diagnostics_print(&wrong);
@@ -744,6 +771,7 @@ static int grade_main(const struct options *options) {
         self.options = options;
         self.first_term = 1;
         self.scenario = scenario;
+        /* At the time limit, searches end and the launcher stops waiting for answers. */
         signals_install();
         signals_interrupt_after(options_us(options, "timeout", DEFAULT_TIMEOUT_S * US_PER_S));
         programs_launcher.gives_up = signals_interrupt;

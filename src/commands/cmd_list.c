@@ -1,4 +1,8 @@
-/* `list`: the tables of the program that people may want to read. */
+/* `list`: the tables of the program that people may want to read.
+ *
+ * manual_row() prints a name and its help in two columns.  setup_fail() prints an error and
+ * returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and
+ * returns EXIT_USAGE. */
 #include <stdio.h>
 
 #include "base/error.h"
@@ -34,6 +38,7 @@ static void list_scenarios(struct manual *out) {
     struct statement_error error;
 
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
+        /* Both return their number of errors; the second tests the lines against this header. */
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
                          scenario_suits(&scenario, &programs, &error, 1) == 0;
         print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in", row->section,

@@ -1,4 +1,9 @@
-/* `new`: a node program to start from, or a copy of a scenario or of a real system's file. */
+/* `new`: a node program to start from, or a copy of a scenario or of a real system's file.
+ *
+ * Scenarios, the gallery of example programs, and the files that start real systems are built
+ * into the program; a struct builtin has the text of one in `bytes`.  setup_fail() prints an
+ * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
+ * error and returns EXIT_USAGE. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -54,6 +59,7 @@ static int new_main(const struct options *options) {
                             path);
     }
 
+    /* It fails with EEXIST rather than replace a file.  `false`: the path may lead anywhere. */
     FILE *out = output_new(path, false, &info);
     if (out == NULL)
         return setup_fail(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);

@@ -1,4 +1,9 @@
-/* `outage`: what log files tell, in words or as JSON. */
+/* `outage`: what log files tell, in words or as JSON.
+ *
+ * Rules say what the lines of a system's log mean; --rules adds the user's own.  A trace source
+ * reads the logs, keeps what they tell in `analysis`, and can hand that out as events.
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <errno.h>
 #include <stdio.h>
 
@@ -23,6 +28,7 @@
 /* Answers --explain: prints how the rules for logs understand the given line. */
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
+    /* With no paths, this loads only the rules.  The reader is closed after an error, too. */
     enum err err = logs_load(&reader, options_text(options, "rules"), NULL, 0, info);
     if (err == ERR_NONE)
         err = explain_log_line(reader, options_text(options, "explain"), info);
@@ -47,6 +53,8 @@ static enum err write_trace(struct trace_source *source, const struct options *o
     if (file == NULL)
         return ERR_WRITE;
 
+    /* The trace's file becomes NULL when a write fails, and `failure` is that errno.
+     * output_note() remembers errno for the message, which for stdout comes at exit. */
     trace_file_begin(&trace, &source->header, file);
     while (trace.file != NULL && trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
         trace_file_event(&trace, &event);

@@ -1,4 +1,9 @@
-/* `run`: plays scenarios without a screen, and judges them. */
+/* `run`: plays scenarios without a screen, and judges them.
+ *
+ * A job is one scenario with the header that configures its run, and the name of its trace file
+ * ("" for none, "-" for stdout).  The narrator prints events as they happen; the report has the
+ * verdicts.  setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for
+ * ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,6 +59,8 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
                 traces ? "trace" : "folder");
         }
 
+        /* The two checks create nothing.  Each of several jobs gets a subfolder for its logs;
+         * without --logs the log_folder functions do nothing. */
         if (traces)
             err = output_check(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &info);
         if (err == ERR_NONE)
@@ -81,9 +88,11 @@ static int play_all(const struct options *options, const struct scenario_job *jo
 
     int code = EXIT_HOLDS;
 
+    /* From here on a signal such as SIGINT is only noted, so that the run can end in order. */
     signals_install();
     report_begin(&report, out, options, count);
     const bool is_text = report.format == REPORT_TEXT;
+    /* Beside a report for machines, only failures are narrated. */
     if (!is_text)
         level = NARRATE_QUIET;
 
@@ -122,6 +131,8 @@ static int run_main(const struct options *options) {
     if (jobs == NULL)
         return setup_fail(ERR_NO_MEMORY, NULL);
 
+    /* `wrong` collects errors and warnings.  diagnostics_print() prints them and returns the
+     * exit code of the first error; scenario_job_prepare() prints its own errors. */
     for (int i = 0; i < count; i++) {
         struct diagnostics wrong;
         jobs[i].source = options->operands[i];

@@ -2,7 +2,21 @@
  *
  * Each fault is a row of the table, and is measured in three phases: before, during and after
  * it.  It gets a fresh cluster, because systems remember an earlier fault for minutes.  If the
- * system has clients, they write all the time, and read back at the end to find lost writes. */
+ * system has clients, they write all the time, and read back at the end to find lost writes.
+ *
+ * A session is one run: session_next() waits for its next event, and its monitor judges the
+ * events and sums them up in a state.  In that state, availability sums up the times without a
+ * leader and with two (split_us).  A write_cost has the longest time without a durable write
+ * (pause_us), all such times together (paused_us), and the time in which two leaders
+ * acknowledged writes (two_us).  setup_header() lays settings over those of a scenario and
+ * checks them, which gives the header that configures a run; diagnostics_print() prints the
+ * errors and warnings, and returns the exit code of the first error.  setup_fail() prints an
+ * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
+ * error and returns EXIT_USAGE.
+ *
+ * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
+ * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
+ * writer_end() bracket a JSON object or list. */
 #include <stdio.h>
 #include <string.h>
 
@@ -109,6 +123,7 @@ static void take_event(struct row *row, const struct session *session, const str
                   event->kind == EVENT_ERROR ? event->detail : event->statement);
     }
 
+    /* In a real system, EVENT_LEASE says that a node has become the leader. */
     row->elections += event->kind == EVENT_LEASE && row->phase != BEFORE;
     if (event->kind == EVENT_LEASE && row->phase == DURING && event->node != row->old) {
         if (row->next == NODE_NONE)
@@ -118,6 +133,8 @@ static void take_event(struct row *row, const struct session *session, const str
 
     if (event->kind != EVENT_COMMAND)
         return;
+    /* The first command that acts on nodes or links begins the fault, and a later one ends it.
+     * A hung disk counts as unused until a note says that a member waits for it. */
     if (!command_disturbs(command->kind)) {
         row->disk_unused &= strstr(command->note, MEMBER_WAITS) == NULL;
     } else if (row->phase == BEFORE) {
@@ -145,6 +162,8 @@ static void measure(struct row *row, const struct session *session) {
     for (int phase = DURING; phase < OVER; phase++) {
         const struct mark *from = &row->mark[phase], *to = from + 1;
         struct write_cost cost = writes_cost(writes, from->t_us, to->t_us);
+        /* Only the latest spans of writes are kept.  If the phase began before those, take the
+         * difference of the totals that were noted at its ends. */
         if (writes->past.until_us >= from->t_us) { /* too many pauses to look back */
             cost.paused_us = to->cost.paused_us - from->cost.paused_us;
             cost.two_us = to->cost.two_us - from->cost.two_us;
@@ -219,6 +238,7 @@ static int play(const struct options *options, struct trace_header *header,
         return setup_fail(session.err, &session.info);
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
+    /* The fault never began or never ended. */
     if (row->phase != AFTER)
         return setup_refuse("survey: %s: %s", fault->name, row->remark);
 
@@ -249,6 +269,7 @@ static void put_duration(struct writer *out, const char *key, int64_t us, bool i
         writer_put(out, key, us);
     if (!in_text)
         return;
+    /* Less than 50 ms would be rounded to 0.0. */
     if (us == TIME_NEVER || us < 50 * US_PER_MS)
         writer_text(out, "%7s", us == TIME_NEVER ? "-" : "0");
     else
@@ -339,6 +360,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
 /* Plays each chosen fault and prints its row at once.  It stops at the first that cannot be
  * measured.  Returns the worst exit code. */
 static int survey_main(const struct options *options) {
+    /* A bit for each fault, by its index; all of them without --only. */
     const uint64_t chosen = options_word_bits(options, "only", UINT64_MAX);
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct trace_header header = { .seed = 0 };

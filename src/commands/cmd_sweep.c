@@ -3,7 +3,20 @@
  * A sum is the result of a sweep: its counts, histograms and failures.  A sweep can be split
  * into shards, each a part of the seeds.  Each shard prints its sum as a line of JSON, and
  * --merge reads those lines back and adds them up.  The functions that read take a pointer into
- * JSON text whose syntax has been checked, and note the first problem in *info. */
+ * JSON text whose syntax has been checked, and note the first problem in *info.
+ *
+ * A request says which seeds to run; its plan says how their faults are drawn, and plan.programs
+ * is NULL for the built-in election.  `policy` is the quorum policy, and `broken` the rules that
+ * --break breaks on purpose.  counts.failed counts all failing seeds, and `described` those that
+ * are kept in `failures`.  A "sometimes" is a situation that some runs should reach.  A split is
+ * a time with two leaders.  A histogram counts runs by milliseconds, above a second to three
+ * digits.  `unjudged` has, for each property that no run could judge, the reason.
+ *
+ * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
+ * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
+ * writer_end() bracket a JSON object or list.  setup_fail() prints an error and returns its exit
+ * code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and returns
+ * EXIT_USAGE. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -94,6 +107,7 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_put(out, "faults", failure->faults);
     writer_end(out);
 
+    /* The rest is only for the text.  `as_found` says that the failure was not shortened. */
     text_add_shell_word(&trace, failure->trace);
     text_add_shell_word(&scenario, failure->scenario);
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
@@ -148,6 +162,7 @@ static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t pe
             break;
     }
 
+    /* The shortest duration that falls into that bucket. */
     return histogram_us(bucket);
 }
 
@@ -294,6 +309,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     writer_put(out, "nodes", text_temp("%d..%d", request->plan.nodes_min, request->plan.nodes_max));
     writer_put(out, "quorum", quorum_table[request->plan.policy].name);
     writer_rules(out, "broken", request->plan.broken);
+    /* The options that repeat a seed, without their leading blank. */
     writer_put(out, "options", request->options + (request->options[0] == ' '));
     writer_bool(out, "complete", sum->counts.runs >= sweep_seed_count(request), NULL);
     if (sum->missing[0] != '\0')
@@ -394,6 +410,7 @@ static uint64_t read_seed(const char *object, const char *key, struct err_info *
  * again, so that the parser of options checks them. */
 static void read_request(const char *object, struct sweep_request *out, struct err_info *info) {
     static const char *const keys[] = { "seeds", "shard", "nodes", "quorum" };
+    /* The line has "ringleader sweep", a word for each key, and one for each broken rule. */
     enum { FIXED = 2 + COUNT_OF(keys), WORDS = FIXED + RULE_COUNT };
     char words[WORDS][80] = { "ringleader", "sweep" }, *argv[WORDS + 1] = { words[0], words[1] };
     struct json_member rule;
@@ -469,6 +486,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
         read_text(item.value, "property", name, sizeof name, info);
         read_text(item.value, "why", words, sizeof words, info);
         const enum property property = property_by_name(name);
+        /* Find the reason by its words; UNJUDGED_NOT, which means "judged", is none. */
         enum unjudged_reason why = UNJUDGED_NOT + 1;
         while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
             why++;
@@ -606,6 +624,7 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
         err = err_describe(info, ERR_USAGE, "there is no sum of a sweep");
     }
 
+    /* Put the line and the column in front of the message. */
     if (err == ERR_USAGE)
         (void)lines_refuse(&in, (int)column + 1, info->text, info);
     lines_close(&in);
@@ -636,12 +655,14 @@ static void name_missing(const struct shards *shards, struct text *out) {
          request.shard++) {
         const struct sweep_totals *sum = find_shard(shards, request.shard);
         const uint64_t seeds = sweep_seed_count(&request);
+        /* There are more shards than seeds, so this one and all later ones are empty. */
         if (seeds == 0)
             return;
         if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0))
             continue;
         if (out->length > 0)
             text_add_char(out, ' ');
+        /* 64 bytes hold two numbers of 20 digits, and the dots after them. */
         if (out->bytes - out->length < 64) {
             text_add(out, "...");
             return;
@@ -657,6 +678,7 @@ static enum err merge(struct sweep_totals *sum, struct err_info *info) {
     struct text missing = text_in(sum->missing, sizeof sum->missing);
     enum err err = read_shards(&shards, info);
     if (err == ERR_NONE) {
+        /* The merged sum is that of the whole sweep: shard 1 of 1. */
         sum->request = shards.sum->request;
         sum->request.shard = 1;
         sum->request.shards = 1;
@@ -689,6 +711,7 @@ static int prepare(const struct options *options) {
     if (options->repeated_count > 0 && !settings_run_program(&settings))
         return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
 
+    /* Each --tell must be a JSON object.  reader_fail() always returns false. */
     for (int i = 0; i < options->repeated_count; i++) {
         struct reader reader;
         char body[NOTE_BYTES];
@@ -702,6 +725,8 @@ static int prepare(const struct options *options) {
         options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
     settings.nodes = (uint8_t)nodes.first;
 
+    /* setup_header() derives the timers and checks the inequalities between them, which depend
+     * on the number of nodes.  --unsafe allows timers that break them. */
     for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
         if (diagnostics_print(&wrong) != EXIT_HOLDS)
@@ -710,6 +735,7 @@ static int prepare(const struct options *options) {
 
     if (folder == NULL)
         return EXIT_HOLDS;
+    /* The longest name of a file in the folder has the highest seed. */
     if (strlen(folder) + sizeof "/sweep-18446744073709551615.jsonl" > SWEEP_PATH_BYTES) {
         errno = ENAMETOOLONG;
     } else if (mkdir(folder, 0777) == 0 || errno == EEXIST) {
@@ -737,6 +763,7 @@ static int sweep_main(const struct options *options) {
     if (!merges) {
         signals_install();
         sweep_request_read(&sum.request, options);
+        /* Only the runs of this seed start each program twice, to test that it is deterministic. */
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
 

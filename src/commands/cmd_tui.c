@@ -1,4 +1,7 @@
-/* `tui`, the default command: the dashboard. */
+/* `tui`, the default command: the dashboard.
+ *
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -55,6 +58,7 @@ static int refuse_logs_as_scenario(const struct options *options) {
  * command, this prints advice and returns EXIT_USAGE, and otherwise EXIT_HOLDS. */
 static int check_first_operand(const struct options *options) {
     const char *word = options->operands[0];
+    /* A built-in scenario, or the word that opens the next lesson of the course. */
     if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD))
         return EXIT_HOLDS;
     if (access(word, F_OK) == 0)
@@ -64,6 +68,7 @@ static int check_first_operand(const struct options *options) {
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
 
+    /* The command that is spelt most like the word, or NULL if none is close. */
     const char *nearest = text_nearest(word, names, COUNT_OF(names));
     if (nearest == NULL)
         return EXIT_HOLDS;
@@ -96,6 +101,9 @@ static int dashboard_main(const struct options *options) {
     if (options->operand_count > 0)
         return check_first_operand(options) != EXIT_HOLDS ? EXIT_USAGE : tui_main(&asked);
 
+    /* These need the dashboard even without a terminal: --no-terminal plays a script of keys,
+     * --beside adds a second run, --scenario gives the scenario's text, and --at or --do name a
+     * moment to begin at. */
     const bool wants_screen = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0 ||
                               asked.no_terminal || asked.beside != NULL ||
                               asked.scenario_text != NULL || tui_options_name_moment(&asked);

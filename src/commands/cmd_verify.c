@@ -1,6 +1,11 @@
 /* `verify`: judges recorded traces, or logs, with the same monitor as a live run.  The monitor
  * is fed the events and finds the violations anew.  Those that the trace itself has only tell
- * which of them the scenario expected. */
+ * which of them the scenario expected.
+ *
+ * A trace source reads a trace, or logs as if they were one; trace_source_next() answers
+ * ENGINE_EVENT for as long as it has events.  The outcome collects the verdict and the failures
+ * for the report.  setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for
+ * ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -58,6 +63,7 @@ static void add_logged_violation(const struct logs_header *logs, const struct ev
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
     const bool violated = event->kind == EVENT_VIOLATION;
+    /* A violation comes right after the event that caused it, so remember the line of the log. */
     if (event->kind == EVENT_LOG)
         self->cause = *event;
     if (!violated && (event->kind != EVENT_EXPECT || event->met))
@@ -76,6 +82,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     text_add(&text, ": ");
     text_add(&text, violated ? event->detail : event->statement);
+    /* Expected violations do not fail the run, nor, without --strict-liveness, missed liveness
+     * of the built-in election on threads, which depends on the machine's load. */
     if (!violated || monitor_fails(&self->monitor, event))
         outcome_fail(&self->outcome, text.data, NULL);
     else if (self->prints_notes)
@@ -91,6 +99,8 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
     enum err err;
     enum engine_answer answer = trace_source_next(&self->source, &event, &err, info);
 
+    /* `event` is to be judged, `last` is the last of it and its recorded violations, and `next`
+     * is the event after those. */
     for (; answer == ENGINE_EVENT; event = next) {
         last = event;
         self->line_no = self->source.lines.line_no;
@@ -101,6 +111,8 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
             self->events++;
             if (!next.expected)
                 continue;
+            /* Tell the monitor what is expected.  N1 is that a program keeps to the protocol for
+             * nodes; `ended` says that it has exited. */
             if (next.property == PROPERTY_N1 && event.kind == EVENT_ERROR && event.ended)
                 monitor->may_end = set_with(monitor->may_end, event.node); /* only this program */
             else
@@ -109,9 +121,12 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
 
         if (event.kind != EVENT_VIOLATION)
             monitor_event(monitor, &event);
+        /* This checks the deadlines that have passed by then. */
         monitor_time(monitor, last.t_us);
 
-        /* A livelock shows only on the graph of all states, not on one path: trust the explorer. */
+        /* A livelock shows only on the graph of all states, not on one path: trust the explorer.
+         * ENGINE_CHECK marks its counterexamples.  `broken` counts the violations that the
+         * monitor has found itself, which must not be reported twice. */
         if (last.kind == EVENT_VIOLATION && monitor->header.engine == ENGINE_CHECK &&
             property_is_liveness((enum property)last.property) &&
             monitor->state.broken[last.property] == 0) {
@@ -165,6 +180,7 @@ static enum err judge_source(struct verifier *self, const struct options *option
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
     enum err err = judge_events(self, info);
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
+    /* The trace's own verdict counts its own violations as events, so do not count ours. */
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE)
         err = check_counts(self, info);
@@ -195,6 +211,7 @@ static enum err refuse_trace_with_logs(const struct options *options, struct err
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
             continue;
 
+        /* Load it only to see whether it is a log. */
         const enum err err =
             logs_load(&reader, options_text(options, "rules"), &path, 1, &(struct err_info){ "" });
         log_reader_close(reader);
@@ -230,6 +247,7 @@ static int verify_main(const struct options *options) {
     report_begin(&report, stdout, options, traces ? options->operand_count : 1);
     for (int i = 0; i < report.total; i++) {
         const char *path = traces ? options->operands[i] : self.source.name;
+        /* The first source was opened above. */
         if (i > 0) {
             memset(&self, 0, sizeof self);
             info.text[0] = '\0';

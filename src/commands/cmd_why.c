@@ -1,5 +1,11 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run.  An answer (struct why) is a
- * headline and further lines of several kinds, such as the rule that applied. */
+ * headline and further lines of several kinds, such as the rule that applied.
+ *
+ * The history has all events of the run, numbered from 0; an event's `seq` is its number in the
+ * trace, from 1.  A view is the cluster's state after some of them.  A writer prints text or
+ * JSON from the same calls: writer_text() only text, writer_put() only JSON, and writer_show()
+ * both, with the value as the %s of its format.  writer_begin() and writer_end() bracket a JSON
+ * object or list. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -47,6 +53,7 @@ static const char *name_of(uint8_t node) {
 /* Writes an answer about the moment t_us: its headline, the number of its rule if it has one,
  * and its further lines. */
 static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
+    /* Line 0 is the headline.  `rule` is the number of a rule of the protocol, or negative. */
     struct text time = text_local(64);
     trace_source_add_time(header, t_us, &time);
     writer_text(out, "%s  ", time.data);
@@ -97,10 +104,12 @@ static void put_event(struct writer *out, const char *key, size_t number) {
 static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     static struct moment moment; /* large, both */
     static struct why why;
+    /* `end` is the number of events up to the moment; the view is stored in `moment`. */
     const size_t end = history_until(history, at_us);
     const struct view *view = history_view(history, &moment, end);
     if (at_us == TIME_NEVER)
         at_us = view->state->now_us;
+    /* A moment beyond the end of the trace becomes that end, with a note on stderr. */
     if (end == history->count)
         at_us = trace_source_until(header, view->state->now_us, at_us, "why", stderr);
     if (only == NODE_NONE)
@@ -117,6 +126,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
+        /* Search backwards for the node's last event that is not routine; `end` means none. */
         const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
 
         if (last != end) {
@@ -150,6 +160,7 @@ static uint8_t find_node(const char *word) {
 static enum err refuse_member(const char *word, struct err_info *info) {
     struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
     struct names names;
+    /* List the names of all members, each in at most NAME_BYTES columns. */
     names_fit(&names, header, NAME_BYTES);
     names_add(&all, &names, set_all(header->elect.nodes));
     return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s",

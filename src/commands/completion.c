@@ -1,5 +1,9 @@
 /* Shell completions.  The scripts in assets/help run the program with COMP_LINE set to the line up
- * to the cursor, and the tables answer. */
+ * to the cursor, and the tables answer.
+ *
+ * A command's `operands` is its syntax, such as "TRACE|LOG...", and an option's `argument` the
+ * name of its value, such as "FILE".  `builtins` are the built-in scenarios, and `gallery` the
+ * example programs, whose last GALLERY_HIDDEN rows are for internal use. */
 #include "commands/completion.h"
 
 #include <stdio.h>
@@ -48,6 +52,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
         struct completion_words found = { .count = 0 };
+        /* This finds the words that can end the list of settings, and where the last one starts. */
         completion_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
                         &found);
         snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
@@ -83,6 +88,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
 /* Splits the line into words, and decides from the last two whether a program, the value of an
  * option, an operand or an option is being typed. */
 enum completion completion_answer(const char *line) {
+    /* The first command is the default.  `typed` is the word at the cursor; `in_program` says
+     * that it comes after the first word behind `--`. */
     const struct subcommand *command = subcommands[0];
     const char *previous = "", *typed = "";
     char buffer[4096], *rest = buffer;
@@ -97,6 +104,7 @@ enum completion completion_answer(const char *line) {
         in_program |= command->takes_program && text_equal(previous, "--");
         previous = typed;
         typed = word;
+        /* A command is the second word, and counts only once it is complete. */
         if (++count == 2 && rest != NULL && subcommand_find(word) != NULL)
             command = subcommand_find(word);
     }

@@ -1,5 +1,7 @@
 /* The text of --help and the reference part of the man page, both made from the tables of
- * commands, options and settings.  A struct manual lays out rows as plain text or as Markdown. */
+ * commands, options and settings.  A struct manual lays out rows as plain text or as Markdown.
+ *
+ * help_text() returns a built-in file of assets/help, or NULL. */
 #include "commands/help.h"
 
 #include <stdio.h>
@@ -87,6 +89,7 @@ static void put_overview(struct manual *out) {
 /* Prints a command's --help to stdout, or the overview if `command` is NULL.  Terms such as DUR
  * are explained only if the command uses them. */
 void help_print(const struct subcommand *command) {
+    /* `width` is that of the first column of a row. */
     struct manual out = { .out = stdout, .width = command != NULL ? 28 : 24, .begun = true };
     const struct option_row *rows[OPTIONS_MAX];
     bool has_durations = false;
@@ -106,6 +109,7 @@ void help_print(const struct subcommand *command) {
 
     if (has_durations)
         manual_lines(&out, "DUR is " DURATION_SYNTAX ".\n");
+    /* Explain the policies if the command takes --quorum. */
     if ((command->settings & SETTING_BIT(QUORUM)) != 0) {
         manual_head(&out, "POLICY, whose votes a leader needs");
         help_policies(&out);

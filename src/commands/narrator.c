@@ -1,7 +1,12 @@
 /* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".
  * It remembers who leads, who is a candidate and whom each node follows, so that only changes
  * are told.  The subject of a run is the built-in election, programs, a real system (whose
- * members are polled for their roles), or logs. */
+ * members are polled for their roles), or logs.
+ *
+ * subject_info tells the traits of a subject: its nodes name their roles in words of their own
+ * (reports_roles), or its events are lines of logs (has_log_events).  A node leads from its
+ * EVENT_LEASE on.  A pre-vote is the round in which a node of the built-in election asks whether
+ * it could win. */
 #include "commands/narrator.h"
 
 #include <inttypes.h>
@@ -29,6 +34,7 @@
 static void narrate_logs_header(FILE *out, const struct trace_header *header) {
     struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
     struct names names;
+    /* names_fit() shortens the members' names; logs.clock is the member whose clock counts. */
     names_fit(&names, header, NAME_BYTES);
     names_add(&text, &names, set_all(header->elect.nodes));
     text_add(&text, "; from ");
@@ -132,6 +138,8 @@ static bool is_routine(const struct event *event) {
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;
 
+    /* HISTORY_TURNS is every event that is neither routine, nor a lost or refused message.
+     * Leases pass, since put_into_words() tells a new one from a renewal. */
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
@@ -140,6 +148,7 @@ static bool is_routine(const struct event *event) {
  * nothing has changed. */
 static void put_into_words(struct narrator *self, const struct event *event, struct text *quote,
                            struct text *line) {
+    /* An event about the whole cluster has no node; its cases do not use this one. */
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
     const bool reports_roles = subject_info[self->header->subject].reports_roles;
     const bool is_polled = subject_info[self->header->subject].is_polled;
@@ -194,6 +203,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         break;
     }
 
+    /* Describe it without claiming a check that a rule broken by --break has skipped. */
     event_describe_broken(event, self->header->elect.broken, line);
 }
 
@@ -203,6 +213,7 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     const struct logs_header *logs = &self->header->logs;
     struct text date = text_local(32), time = text_local(32), words = text_local(600);
     struct names names;
+    /* The weight says how much the event matters; this one is not shown anywhere. */
     if (logged_weight(event) == WEIGHT_NONE)
         return;
 
@@ -252,5 +263,6 @@ void narrator_event(struct narrator *self, const struct event *event) {
     }
 
     fflush(self->out);
+    /* Remember why a write failed, if one did, for the message at exit. */
     output_note(self->out);
 }

@@ -87,6 +87,8 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
  * is if the option was not given.  For logs the moment may be a time of day. */
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info) {
+    /* First take it as a duration.  A time of day replaces that, or is ERR_USAGE if the trace is
+     * not made of logs. */
     *us = options_us(self, name, *us);
     return trace_source_moment(header, name, options_text(self, name), us, info);
 }
@@ -110,6 +112,7 @@ int options_jobs(const struct options *self, int max) {
 /* Gathers what decides whether an output may replace a file: --force, and the other files that
  * the command line names. */
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
+    /* Not even --force replaces the operands, the script of keys, or the trace. */
     return (struct overwrite_policy){
         .force = options_has(self, "force"),
         .inputs = self->operands,
@@ -160,6 +163,8 @@ struct sweep_options options_sweep(const struct options *self) {
  * driven, and what it writes. */
 struct tui_options options_tui(const struct options *self) {
     const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
+    /* `recorded` says that the operands are a trace or logs, not scenarios.  A size, speed or
+     * memory of 0 was not given. */
     return (struct tui_options){
         .sources = self->operands,
         .source_count = self->operand_count,

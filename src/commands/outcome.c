@@ -45,8 +45,11 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->unjudged = monitor_unjudged(monitor, now_us);
     self->logs = monitor->state.logs;
     self->writes = monitor->state.writes;
+    /* Why no program seems to lead, or a real system's last warning; else it stays empty. */
     (void)monitor_hint(monitor, &hint);
 
+    /* A bit for each enum property.  Writes are not ready if a real system never finished
+     * starting. */
     uint64_t required = options_word_bits(options, "judge", 0);
     if (self->header.has_clients || !writes_ready(&self->writes))
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */

@@ -1,5 +1,8 @@
 /* Parses a command line by the tables of its command, in which a row describes one option.
- * Errors are ERR_USAGE, with the message for the user in *info. */
+ * Errors are ERR_USAGE, with the message for the user in *info.
+ *
+ * Settings, such as --nodes and --seed, configure a run and can stand in a scenario, too; all
+ * other options are stored by name.  A row whose `argument` is "" is a flag. */
 #include "commands/parse.h"
 
 #include <getopt.h>
@@ -71,6 +74,7 @@ static bool read_bytes(struct option_value *value) {
     if (unit == NULL || value->text[digits + 1] != '\0')
         return false;
 
+    /* Each unit is 2^10 times the one before it. */
     const int shift = 10 * (int)(unit - units + 1);
     if (!text_parse_uint(value->text, digits, &value->bytes))
         return false;
@@ -117,10 +121,13 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
                value->part.index <= value->part.count;
     case TAKES_SIZE:
+        /* 320 columns and 110 rows are the largest screen. */
         return read_pair(text, "x", 1, 320, &value->size.columns, &value->size.rows) &&
                value->size.rows <= 110;
     case TAKES_MOMENT:
     case TAKES_DURATION:
+        /* A moment may also be a time of day.  Only its syntax is checked here, because its
+         * value depends on the logs. */
         if (!text_parse_duration(text, strlen(text), &us))
             return row->type == TAKES_MOMENT &&
                    logs_parse_time(&(struct logs_header){ 0 }, text, &us);
@@ -178,6 +185,7 @@ static enum err take_option(struct options *self, const struct option_row *row, 
 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
+        /* The row of a setting keeps its enum setting in `min`. */
         if (settings_set(&self->settings, (enum setting)row->min, text, &error))
             return ERR_NONE;
         return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
@@ -233,6 +241,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     opterr = 0;
     optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
     for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
+        /* getopt answers '?' for an unknown option or an unwanted value, and ':' for a missing
+         * value; optopt then has the option's letter or code, or 0 if it is an unknown long one. */
         const bool bad = answer == '?' || answer == ':';
         const int code = bad ? optopt : answer;
 
@@ -311,6 +321,8 @@ static enum err check_program(const struct options *self, const struct subcomman
         (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);
 
+    /* O1, the limit on outages, is judged on request in any subject.  QUORUM_NONE is the policy
+     * that programs and real systems have, since their quorum is not known. */
     for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
             continue;
@@ -363,6 +375,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     /* One of our own lines, pasted with its VERSION_COMMENT: zsh's prompt has no comments. */
     if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
         argc -= 3;
+    /* Skip a word if the command was named, so that getopt takes that for argv[0]. */
     argc -= self->command_given;
     argv += self->command_given;
 

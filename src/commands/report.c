@@ -1,5 +1,11 @@
 /* Reports the outcomes of runs or traces as text, JSON, TAP or JUnit XML.  Text and JSON share
- * their code: writer_text() writes only text, writer_put() only JSON, and writer_show() both. */
+ * their code: writer_text() writes only text, writer_put() only JSON, and writer_show() both.
+ *
+ * An outcome has the verdict of one run, with its exit code and counts, and its first failures.
+ * An incident is a disturbance and what follows until the cluster has settled; its story lists
+ * the main steps, and began_us identifies it.  The subject is what ran: the built-in election,
+ * programs, a real system, or a cluster known only from logs.  `unjudged` has, for each
+ * property, why it could not be judged, or UNJUDGED_NOT if it was. */
 #include "commands/report.h"
 
 #include <inttypes.h>
@@ -97,6 +103,7 @@ static void put_logged_outage(struct writer *out, const struct logs_state *logs)
         writer_text(out, "longest outage %s%s", range.data,
                     logs->longest.assumed ? " if the clocks agree" : "");
 
+    /* most_us is TIME_NEVER if the outage goes beyond an end of the logs. */
     writer_put(out, "outage_least_us", logs->longest.least_us);
     if (logs->longest.most_us != TIME_NEVER)
         writer_put(out, "outage_most_us", logs->longest.most_us);
@@ -105,6 +112,8 @@ static void put_logged_outage(struct writer *out, const struct logs_state *logs)
 /* Writes what became of the writes of a real system's clients, if there were any.  on_terminal
  * gives them lines of their own; scripts get everything in one line. */
 static void put_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
+    /* pause_us is the longest time without a durable write, and two_us the time in which two
+     * leaders acknowledged writes. */
     const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
     if (outcome->writes.acknowledged > 0) {
         struct text writes = text_local(600);
@@ -136,6 +145,8 @@ static void put_outages(struct writer *out, const struct outcome *outcome, bool 
     if (subject_info[outcome->header.subject].has_log_events) {
         put_logged_outage(out, &outcome->logs);
     } else {
+        /* split_us is the time with two leaders, and `longest` the longest time with none.  With
+         * clients, "outage" is kept for the time without writes. */
         const int64_t split_us = outcome->availability.split_us;
         writer_text(out, "%s %s", outcome->header.has_clients ? "no leader for" : "longest outage",
                     short_time(outcome->availability.longest.length_us).data);
@@ -219,6 +230,7 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
     writer_text(out, on_terminal ? "\n      " : "; ");
     put_outages(out, outcome, on_terminal);
     writer_text(out, "\n");
+    /* A hint says why no program seems to lead, or repeats a real system's last warning. */
     if (outcome->hint[0] != '\0')
         writer_show(out, "hint", outcome->hint, "      %s\n");
 
@@ -251,6 +263,7 @@ static void put_tap(struct report *self, const struct outcome *outcome) {
     if (!holds) {
         fputs("  ---\n", out);
         put_yaml(out, "file:", outcome->source);
+        /* Only what we ran ourselves has a seed; logs have none. */
         if (subject_info[outcome->header.subject].takes_faults)
             print(out, "  seed: \"%" PRIu64 "\"\n", outcome->header.seed);
 
@@ -299,6 +312,7 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
     if (self->format == REPORT_JUNIT)
         print(out, JUNIT_HEAD, total);
 
+    /* These write nothing unless the format is JSON. */
     writer_begin(&self->out, NULL, '{');
     writer_put(&self->out, "program", program_version);
     writer_begin(&self->out, "runs", '[');

@@ -1,6 +1,12 @@
 /* Plays one scenario without a screen, for `run` and `grade`, and collects its outcome.  An
  * incident is a disturbance and what follows until the cluster has settled; its story is the
- * list of its main steps.  N1 is the property that a program keeps to the protocol for nodes. */
+ * list of its main steps.  N1 is the property that a program keeps to the protocol for nodes.
+ *
+ * A session is one run: session_next() waits for its next event, and its monitor judges the
+ * events and sums them up in a state.  It passes each event to session.to first.  setup_header()
+ * lays settings over those of a scenario and checks them, which gives the header that configures
+ * a run; diagnostics_print() prints the errors and warnings, and returns the exit code of the
+ * first error. */
 #include "commands/scenario_job.h"
 
 #include <inttypes.h>
@@ -50,6 +56,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     struct outcome *outcome = self->outcome;
     const struct scenario *scenario = self->job->scenario;
     char failure[OUTCOME_LINE_BYTES];
+    /* A story is identified by began_us.  The state is still that before the event. */
     story_event(&self->story, &self->monitor->state, event);
     if (outcome->failure_count > 0) { /* its incident may go on */
         struct story *last = &outcome->failure[outcome_failures_kept(outcome) - 1].incident;
@@ -58,6 +65,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     }
 
     if (event->kind == EVENT_EXPECT && !event->met) {
+        /* Find the expectation's statement, for its column. */
         int i = 0;
         while (i < scenario->count && scenario->line[i].line != event->scenario_line)
             i++;
@@ -67,6 +75,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
                     i < scenario->count ? scenario->line[i].column : 1, event->t_us / US_PER_MS,
                     event->statement);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
+        /* `statement` shares its bytes with a violation's `detail`, and `scenario_line` with its
+         * `cause_seq`.  Event N is on line N + 1 of the trace, after the header. */
         text_format(failure, sizeof failure,
                     "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
                     event->t_us / US_PER_MS, event->statement, event->scenario_line + 1);
@@ -94,6 +104,7 @@ static void write_look(const struct options *options, const struct scenario_job 
         text_add(out, "to look: run it with --trace FILE, then ");
         trace = "FILE";
     } else {
+        /* `given` has a bit for each setting that is printed as an option. */
         struct settings settings = options->settings;
         settings.given |= SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
         settings.seed = job->header.seed;
@@ -124,7 +135,8 @@ static void write_look(const struct options *options, const struct scenario_job 
 static void narrate_to_end(struct session *session, const struct scenario_job *job,
                            struct narrator *narrator) {
     static struct event event; /* large */
-    /* The text of a built-in lesson explains the built-in election, which programs do not run. */
+    /* The text of a built-in lesson explains the built-in election, which programs do not run.
+     * A file of the same name would have been loaded in place of the built-in scenario. */
     const bool is_misleading =
         !subject_info[job->header.subject].has_known_rules && builtin_find(job->source) != NULL &&
         access(job->source, F_OK) != 0 && !settings_run_program(&job->scenario->header);
@@ -134,6 +146,7 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
             session_end(session, 0);
         const enum engine_answer answer = session_next(session, true, &event);
 
+        /* The player carries out the scenario, and hands out the lines of text it has passed. */
         for (const char *text; (text = player_next_text(&session->player)) != NULL;) {
             if (is_misleading || narrator->level <= NARRATE_QUIET)
                 continue;
@@ -175,9 +188,11 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
         return;
     }
 
+    /* The speed is in thousandths of real time. */
     if (options_has(options, "speed"))
         engine_speed(&session.engine, (uint32_t)options_speed_permille(options, "speed", 1000),
                      TIME_NEVER, 0);
+    /* With this, missed liveness fails a run on threads, too. */
     session.monitor.strict_liveness = options_has(options, "strict-liveness");
     session.to = &collector.sink;
     narrate_to_end(&session, job, narrator);
@@ -208,6 +223,7 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
         return diagnostics_print(wrong);
     if (options_has(options, "trace"))
         output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
+    /* An exercise is a scenario in steps, counted from 1; 0 plays all of it. */
     if (step == 0)
         return EXIT_HOLDS;
     if (step > scenario->exercise.step_count)

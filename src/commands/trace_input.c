@@ -1,5 +1,8 @@
 /* Reads the trace or logs that a command's operands name, event by event.  The first error is
- * kept in self->err, and is reported on closing. */
+ * kept in self->err, and is reported on closing.
+ *
+ * A history keeps events in memory by number.  ERR_CUT_SHORT says that a trace ends without its
+ * verdict; its events can still be used. */
 #include "commands/trace_input.h"
 
 #include <stdio.h>
@@ -35,9 +38,11 @@ bool trace_input_next(struct trace_input *self) {
  * on first use.  The history has to be complete, so it is an error if it drops events. */
 bool trace_input_keep_next(struct trace_input *self) {
     struct history *history = &self->history;
+    /* `store` is NULL until the history is open. */
     if (self->err == ERR_NONE && history->store == NULL &&
         !history_open(history, &self->source.header))
         self->err = ERR_NO_MEMORY;
+    /* Lift its limit on memory, at which it would drop the oldest events. */
     history->bytes_max = SIZE_MAX;
     if (!trace_input_next(self))
         return false;

@@ -3,7 +3,18 @@
  *
  * A button stands for a key of the dashboard `d`, given by its code.  A key is "useful" if it
  * would do something now.  A page is one of the dashboard's views or dialogs; a lesson is a
- * scenario with text that may ask the user to do something. */
+ * scenario with text that may ask the user to do something.
+ *
+ * d->view is the cluster at the moment that is shown, d->now_us.  That is the present,
+ * d->present_us, unless d->playhead->past is set.  Acting in the past starts a branch, a copy of
+ * the run.  d->on_top_count counts the dialogs and sheets that cover the full page.  The player
+ * carries out the scenario, and has `count` 0 if there is none.  d->second is a second run
+ * beside the first, or NULL.
+ *
+ * A key's `label` names the keys to press, as "Up Down"; its `word` is for the footer, and its
+ * `help` for the help page.  keymap_of_page() lists the keys of a page, and keymap_if_useful()
+ * returns a code that presses one, or CODE_NONE if it is not useful.  writer_put() writes a JSON
+ * value, with a NULL key inside a list. */
 #include <string.h>
 
 #include "base/macros.h"
@@ -105,6 +116,7 @@ static bool is_called_for(const struct dashboard *d, int code) {
     const struct state *state = d->view->state;
     if (page_on_top(d) != &main_page)
         return true;
+    /* `holds`: the lesson's page has paused the clock. */
     if (code == '.')
         return d->lesson.holds && !d->playhead->past;
     if (code == ' ')
@@ -112,6 +124,7 @@ static bool is_called_for(const struct dashboard *d, int code) {
     if (code != 'r')
         return true;
 
+    /* Nobody leads, and the largest group of connected nodes is too small to elect. */
     return state_leader(state, d->now_us) == NODE_NONE &&
            !state_is_quorum(state, state_connected(state));
 }
@@ -183,12 +196,15 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
+    /* playlist_waits(): nothing plays, and Enter would begin the next scenario. */
     if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d)))
         return;
 
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
+    /* `page` is the lesson's current page; `wants` is what it waits for, named in `text`. */
     if (!player_page(&d->session->player, d->present_us, &page))
         return;
+    /* If the screen is not as the lesson expects, Enter has to lead back first. */
     if (lesson_off_track(d, &off_track))
         return;
 
@@ -221,6 +237,8 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     };
     if (key->word == NULL && key->help == NULL)
         return false;
+    /* A label with ^ needs Ctrl, digits select a node as a click does, and input_keys edit a
+     * line of text. */
     if (key->press == press_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
         key == &input_keys[0] || key == &input_keys[1])
         return false;
@@ -233,8 +251,10 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     if (keymap_if_useful(d, key) != CODE_NONE)
         return true;
 
-    /* In the past a footer names only the keys of time.  But a finger has no other way to a fault
-     * there, and so to a branch: they are asked for as if this moment were the present. */
+    /* In the past a footer names only the keys of time.  But a finger has no other way to a
+     * fault there, and so to a branch: they are asked for as if this moment were the present.
+     * KEY_ACTS marks a key that changes the cluster.  dashboard_why_not_act() is NULL if acting
+     * is possible here. */
     const bool acts = (key->flags & KEY_ACTS) != 0 || key == &prompt_page.key;
     if (!d->playhead->past || !acts || dashboard_why_not_act(d) != NULL)
         return false;
@@ -329,6 +349,7 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
 /* Appends a sentence about a node, as "B: follower, term 2, follows A, does not reach C D. ". */
 static void describe_node(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state *state = d->view->state;
+    /* The leader that the node follows, itself if it leads, or NODE_NONE. */
     const uint8_t leader = state_acknowledged(state, node, d->now_us);
     struct node_set unreached = SET_EMPTY;
     text_addf(out, "%s: %s, term %u", node_name(node),
@@ -354,9 +375,12 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     screen_layout(d, &layout);
     if (layout.too_small)
         return;
+    /* While the search dialog covers the menu, describe the menu. */
     if (search_lies_on(d, &menu_page))
         page = &menu_page;
 
+    /* `layout` has the rows of each part of the screen: the body, and below it the timeline and
+     * the line for messages.  A PAGE_INPUT is a line that is being typed. */
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -410,6 +434,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.data);
 
+    /* `wants` gets what the user should do; off track, that is to return to the lesson first. */
     const bool off_track = lesson_pane_describe_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
     if (off_track || !by_itself)
@@ -427,6 +452,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     }
 
     writer_begin(json, "says", '[');
+    /* `answer` is the dashboard's reply to the last key; an echo only repeats the command. */
     writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);

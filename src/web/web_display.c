@@ -3,7 +3,14 @@
  *
  * The screen is a grid of cells, each with a character (its rune) and a look.  It is sent as a
  * frame of JSON, in which each row is cut into slices that are drawn as one.  Foreign text is
- * text whose letters the browser has to lay out by itself. */
+ * text whose letters the browser has to lay out by itself.
+ *
+ * A character of double width takes two cells, the second with RUNE_RIGHT_HALF.  `mark` has a
+ * cell's combining marks, and cells->under says what a click on it does.  A stroke is a
+ * character of box drawing that the page draws as a path.  In the dashboard `d`, `view` is the
+ * cluster at the moment that is shown, now_us; `second` is a second run beside it, or NULL;
+ * `answer` is the reply to the last key; and real_us is real time.  writer_put() writes a JSON
+ * value, with a NULL key inside a list. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -58,6 +65,7 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
                                                   (cells->under[row][col].on != CLICK_NOTHING))
         return false;
     if (is_foreign(cells, row, first))
+        /* A blank stays in the slice if foreign text follows it. */
         return is_foreign(cells, row, col + (cell->rune == ' '));
     if (head->rune < 0x80)
         return cell->rune < 0x80 && cell->mark[0] == 0;
@@ -206,6 +214,7 @@ static void follow_theme(struct dashboard *d) {
         return;
 
     const bool light = prefers("light");
+    /* "forced": the browser imposes its own colours. */
     if (prefers("forced"))
         d->theme = THEME_MONO;
     else if (prefers("contrast"))
@@ -222,6 +231,8 @@ static uint32_t mix(uint32_t hash, uint32_t value) {
 /* Returns the hash with what a view shows at now_us mixed in: how far its story has come, and
  * each node's status, term, vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
+    /* The story lists the steps of the last incident.  story_time() adds what time alone has
+     * done, such as a lease that ran out, and so works on a copy. */
     struct story story = view->story;
     story_time(&story, view->state, now_us);
     hash = mix(mix(hash, (uint32_t)story.began_us), (uint32_t)story.count);
@@ -237,6 +248,7 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 
 /* A hash that changes with every event but the passing of time and heartbeats. */
 static uint32_t news_hash(const struct dashboard *d) {
+    /* The player's index and page say how far the scenario has come. */
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
     hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
@@ -250,6 +262,7 @@ static uint32_t news_hash(const struct dashboard *d) {
  * move are skipped, but for one every CALM_FRAME_US.  Returns false if the page is not ready or
  * memory runs out. */
 bool display_draw(const struct cells *cells, enum theme theme) {
+    /* What the last frame had.  THEME_COUNT is no theme, so the first frame sends the looks. */
     static struct sent {
         enum theme theme;
         uint32_t news;
@@ -296,6 +309,7 @@ struct term_key display_read(void) {
     if (!page_key(name, sizeof name, &key.row, &key.col))
         return key;
 
+    /* A key that has no code of ours must not look like no key at all. */
     key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
     if (key.code == CODE_NONE)
         key.code = CODE_OTHER;

@@ -1,4 +1,7 @@
-/* ringleader in a page: those of its commands that need neither threads nor processes. */
+/* ringleader in a page: those of its commands that need neither threads nor processes.
+ *
+ * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <stdio.h>
 
 #include "base/error.h"
@@ -36,6 +39,7 @@ int main(int argc, char **argv) {
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
+    /* SUBCOMMANDS names all commands, but subcommand_find() knows only those of this build. */
     for (size_t i = 0; argc > 1 && i < COUNT_OF(names); i++) {
         if (text_equal(argv[1], names[i]) && subcommand_find(names[i]) == NULL)
             return setup_refuse("the browser version has no `%s`; " PAGE_ADVICE, names[i]);
@@ -49,11 +53,13 @@ int main(int argc, char **argv) {
     if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
 
+    /* `given` has a bit for each setting that was stated; only those override a scenario's. */
     if (command != &cmd_check && !settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= 1u << SETTING_ENGINE;
     }
 
+    /* The program after `--` is started in place of the one that the trace names. */
     if (command == &cmd_replay)
         programs_instead(options.settings.programs.command);
     if (command != &cmd_tui && command != &cmd_replay)

@@ -1,6 +1,9 @@
 /* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
  * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops it.
- */
+ *
+ * A process is a node's program; its `pid` is 0 when it does not run.  The bytes of its output
+ * that have not been read lie from output.begin up to output.end.  The functions page_...() are
+ * JavaScript. */
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,6 +90,7 @@ void *sys_unwound(void) {
 const struct builtin systems[] = { { NULL, NULL, NULL, 0, NULL } };
 const int system_count = 0;
 
+/* A real system is one that has a command to ask for its state (--state). */
 bool systems_meant(const struct programs *programs) {
     return programs->state[0] != '\0';
 }
@@ -195,6 +199,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
 
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
+    /* Start the buffer anew after a failure, or if all of it has been read. */
     if (answered < 0 || output->begin == output->end)
         output->begin = output->end = 0;
     self->no_memory |= !buffer_reserve(output, bytes + 1);
