@@ -12,5 +12,7 @@ struct names {
 enum { NAME_COLS_MIN = 3 };
 /* Shortens them to `cols` columns and keeps them distinct.  What they share is dropped first. */
 void names_fit(struct names *out, const struct trace_header *header, int cols);
-int names_cols(const struct names *self); /* of the longest */
-void names_add(struct text *out, const struct names *self, struct node_set set); /* "a, b and c" */
+/* Returns the columns that the longest name takes. */
+int names_cols(const struct names *self);
+/* Writes the names of the members in the set: "a, b and c". */
+void names_add(struct text *out, const struct names *self, struct node_set set);

@@ -109,9 +109,10 @@ const char *story_step_glyph(const struct story_step *step);
 /* Writes the step's sentence, in at most 35 columns, or if `brief` in 18. */
 void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 
-/* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.
- */
+/* Adds the step for an event of log files, if it is important enough to have one. */
 void story_logged(struct story *self, const struct state *before, const struct event *event);
+/* Adds a step and returns it.  It begins a new incident if the last one is over. */
 struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
                              int64_t t_us, uint8_t node);
+/* Counts that the step has happened again at t_us, and returns it. */
 struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us);

@@ -4,7 +4,18 @@
  * true, or notes that an x was wanted here and returns false, so that the caller can try
  * something else.  If nothing fits, reader_fail() makes a message from all that was wanted.
  * Once the reader has failed, it keeps that first error and reads nothing more.  Nodes are named
- * by capital letters from A. */
+ * by capital letters from A.
+ *
+ * self->length leaves out a comment and trailing blanks, so at == length means that no word is
+ * left.  wanted[] lists what would have been accepted at the current word.  `nodes` is how many
+ * letters are names, `named` holds the nodes that may not be named again, and column[] where each
+ * was first named (0: nowhere).
+ *
+ * text_is_continuation() is true of each byte of a UTF-8 character but its first.
+ * text_character() returns the bytes of a character, or 0 if it is not UTF-8, and text_nearest()
+ * the word that is only a few edits away, or NULL.  The text_parse_*() functions accept only a
+ * whole word.
+ */
 #include "base/reader.h"
 
 #include <ctype.h>
@@ -439,6 +450,7 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
     size_t wrong;
     if (self->failed || !reader_starts(self, "{"))
         return note_wanted(self, WANT_VALUE, "a message such as {\"type\":\"stand\"}");
+    /* On failure, `wrong` is the offset of the first bad byte, at which the error then points. */
     if (!json_check(text, self->length - self->at, &wrong)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->at += wrong;

@@ -678,6 +678,7 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
             continue;
 
         const size_t distance = edit_distance(word, length, words[i], other);
+        /* The second test rules out an empty word, which has nothing in common with the other. */
         if (distance < best_distance && distance < length + other) {
             best = words[i];
             best_distance = distance;

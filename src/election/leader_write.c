@@ -1,6 +1,9 @@
 /* When a leader writes to the shared resource, and which writes the resource accepts.
  *
  * A write carries a fencing token, the term of the leader's lease.  Times are on the node's clock.
+ *
+ * elect_leads() holds while the node is the leader and its lease runs.  The schedule has the time
+ * of the next write, and the term and number of the last.
  */
 #include "election/leader_write.h"
 

@@ -4,7 +4,12 @@
  * d is the delay of one hop between neighbours, and TH the timeout after which a silent
  * neighbour is skipped.  R is the longest round of the ring.  H is the time between heartbeats,
  * and E that between a node's pre-votes.  L is the length of a lease, and P that of a voter's
- * promise to vote for no other node.  rho is how far the rate of a clock may be off. */
+ * promise to vote for no other node.  rho is how far the rate of a clock may be off.
+ *
+ * In struct timers, hop_us is d, ring_us is R and drift_ppm is rho.  stagger_us is how much longer
+ * each node waits before a pre-vote than the one before it, and leader_write_us the time between a
+ * leader's writes.
+ */
 #include "election/timers.h"
 
 #include "base/node.h"
@@ -103,6 +108,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
         [DURATION_RING] = self->ring_us,
     };
+    /* The amount may be at most a thousand times the timer. */
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
 
     const int64_t us = of[duration.unit];
@@ -117,6 +123,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 #define X(symbol, formula, why) { formula, why },
     static const struct { const char *formula, *why; } rows[] = { TIMER_INEQUALITIES(X) };
 #undef X
+    /* The timers to show for each inequality, in the order of the enum.  A NULL name ends a row. */
     const struct timer_value {
         const char *name;
         int64_t us;

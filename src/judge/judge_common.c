@@ -14,6 +14,11 @@
  * TERM_NONE, or include a name: see term_number().  The monitor drops a violation in runs that
  * the row does not name.  What a check must remember goes into `struct monitor`
  * (judge/monitor.h) above `state`, where it starts as zero.
+ *
+ * monitor->found collects the violations.  reported_outage_us is when the last reported outage
+ * began, and header.max_outage_us is 0 if there is no limit.  state_availability() tells which
+ * `leaders` can act at a given time, since when (since_us), and the `last` outage, which may still
+ * go on.  drop_table[reason].arrived says that a dropped message did arrive and was ignored.
  */
 #include "judge/judge_common.h"
 

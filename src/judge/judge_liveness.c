@@ -23,6 +23,17 @@
  * lapse.  The leader that is held to this is called `steady`.  A crash can swallow one
  * heartbeat, so L3 is suspended (`unsettled`) until the next renewal if L < 2H+R, after a second
  * crash within L, and after any other fault.
+ *
+ * Of struct judge_liveness: `agreed` is the leader agreed on in this phase, or NODE_NONE.
+ * deadline_us is that of L1, bound_us the time allowed up to it, and start_deadline_us that of L2;
+ * TIME_NEVER means none.  `faulty` says that the last command left a fault on a link, slowest_us
+ * is the longest extra delay ever set, and by late_us all delayed messages have arrived.  crash_us
+ * is the last stop.  Among the timers, ring_us is R, stagger_us is D and drift_ppm is rho.
+ *
+ * state->link_faults is not 0 while a link delays, loses, duplicates or reorders.  state_agreed()
+ * returns the leader that all awake nodes of a set acknowledge, or NODE_NONE.
+ * state_has_connected_quorum() holds if all links within some awake quorum work and L >= 2H+R.
+ * cuts_mutual() returns a node and those with a two-way link to it.
  */
 #include "judge/judge_liveness.h"
 
@@ -49,6 +60,9 @@ enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 void judge_liveness_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
     const struct timers *timers = &elect->timers;
+    /* Only the built-in election has known rules, and L1 needs a quorum policy.  timers_broken()
+     * returns the first inequality between the timers that fails, or INEQUALITY_COUNT if all
+     * hold. */
     const bool judged = subject_info[monitor->header.subject].has_known_rules &&
                         property_applies(PROPERTY_L1, monitor->header.subject, elect->policy) &&
                         timers_broken(timers) == INEQUALITY_COUNT;
@@ -101,6 +115,7 @@ static bool is_whole(const struct state *state) {
 static void begin_phase(struct judge_liveness *self, const struct state *state,
                         enum disturbance cause) {
     const struct timers *timers = &state->elect.timers;
+    /* A half-connected ring holds its leader to leading only within one phase. */
     if (self->half_connected)
         self->steady = NODE_NONE;
     self->half_connected = false;

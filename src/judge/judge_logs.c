@@ -6,6 +6,12 @@
  *
  * S2 (lease exclusivity): it is broken if by their own lines two leaders could act at once,
  * however their clocks differ.
+ *
+ * LOGGED_TWO_ACT says that event->node and other_member provably could both act, and
+ * LOGGED_TWO_MAY that they may have.  judge_safety_lead() records that a node has led a term, and
+ * returns the others that have.  names_fit() makes the members' names for display, in at most the
+ * given width.  header.logs.term is the system's own word for a term.  A property's `runs` has a
+ * bit for each kind of run in which it is judged.
  */
 #include "judge/judge_logs.h"
 

@@ -14,6 +14,27 @@
  *
  * A hop is the time that a message takes.  An answer is the lines that a program writes in
  * response to one message or alarm.  A leader that reports no lease has one until TIME_NEVER.
+ *
+ * Of a node (struct judged_program): `term` is the last one that it reported.  `stored` says that
+ * it has ever stored a value, and `restarted` that it has stopped and reported no term since.
+ * `hung` says that it waits for its disk, and hung_sender that it does so in an answer that has
+ * sent a message.  sent_us and sent_term are those of its last message, `coming` counts the
+ * messages on their way to it, and missed_us is when it last died or lost one.  maybe_led holds
+ * the terms that it may have led without saying so.
+ *
+ * Of the judge: faulted_us is the last fault, start or stop.  leaderless_us is since when no
+ * leader serves a majority (TIME_NEVER: one does), and late_us is the value of it that has been
+ * reported.  The flags `reports` and reports_* say that some node has ever told of its state, or
+ * of a term, a lease or its leader.  A claim's last_id is the last message sent before it, and its
+ * `coming` counts those up to then that are still on their way to the leader.
+ *
+ * From other modules: state_leads() holds for a live leader whose lease runs, and a node has `led`
+ * once it has had a lease in its present role.  availability.leaders are the leaders that are also
+ * awake.  state_component() returns a node and the awake ones connected to it by a path,
+ * cuts_mutual() a node and its two-way neighbours.  A term_set remembers the last 64 terms, and
+ * term_set_may_have() is also true for older ones.  term_is_newer(a, b) says that a is a term, and
+ * later than b if that is one.  writes_ready() is false only while a real system starts.
+ * recover_us is 0 if the user gave no `recover`.
  */
 #include "judge/judge_programs.h"
 
@@ -566,6 +587,9 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
     const struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
     struct unjudged out = { { UNJUDGED_NOT } };
+    /* W1 (durability) needs a real system that has started, has clients, and whose writes have
+     * been read back.  Programs have no clients; what they leave unjudged depends on what they
+     * report. */
     if (!writes_ready(&state->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
     } else if (state->has_clients) {

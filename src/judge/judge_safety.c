@@ -16,6 +16,18 @@
  * The functions add violations to `out`, whose t_us is the time of the current event.  With
  * QUORUM_NONE a leader needs no votes, so the checks that rest on a quorum are left out.  After
  * a `drift` command, the nodes in `restating` repeat their promise and lease with new ends.
+ *
+ * Of a node (struct judged_node): promise_us and lease_us are the ends of its promise to
+ * promised_to and of its lease (TIME_PAST: none), and `members` is the membership by which that
+ * lease was counted.  `uncovered` and `overlaps` say that S5, and S2 against these nodes, have
+ * been reported for it.  The sets of terms are those that it has `led`, `announced` in a
+ * heartbeat, `worked` (written) under, and voted_for each node in.  A term_set remembers the last
+ * 64 terms; term_set_may_have() is also true for older ones.
+ *
+ * granted_term is the highest term of any lease so far, and `fence` the highest token accepted;
+ * granted_node and fence_node tell whose.  With QUORUM_ACTIVE a quorum is a majority of `members`,
+ * whose `version` rises with each change; otherwise it is one of all nodes.  EVENT_RELEASE ends a
+ * promise early because its leader has resigned.
  */
 #include "judge/judge_safety.h"
 

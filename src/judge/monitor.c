@@ -5,6 +5,17 @@
  *
  * Which judges apply depends on the subject, that is, on what is under test: the built-in
  * election, a program, a real system, or log files.  The verdict is the summary of the run.
+ *
+ * Settings that the owner may change after monitor_init(): `judged` and `expected` have a bit for
+ * each property that is judged, or whose violation the scenario asks for.  may_end holds the
+ * programs that may exit.  The function table judges_of[] has the judges of each subject.
+ *
+ * liveness.deadline_us is when L1 (recovery) wants an agreed leader (TIME_NEVER: not now),
+ * bound_us the time allowed up to it, and `agreed` that leader.  state.broken[] counts the
+ * violations of each property.  programs.misnamed is a reported role that probably means "leader",
+ * and programs.reports says that some node has told of its state.  A struct unjudged has for each
+ * property the reason why it was not judged, or UNJUDGED_NOT.  judge_common_*() check what holds
+ * for every subject: the links, the outage limit and durability.
  */
 #include "judge/monitor.h"
 
@@ -238,6 +249,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     self->judged = UINT32_MAX;
     self->header = *header;
     self->reported_outage_us = TIME_PAST;
+    /* The number of acknowledged writes that a real system may lose without a violation. */
     self->may_lose = (uint64_t)header->programs.max_lost;
     self->logs = (struct judge_logs){ 0 };
     state_init(&self->state, header);
@@ -261,6 +273,7 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
 static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
+    /* A message of the built-in election has a kind; a program's has a word of its own instead. */
     if (event->kind == EVENT_SEND && event->message_type[0] == '\0') {
         verdict->messages[event->message]++;
     } else if (event->kind == EVENT_SEND) {

@@ -2,7 +2,14 @@
  *
  * Each function overwrites all of *out.  t_us is the cluster time of the event; times on a
  * node's `clock` are converted to cluster time.  An envelope is the id and the receiver of a
- * message, and a message's origin is the node that created it. */
+ * message, and a message's origin is the node that created it.
+ *
+ * An effect is one thing that a step of the election has done, and `why` is its reason.  Its
+ * hard_state has the node's term and whom it voted for, until_us is the end of the promise or
+ * lease, and `to` of a SKIP is the node that did not answer.  A message is `direct` if it does not
+ * go round the ring; `need` is a higher term that a voter asks for, and `hop` the number by which
+ * the hop is acknowledged.
+ */
 #include "ring/make_event.h"
 
 #include <string.h>

@@ -10,7 +10,15 @@
  * without it.  A task is such a thread: it calls its work function in a step, and then sleeps
  * for as many nanoseconds as that returns (-1: no limit), or until it is woken or a descriptor
  * that it watches is readable.  Times in microseconds are cluster time; the pacer converts them
- * to real time. */
+ * to real time.
+ *
+ * cluster_begin_step() takes the lock and sets ring->now_us; it returns false, without the lock,
+ * if the cluster has stopped.  cluster_end_step() releases it.  pacer.read_ns is the real time of
+ * the current step, and pacer_wait_ns() returns -1 for a time that will not come by itself.
+ * ring_runs() means alive and not stalled.  A leader writes periodically to a shared resource;
+ * write_count is the number of such writes on their way.  ring->active is the membership, whose
+ * next queued change is due at active_next_us().
+ */
 #include "threads/node_threads.h"
 
 #include <poll.h>

@@ -4,7 +4,11 @@
  * there cluster time runs at `permille` thousandths of real time, and from change_us on at
  * `then`.  It pauses by itself at limit_us.  A long gap between two readings means that the
  * process was suspended, and is left out.  The caller passes the present real time, which never
- * falls. */
+ * falls.
+ *
+ * read_ns is the real time of the last reading, and left_out_ns the sum of the gaps that have not
+ * been reported yet.  change_us and limit_us are TIME_NEVER if there is no such moment.
+ */
 #include "threads/pacer.h"
 
 #include "base/node.h"

@@ -8,6 +8,15 @@
  *
  * "hang disk A" and "free disk A" (disk_verbs) are other forms of "disk A hangs" and "disk A
  * works".
+ *
+ * In a struct command, `who` holds the nodes that it names, and `from` and `to` the ends of its
+ * link (NODE_NONE: all links).  `ppm` is a percentage in parts per million.  A `disk` command is
+ * slow by delay_us, or `fails`, or `hangs`; with none of these the disk works again.
+ *
+ * reader_word(), reader_node() and their like consume the next item of the line and return true if
+ * it is what they read.  reader_more() tells whether the line has more, and reader_end() demands
+ * that it has not.  reader_fail() marks the line as wrong and returns false.  The short_*()
+ * functions return a short string by value, in `.data`.
  */
 #include "trace/command.h"
 
@@ -101,6 +110,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
                               struct text *out) {
     const enum command_shape shape = command_info[command->kind].shape;
     const bool links = command_affects_links(command->kind);
+    /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
     const bool counted = open->delay.unit != DURATION_US;
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
     if (shape == SHAPE_DISK && !command->fails && !slow)
@@ -116,6 +126,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         who_print(command->group[i], open->who[i], out);
     }
 
+    /* A midway kill or stall takes effect only in the node's next answer or write. */
     if (command_is_midway(command))
         text_addf(out, " %s", midway_words[command->kind]);
     if (shape == SHAPE_DRIFT)
@@ -140,6 +151,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         return;
 
     who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
+    /* A link fault always has a direction, `heal` never, and `cut` if it is one way. */
     if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL)
         text_add(out, " >");
     who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);

@@ -5,6 +5,17 @@
  * votes, each with a promise to vote for nobody else for some time.  Other people's programs
  * have words of their own for messages and roles, and may report no term.  A broken rule is one
  * that the user has switched off with --break.
+ *
+ * event->node is whose event it is.  A message travels this hop from `from` to `to`, and was begun
+ * by `origin`.  `copy_of` is the id of the message that the network has duplicated, or 0.  `need`
+ * is a higher term that a voter asks the origin to take, or 0.  message_type and role_name are a
+ * program's own words, and are empty in the built-in election.  promise_until_us and
+ * lease_until_us are instants, like t_us.
+ *
+ * A leader writes to a shared resource with its term as the fencing token; the resource refuses a
+ * token below the highest that it has accepted.  term_describe() writes its prefix and "term 3",
+ * or nothing for TERM_NONE.  message_table, drop_table and reason_table hold the words for their
+ * enums.
  */
 #include "trace/event.h"
 
@@ -76,6 +87,8 @@ static void describe_drop(const struct event *event, struct text *out) {
 /* Writes the reason for a change of role.  The usual words name the checks that were passed, so
  * if a broken rule skips one of them, this says so instead. */
 static void describe_reason(enum reason why, struct rule_set broken, struct text *out) {
+    /* The three checks of a heartbeat that has returned, each true unless it is switched off:
+     * the lease counts from its sending, it has a quorum's votes, and it is of the node's term. */
     const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
     const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
     const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
@@ -112,6 +125,7 @@ static void describe_role(const struct event *event, struct rule_set broken, str
         return;
     }
 
+    /* Only words that are known to be nouns get an article: "is a follower", but "is starting". */
     const bool noun = event->role == ROLE_CANDIDATE || text_equal(event->role_name, "follower");
     if (event->role == ROLE_LEADER)
         text_addf(out, "%s leads", node);

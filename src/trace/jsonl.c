@@ -8,6 +8,17 @@
  * fields for some events.
  *
  * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
+ *
+ * A row's `when` says when the field is written: ALWAYS, if it is SET (not 0, "" or NODE_NONE), or
+ * only with the quorum policy ACTIVE.  A FIELD_WORD is an enum that is written by its name, and
+ * its `max` is the number of names.  A FIELD_OBJECT groups the rows `inner`, whose members are in
+ * the same record.  JSON null stands for TIME_NEVER, NODE_NONE or TERM_NONE.
+ *
+ * A JSON `value` is a pointer into the line, whose syntax json_check() has checked before.
+ * json_next() steps to the next member of an object or list, and json_find() returns the value of
+ * a named member or NULL.  The subject is what is under test; subject_info[] has its traits.  The
+ * header's `elect` holds the number of nodes, the quorum policy, the timers and the rules that the
+ * user has switched off (`broken`).
  */
 #include "trace/jsonl.h"
 
@@ -231,6 +242,7 @@ static void write_string(struct text *out, const char *string) {
     text_add_char(out, '"');
 
     while (*string != '\0') {
+        /* Copy a run of printable ASCII at once, then deal with the one character after it. */
         size_t plain = 0;
         while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
                string[plain] != '\\')
@@ -348,6 +360,7 @@ static void write_value(const struct json_field *field, const void *record, int6
     case FIELD_TEXT:
         write_string(out, at);
         break;
+    /* A seed is a string, because many JSON readers round integers beyond 53 bits. */
     case FIELD_SEED:
         text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number);
         break;
@@ -521,6 +534,7 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
     struct json_member number, name;
     if (json_type_of(value) == JSON_NULL)
         return TERM_NONE;
+    /* A plain number must stay below TERM_NAMED, from which on terms are packed with a name. */
     if (json_type_of(value) != JSON_LIST)
         return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
@@ -608,6 +622,8 @@ static void read_list(struct json_parser *parser, const char *list, void *record
         return;
 
     *(uint8_t *)at = parser->nodes = set_count(set); /* later names are checked against these */
+
+    /* Logs may be those of a single member; a cluster that runs has at least NODES_MIN. */
     if (parser->nodes < (parser->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(parser->nodes)))
         fail(parser, "`%s` must name 2 to 10 nodes from A on", field->name);
 }
@@ -673,6 +689,7 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
                        const char *value, void *record) {
     void *at = (char *)record + field->offset;
     parser->field = field;
+    /* The types up to FIELD_WORD are stored as integers, in the size of their member. */
     if (field->type <= FIELD_WORD) {
         const int64_t number = read_number(parser, value);
         if (field->bytes == sizeof(uint8_t))
@@ -743,6 +760,7 @@ static void read_object(struct json_parser *parser, const char *object,
         next = field + 1;
     }
 
+    /* Report the required fields that were not seen: check_type() fails for a NULL value. */
     for (int i = 0; fields[i].name != NULL; i++) {
         if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0)
             check_type(parser, &fields[i], NULL);
@@ -757,6 +775,7 @@ static const char *read_tag(struct json_parser *parser, const char *object, cons
     return check_type(parser, &field, value) ? read_string(parser, value) : "";
 }
 
+/* Does the header's field "v" name a schema version before ours? */
 static bool is_of_earlier_version(const char *header) {
     const char *value = json_find(header, "v");
     int64_t version;
@@ -776,6 +795,7 @@ static void read_header(struct json_parser *parser, const char *object, struct t
         return;
     }
 
+    /* Until the field `nodes` has been read, any node's name is allowed. */
     parser->nodes = NODES_MAX;
     parser->logs = json_find(object, "logs") != NULL;
     read_object(parser, object, parser->logs ? log_header_fields : header_fields, out);
@@ -808,6 +828,7 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     else
         out->subject = SUBJECT_SYSTEM;
 
+    /* Only a real system, whose cluster takes time to start, can have clients that write. */
     out->has_clients &= subject_info[out->subject].has_start_up;
 }
 

@@ -5,6 +5,17 @@
  * says that it leads, or is said to, whether or not it can act.  A watcher is a process that
  * monitors members, such as a Redis Sentinel.  Logs are not exact, so times and durations are
  * ranges.  A time t_us counts from the beginning of the logs.
+ *
+ * Of an event, logged.what is its kind and `node` the member that it is about.  other_member is a
+ * second member that it mentions, `from` the sender of a message that it mentions, and `follows`
+ * the member's leader afterwards; each may be NODE_NONE, which is above every node.  `term` is the
+ * term that the line is about, and term_after the member's term afterwards.  It happened between
+ * earliest_us and latest_us, and lasts from least_us to most_us; `assumed` says that this holds
+ * only if the clocks agree.  log_line is the number of its line, or 0.
+ *
+ * Among the statuses, ELECTED is a new leader that cannot act yet, HEARSAY one that only others
+ * call the leader, and POWERLESS one that says it leads but can no longer act.  STOPPED and PAUSED
+ * are logged; DEAD and FROZEN are inferred.
  */
 #include "trace/logged.h"
 
@@ -107,6 +118,8 @@ static void update_member(struct logs_state *self, const struct event *event) {
         status == MEMBER_STARTED || status == MEMBER_FOLLOWER || status == MEMBER_CANDIDATE;
     if (what == LOGGED_TWO_ACT && event->other_member < NODES_MAX)
         self->two_act = set_with(set_of(event->node), event->other_member);
+    /* LOGGED_VANISHES means that no log says what became of the member, and LOGGED_LOG_ENDS that
+     * none mentions it from here on. */
     if (what == LOGGED_VANISHES ||
         (what == LOGGED_LOG_ENDS && set_has(logs_actors(self), event->node)))
         self->accounted = false;
@@ -126,6 +139,7 @@ static void update_member(struct logs_state *self, const struct event *event) {
     member->cut_off = event->logged.cut_off;
 
     self->accounted |= !set_is_empty(logs_actors(self));
+    /* The pair that was proven to act at once is forgotten when either can no longer act. */
     if (!set_is_empty(set_minus(self->two_act, logs_actors(self))))
         self->two_act = SET_EMPTY;
 }
@@ -135,6 +149,8 @@ static void update_member(struct logs_state *self, const struct event *event) {
 void logs_state_event(struct state *state, const struct event *event) {
     struct logs_state *self = &state->logs;
     const enum logged_kind what = event->logged.what;
+    /* outage_us is when the current outage began, or TIME_NEVER.  In a LOGGED_OUTAGE nobody can
+     * act; in a LOGGED_UNLED the members other than this one have no leader. */
     if (what == LOGGED_OUTAGE_OVER)
         self->outage_us = TIME_NEVER;
     if (what == LOGGED_OUTAGE || what == LOGGED_UNLED) {
@@ -424,6 +440,8 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
     if (of_day_us < 0)
         return false;
 
+    /* The distance from the time of day at which the logs begin.  calendar_time_of_day() reduces
+     * it modulo a day, and calendar_days() counts the days since 1970. */
     const int64_t after_us = of_day_us - logs_local_us(logs, 0);
     *out_us = dated ? calendar_days(date) * US_PER_DAY + after_us : calendar_time_of_day(after_us);
     /* Without a date it is the first such time after the logs begin.  If that lies beyond their

@@ -9,6 +9,12 @@
  *
  * A struct write_cost sums up the pauses until its until_us; kept_us is the last durable write
  * before then.  self->past holds that sum for the spans that are no longer kept.
+ *
+ * In a cost, paused_us is the sum of all pauses, pause_us and pause_from_us are the longest, and
+ * two_us is the time in which more than one leader acknowledged writes.  A span is by_leader if
+ * its node was the leader, and not merely the client's node.  last_us is the last acknowledged
+ * write.  writes_ready() tells whether the cluster has started, and writes_read_back() whether the
+ * last `read` command (asked_us) has been answered (checked_us).
  */
 #include "trace/writes.h"
 

@@ -8,6 +8,23 @@
  * `before` is the state before the current event.  A promise is a voter's pledge to vote for
  * nobody else for the time P; a hop is the time that one message takes; a side is a group of
  * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
+ *
+ * Of a step: `node` is the one node that it is about and `who` all that its sentence names.  It
+ * happened `times` times, from t_us to last_us.  `term` is that of its lease, election or promise,
+ * or 0.  `nodes`, `voters` and `need` are the sizes of the cluster, of those who vote and of a
+ * quorum; the last two are 0 for programs.  Among the kinds, HEARTBEAT is a lost heartbeat, LAPSE
+ * the end of a lease, FREE the end of the promises, STUCK that no side has a majority, ASK that a
+ * node asks for votes, and REFUSED a write that fencing has stopped.  kinds[] has each kind's
+ * symbol and sentences.
+ *
+ * Of the state: `events` is the number of the current event.  A node's lease_us and promise_us are
+ * the ends of its lease and promise, lease_term is the term of that lease or 0, and `led` says
+ * that it has had a lease in its present role.  state_leads() holds for a live leader whose lease
+ * runs, even if it is stalled; availability.leaders are the awake ones, unchanged since
+ * availability.since_us.  state_component() returns a node's side, and state_connected() the
+ * largest side.  state_agreed() returns the leader that all awake nodes of a set acknowledge, or
+ * NODE_NONE.  leaders_conflict() means more than one leader.  With QUORUM_NONE nobody counts
+ * votes.
  */
 #include "view/story.h"
 
@@ -205,6 +222,8 @@ static void add_end(struct story *self, const struct state *before, const struct
  * already.  Kills, stalls and the like get their steps from the events that they lead to. */
 static void on_command(struct story *self, const struct state *before, const struct event *event) {
     const struct command *command = &event->command;
+    /* Try the command on a copy of the cuts: `cut` is true if it cuts or heals links.  Of the
+     * disk commands, only those that hang a disk or free a hung one are told. */
     struct cuts cuts = before->cuts;
     const bool cut = cuts_command(&cuts, command);
     const bool disk = command->kind == COMMAND_DISK &&
@@ -269,6 +288,8 @@ static void on_drop(struct story *self, const struct state *before, const struct
     if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled)
         return;
 
+    /* The leader itself found too few votes or answers.  Any other drop counts only if the
+     * heartbeat was lost on its way (not `arrived`) and the leader is cut off from a quorum. */
     const bool failed = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
     if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
         return;
@@ -318,6 +339,7 @@ static void on_role(struct story *self, const struct state *before, const struct
 
     if (event->role != ROLE_FOLLOWER)
         return;
+    /* WHY_NEVER_LED is the reason of a candidate that got no quorum in time. */
     if (event->why == WHY_RESIGNED) {
         add_cause(self, before, event, STORY_RESIGN);
     } else if (event->why == WHY_NEVER_LED && !self->over) {
@@ -814,6 +836,9 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
         describe_details(step, out);
 }
 
+/* Adds the step for an event of log files.  An incident never ends during an outage
+ * (logs.outage_us is then its beginning).  Claimants are members that say they lead or are said
+ * to. */
 void story_logged(struct story *self, const struct state *before, const struct event *event) {
     enum {
         /* After this long with one leader and nothing to tell, an incident is over.
@@ -824,6 +849,8 @@ void story_logged(struct story *self, const struct state *before, const struct e
         QUIET_US = 60000000,
     };
 
+    /* An event's weight says where it is shown: from WEIGHT_STORY on in the story, and with
+     * WEIGHT_MARK, the highest, also on the timeline. */
     const enum logged_weight weight = logged_weight(event);
     if (event->kind != EVENT_LOG || weight < WEIGHT_STORY)
         return;
@@ -834,6 +861,7 @@ void story_logged(struct story *self, const struct state *before, const struct e
     const bool ended = gap_us > QUIET_US || (calm && weight == WEIGHT_MARK);
     self->over = self->count == 0 || (ended && before->logs.outage_us == TIME_NEVER);
 
+    /* A lesser event that repeats a step since the last mark is only counted. */
     for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
         struct story_step *step = &self->step[i];
         if (step->weight == WEIGHT_MARK)

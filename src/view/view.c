@@ -9,6 +9,19 @@
  *
  * In the built-in election a message goes round the ring from its origin, or `direct` to one
  * node, and each hop is acknowledged by a HOPACK.  "Programs" are other people's nodes.
+ *
+ * Of a node's state: `voted` is whom it voted for in `term`, promise_us the end of that promise,
+ * `follows` its leader in follows_term, and `led` says that it has had a lease in its present
+ * role.  Of an event: `copy_of` is not 0 for a duplicate that the network made, `explanation` is a
+ * program's own reason, and `routine` marks a real system's heartbeats and steady data.
+ * drop_table[reason].arrived says that a dropped message did arrive and was ignored.  A flight is
+ * a message on its way.
+ *
+ * The traits in subject_info[]: has_log_events holds for log files, runs_command for programs and
+ * real systems, reports_roles for all three, speaks_node_protocol for programs only, and
+ * can_be_simulated for programs and the built-in election.  logged_weight() ranks an event of log
+ * files: WEIGHT_NONE is never shown, WEIGHT_DETAIL only in lists, and higher ones matter to the
+ * story.
  */
 #include "view/view.h"
 
@@ -48,6 +61,8 @@ void view_init(struct view *self, const struct trace_header *header, const struc
         self->place[i] = i;
     }
 
+    /* header->ring lists the nodes in their order; place[] is its inverse.  A foreign trace may
+     * name nodes that do not exist. */
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (header->ring[i] < self->nodes)
             self->place[header->ring[i]] = i;
@@ -369,6 +384,8 @@ static void update_clients(struct side_clients *self, const struct state *before
     struct cuts cuts = before->cuts;
     struct node_set side[NODES_MAX];
     const bool was_cut = self->cut;
+    /* cuts_command() applies it to the copy, and returns false unless it cuts or heals.
+     * cuts_sides() then splits the nodes into connected groups and returns their number. */
     if (!cuts_command(&cuts, &event->command))
         return;
 
