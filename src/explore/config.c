@@ -2,7 +2,17 @@
  *
  * Time passes in ticks.  A tick is one unit, or five if clocks drift by rho = 1/5.  N is the number
  * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
- * L the lease.  A vote comes with a promise to vote for nobody else for a while. */
+ * L the lease.  A vote comes with a promise to vote for nobody else for a while.
+ *
+ * From other files:
+ *   - config->ticks: the timers that the user asked for, in ticks; 0 means "derive it".
+ *   - A packed state is the few dozen bytes that the search keeps of a state.
+ *   - elect.broken: the protocol's rules that are switched off on purpose, a bit for each.
+ *   - The active list is the membership under `quorum active`.  The hold-off is the least time
+ *     between two of its changes.
+ *   - In a struct elect, hard_state is the stored term and vote, promise_us the end of the
+ *     promise, pre_vote_us the time of the last pre-vote, and heartbeat_us when the next
+ *     heartbeat is due. */
 #include "explore/config.h"
 
 #include <stddef.h>
@@ -17,7 +27,10 @@
 #include "election/timers.h"
 #include "explore/explore_state.h"
 
-enum { UNITS_MAX = 250, START_TERMS = 2 };
+enum {
+    UNITS_MAX = 250, /* the longest timer; a packed state has one byte for it */
+    START_TERMS = 2, /* a node that has voted starts in term 1 or 2 */
+};
 
 #define X(symbol, name, count, help) name,
 const char *const bound_names[] = { BOUNDS(X) };
@@ -58,11 +71,17 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         .pre_vote_interval_us = ticks->pre_vote_interval * tick,
         .drift_ppm = config->drift ? DRIFT_PPM : 0,
     };
+    /* Rates of clocks, in millionths.  Timers run on the nodes' clocks: a real time is scaled by
+     * `fast` to make a timer that lasts at least so long, and a timer by 1/`slow` to get the
+     * longest real time that it may take. */
     const int64_t exact = PPM_PER_ONE, fast = exact + timers.drift_ppm,
                   slow = exact - timers.drift_ppm;
+    /* A round must succeed although it waits a timeout for each of `unreachable` nodes. */
     const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
     const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
 
+    /* A timeout outlasts a hop and its acknowledgement.  A lease outlasts the loss of one
+     * heartbeat.  A pre-vote is back before the next one is sent. */
     if (timers.hop_timeout_us == 0)
         timers.hop_timeout_us = scale(2 * timers.hop_us, fast, exact) + tick;
     const int64_t timeout =
@@ -85,6 +104,7 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
     if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE))
         timers.lease_us += timers.lease_us % 2;
+    /* A promise on the fastest clock must outlast a lease on the slowest. */
     if (timers.promise_us == 0)
         timers.promise_us = scale(timers.lease_us, fast, slow);
 
@@ -100,9 +120,11 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     const int64_t tick = self->drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
+    /* If a broken rule lets a node return to an old term, the absolute values of terms matter. */
     if (!terms_only_rise(self))
         self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
 
+    /* The ring is in the order of the nodes' numbers. */
     elect_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *timers = &self->elect.timers;
@@ -118,8 +140,10 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         longest_us = time_max(longest_us, *all[i]);
     }
 
+    /* `intact` tells the reductions that they may rely on the protocol's safety. */
     self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
                    timers_hold(timers, INEQUALITY_PROMISE_COVERS_LEASE);
+    /* A revived node's wait to join the active list, and the hold-off, are packed as well. */
     longest_us = time_max(longest_us, time_max(timers_join_us(timers), timers_hold_off_us(timers)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
@@ -179,6 +203,7 @@ void explore_any_state(const struct explore_config *config, uint64_t *index, str
     choice -= is_candidate ? 2 + choices.promised : 2;
     const bool odd = take_digit(&choice, 2) == 1;
     elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
+    /* What is left of `choice` after this is the rest of its promise, in units. */
     elect->hard_state.voted =
         is_candidate ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
     elect->promise_us = (int64_t)choice * config->unit_us;

@@ -4,7 +4,23 @@
  * fault begins or ends.  `left` counts the faults of each kind that may still happen.  A flight is
  * a message on its link; a late one is held back and may arrive at any time.  Each hop round the
  * ring is acknowledged by a HOPACK; direct messages are not.  The active list is the membership
- * that `quorum active` counts by.  Names in `backticks` are reductions: see reduce.c. */
+ * that `quorum active` counts by.  Names in `backticks` are reductions: see reduce.c.
+ *
+ * From other files:
+ *   - A move's `a` is an index into flight[], a node, a number of ticks, or a group of nodes as
+ *     bits, by its kind.  `b` is the receiver of a link that is cut.
+ *   - blocked[from]: the nodes that `from` cannot reach.
+ *   - A flight's `rest`: the ticks that it may still travel; at 0 it must arrive in this tick.
+ *     It starts at config->ticks.hop.  Its `id` is only for traces.
+ *   - local_us(): the time on a node's own clock, which its struct elect counts in.  The state's
+ *     now_us is the cluster's time; node_clock_cluster() converts to it.
+ *   - elect_deadline(): when a node's next timer is due.  elect.waiting[]: the hops that it has
+ *     sent and that are not acknowledged yet.
+ *   - config->between_ticks: nodes and links fail and recover only when nothing is due.
+ *   - The log gets the events of a move.  A `complete` one, for a replay, gets all; else it gets
+ *     only those that the judges of safety need.
+ *   - A leader writes to a shared resource, showing its term.  `holds_write`: the node has
+ *     stalled between testing its lease and writing, in `write_term`. */
 #include "explore/moves.h"
 
 #include <stddef.h>
@@ -53,6 +69,7 @@ static bool can_arrive(const struct explore_state *self, int at) {
     if (at == 0)
         return true;
 
+    /* essence_key() is equal for messages that will have the same effect. */
     const struct flight *before = flight - 1;
     if (!flight->late)
         return before->message.from != flight->message.from || before->to != flight->to;
@@ -78,6 +95,7 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
             add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
     }
 
+    /* A late message suffers no second fault. */
     if (flight->late)
         return; /* held back for ever is as good as lost */
     if (loses)
@@ -95,6 +113,7 @@ static void add_cuts(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
     const bool every = !due || !reduces(self->config, REDUCE_CUTS);
+    /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
     struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
     for (int i = 0; i < self->flight_count; i++) {
         const struct message *message = &self->flight[i].message;
@@ -164,6 +183,7 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     if (!faults_are_spent(self))
         return 1;
 
+    /* Only a whole, awake ring jumps: a revival, a waking or a healing could come in any tick. */
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
@@ -173,6 +193,7 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
         next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
     }
 
+    /* The next change of the active list is due, too.  The result is rounded up to whole ticks. */
     if (config->policy == QUORUM_ACTIVE)
         next_us = time_min(next_us, active_next_us(&self->active));
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
@@ -209,10 +230,12 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
         due = true;
     }
 
+    /* Time that passes while a message is held back counts as a fault, for L1 (recovery). */
     if (!due)
         add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
     if (!due || !self->config->between_ticks)
         add_faults(&moves, due);
+    /* `order of steps`: of moves whose order does not matter, only some are kept. */
     return due ? order_reduce(self, out, moves.count) : moves.count;
 }
 
@@ -305,6 +328,7 @@ static bool take_ack(const struct move_context *context, const struct flight *ac
     if (ack->late || !reduce_ack_at_once(context->state, ack->to, &ack->message))
         return false;
     log_deliver(context, ack);
+    /* This only ends the wait for that hop.  Unlike a whole step, it serves no timer. */
     elect_answered(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
                    &ack->message, local_us(context->state, ack->to));
     return true;
@@ -326,6 +350,7 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
     for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
 
+    /* config->channel is how many messages are kept for a stalled node. */
     log_send(context, &flight, 0);
     if (set_has(state->blocked[from], to))
         log_drop(context, &flight, DROP_PARTITION);
@@ -346,6 +371,8 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
 static struct leader_write begin_leader_write(const struct move_context *context, uint8_t node,
                                               uint32_t count) {
     const struct explore_state *state = context->state;
+    /* A fresh schedule makes a write due at once, so the step fails only if the node does not
+     * lead. */
     struct write_schedule write_schedule;
     struct leader_write write;
     leader_write_init(&write_schedule);
@@ -406,6 +433,7 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
+    /* A forged heartbeat is reported as a violation of S6 (leader view). */
     context->log->forged |= explore_forges(&effects, node, message, waited, waiting);
 
     bool leased = false;
@@ -415,12 +443,15 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
             continue;
         }
 
+        /* Storing needs no work here: a kill leaves elect.hard_state as it is. */
         const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                             effect->kind == EFFECT_RELEASE;
         if (effect->kind == EFFECT_PERSIST || !(judged || context->log->complete))
             continue;
 
+        /* The event carries the version of the active list, and, for a drop, the message's id.
+         * A hop of its own that the node gives up gets the id 0. */
         const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
         const bool own = effect->message.from == node; /* a replay finds the ids of these */
         (void)make_event_effect(next_event(context), state->now_us, effect, node,
@@ -429,6 +460,7 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
         if (effect->kind != EFFECT_LEASE)
             continue;
 
+        /* The active list remembers the highest term granted, and lets no other node have it. */
         active_granted(&state->active, effect->term);
         leased = true;
     }
@@ -453,6 +485,8 @@ static void start_node(const struct move_context *context, uint8_t node, bool re
     struct explore_node *self = &context->state->node[node];
     const struct hard_state blank = { .term = 0, .voted = NODE_NONE };
     struct effects effects;
+    /* Hop numbers go on from the last life, so that an old acknowledgement matches nothing.  The
+     * effects are ignored: at most they store what is in self->elect already. */
     elect_start(&self->elect, &context->state->config->elect, node,
                 revived ? self->elect.hard_state : blank, self->elect.hop, self->clock.local_us,
                 &effects);
@@ -493,6 +527,8 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     }
 
     if (context->kind == MOVE_KILL) {
+        /* A dead node is kept as a follower that waits for no hop.  The active list queues its
+         * removal, or on a revival its joining; update_list() makes what is due of that. */
         node->life = LIFE_DOWN;
         node->elect.waiting_count = 0;
         node->elect.role = ROLE_FOLLOWER;
@@ -515,6 +551,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         if (context->log->complete)
             make_event(next_event(context), state->now_us, EVENT_WAKE, at);
         node->life = LIFE_UP;
+        /* Write 1 was made when the lease was granted; the one that was held up is write 2. */
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
         if (held_write)
             finish_leader_write(context, write);
@@ -590,13 +627,17 @@ static void pass_time(struct explore_state *self, int ticks) {
 static void take_idle_messages(struct move_context *context) {
     struct explore_state *state = context->state;
     context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
+    /* `safe hops`: ends the waits for acknowledgements that are sure to come in this tick. */
     reduce_safe_hops(state);
 
+    /* `dead messages`: those that their receiver will drop without any effect. */
     for (int i = 0; i < state->flight_count; i++) {
         if (reduce_is_dead_message(state, &state->flight[i]))
             deliver(context, i--);
     }
 
+    /* interruptions() is the kinds of fault that may still begin while a message is under way.
+     * While there is one, acknowledgements that are in flight stay so. */
     if (interruptions(state) != 0)
         return;
 
@@ -626,6 +667,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     };
     const struct elect_config *config = &self->config->elect;
     struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
+    /* What nodes are told of the membership; under other policies it is all nodes, for ever. */
     if (config->policy == QUORUM_ACTIVE)
         context.membership = active_membership(&self->active);
     else
@@ -687,6 +729,7 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
     self->config = config;
+    /* No lease has been granted yet, and all faults are left. */
     self->grants.highest_node = NODE_NONE;
     memcpy(self->left, config->bound, sizeof self->left);
     active_init(&self->active, elect->nodes, &elect->timers, elect->broken);
@@ -695,6 +738,7 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     if (log->complete && elect->policy == QUORUM_ACTIVE)
         update_list(&context);
 
+    /* A clock's ppm is the error of its rate; DRIFT_PPM is a fifth. */
     for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
@@ -704,6 +748,8 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
         /* the first tick is empty, so that faults can come before the first election */
         if (config->between_ticks)
             node->elect.promise_us += config->unit_us;
+        /* With `any`, the next digit of the index gives the node an arbitrary term, vote and
+         * role. */
         if (config->any)
             explore_any_state(config, &index, &node->elect);
 

@@ -31,7 +31,25 @@
  *
  * A message goes round the ring, each hop being acknowledged, or directly to a node and back.  A
  * heartbeat also asks for votes; its `need` is a higher term that a voter asks for.  A config is
- * `intact` if votes count, no rule is broken and the timers are safe. */
+ * `intact` if votes count, no rule is broken and the timers are safe.
+ *
+ * From other files:
+ *   - A flight is a message on its link; flights are sorted by link, with the late ones (held
+ *     back for any time) last.  HOPACK is an acknowledgement.
+ *   - blocked[from]: the nodes that `from` cannot reach.  elect.next[i]: i's successor on the
+ *     ring.
+ *   - between_ticks: links and nodes fail and recover only between ticks, so within this one a
+ *     cut link stays cut, and a dead or stalled node stays so.
+ *   - interruptions(): a bit for each kind of fault (BOUND_) that may still begin within a tick.
+ *   - reduce_message_ends(): the node will drop this message without effect, whenever in this
+ *     tick it comes.  reduce_stays_promised(): it will not become free to vote for another in
+ *     this tick.
+ *   - has_fixed_quorum(): the membership cannot shrink, so no node is a quorum by itself unless
+ *     votes do not count.
+ *   - active.granted: the highest term in which a lease was granted; a node's lease_term is the
+ *     term in which it got its own.
+ *   - A node's `answers`: who has agreed to its last message; empty once that has been round the
+ *     ring.  While it is not empty, heartbeats also go directly. */
 #include "explore/order.h"
 
 #include "base/node.h"
@@ -47,6 +65,7 @@
 #include "explore/moves.h"
 #include "explore/reduce.h"
 
+/* Actors are the nodes by their numbers, then the healer of links; ACTORS counts them. */
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
 #define TERM_RAISED UINT32_MAX /* of a heartbeat that is sent again in some higher term */
 
@@ -76,10 +95,15 @@ static void note_judged(struct survey *self, bool first) {
 static void note_message(struct survey *self, uint8_t from, uint8_t to, bool matters, bool first) {
     const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
     struct node_set *mine = &self->needs[self->source];
+    /* The receiver needs the source if this could be the next message that it takes from the
+     * link, or if it is not up: then its revival or waking decides the message's fate. */
     if (!up || (matters && !full))
         self->needs[to] = set_with(self->needs[to], self->source);
+    /* In its first step the source needs the receiver for that reason, too, or if the link may
+     * be cut, which is then a move of the receiver (see actor_of()). */
     if (first && (!up || (full && self->cuts)))
         *mine = set_with(*mine, to);
+    /* On a cut link, the healer decides whether the message is lost. */
     if (!set_has(self->state->blocked[from], to) || self->state->config->between_ticks)
         return;
 
@@ -98,6 +122,7 @@ static void send(struct survey *self, struct message message, uint8_t from, uint
         return;
 
     const bool ends = reduce_message_ends(self->state, &message, to);
+    /* A message to itself uses no link, and is taken in the same step. */
     if (from != to)
         note_message(self, from, to, !ends || !message.direct, first);
     if (from != to && !message.direct)
@@ -158,6 +183,8 @@ static void take(struct survey *self, struct message message, uint8_t at, bool f
         note_judged(self, first);
 
     if (!returned) {
+        /* A free node that cannot vote in this term asks for a higher one.  A direct message is
+         * answered to its origin; any other goes on round the ring. */
         const bool refuses = message.term < hard_state.term || (message.term == hard_state.term &&
                                                                 message.origin != hard_state.voted);
         if (is_heartbeat && refuses && !reduce_stays_promised(self->state, at) &&
@@ -183,24 +210,30 @@ static void survey_timers(struct survey *self) {
     const struct elect *elect = &node->elect;
     const int64_t now_us = local_us(self->state, at);
     const struct message pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = at };
+    /* retry: it has sent a pre-vote, or given way to one, since it last voted.  Then its next
+     * pre-vote goes directly, not round the ring. */
     const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
     if (!up && config->between_ticks)
         return;
     if (!up && !config->intact)
         note_judged(self, true);
 
+    /* Once revived, a node that has ever voted abstains for a while, unless a rule is broken. */
     if (node->life == LIFE_DOWN) {
         originate(self, pre_vote, elect->hard_state.voted == NODE_NONE || !config->intact, false,
                   up);
         return;
     }
 
+    /* A hop that has timed out is sent again to the node after its silent receiver, unless that
+     * receiver was the message's origin. */
     for (const struct waiting *hop = elect->waiting; hop < elect->waiting + elect->waiting_count;
          hop++) {
         if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
             send(self, hop->message, at, config->elect.next[hop->to], up);
     }
 
+    /* The timer of its role: for a heartbeat, for stepping down, or for a pre-vote. */
     if (elect_role_deadline(elect, &config->elect) > now_us)
         return;
     if (elect->role != ROLE_FOLLOWER)
@@ -219,6 +252,7 @@ static void survey(struct survey *self) {
     for (const struct flight *flight = begin; flight < end; flight++)
         self->full[flight->to] = set_with(self->full[flight->to], flight->message.from);
 
+    /* A contender is a candidate or leader, or a follower whose pre-vote may still succeed. */
     for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
         const struct message own = { .kind = MESSAGE_PRE_VOTE, .origin = i };
         if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_message_ends(state, &own, i))
@@ -235,6 +269,8 @@ static void survey(struct survey *self) {
         if (state->node[at].life != LIFE_UP && state->config->between_ticks)
             continue;
 
+        /* Only the first message of a link can be taken in the receiver's next step.  Its
+         * acknowledgement matters to the sender unless that may take it at once. */
         const bool behind =
             flight > begin && flight[-1].to == at && flight[-1].message.from == from;
         const bool first = state->node[at].life == LIFE_UP && !behind;
@@ -244,6 +280,7 @@ static void survey(struct survey *self) {
             take(self, *message, at, first);
     }
 
+    /* Each actor needs itself, and steps that are judged keep their order. */
     struct node_set *needs = self->needs;
     for (uint8_t i = 0; i < ACTORS; i++) {
         needs[i] = set_with(needs[i], i);
@@ -264,6 +301,7 @@ static void survey(struct survey *self) {
 static bool can_survey(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     unsigned unforeseen = interruptions(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
+    /* If no link is cut and one cut is left, no healing can come before that cut. */
     if (has_one_cut_left(self))
         unforeseen &= ~(1u << BOUND_CUTS);
     if (unforeseen != 0 || self->config->ticks.hop > 0)
@@ -272,6 +310,7 @@ static bool can_survey(const struct explore_state *self) {
     /* a node might become free to send a pre-vote in any step */
     if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE))
         return false;
+    /* A late message may arrive at any time. */
     if (self->flight_count > 0 && self->flight[self->flight_count - 1].late)
         return false;
     if (config->policy != QUORUM_ACTIVE)
@@ -293,6 +332,8 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
         return HEALER;
     if (move.kind == MOVE_CUT)
         return has_flight(state, move.a, move.b) ? move.b : move.a;
+    /* The kinds from MOVE_KILL on that can occur here name a node in `a`, as a timer does; the
+     * others have the index of a flight there. */
     const bool of_node = move.kind == MOVE_TIMER || move.kind >= MOVE_KILL;
     return of_node ? move.a : state->flight[move.a].to;
 }
@@ -318,6 +359,7 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
 
     int fewest = count, kept = 0;
     for (int i = 0; i < count; i++) {
+        /* A set must have something to do before time passes; a fault or repair need not happen. */
         if (moves[i].kind >= MOVE_FIRST_FAULT)
             continue;
 

@@ -11,7 +11,28 @@
  *
  * Times are counted in units of EXPLORE_UNIT_US, in a byte each; terms take four bits.  Each put_
  * function writes at `at` and returns the position behind that; its get_ function reads the same
- * fields in the same order.  A field that the config makes constant is left out. */
+ * fields in the same order.  A field that the config makes constant is left out.
+ *
+ * From other files:
+ *   - A flight is a message on its link; `rest` is the ticks that it may still travel, and a
+ *     late one is held back for any time.  HOPACK acknowledges one hop; direct messages get
+ *     none.
+ *   - A message's `need` is a higher term that a voter asks for, or 0.  Its essence is what the
+ *     future depends on: `votes`; `left`, the units in which a heartbeat can still grant a
+ *     lease; `age`, the units since the hop was sent; `place`, the hop's position from 1 in its
+ *     sender's waiting list, 0 if it is not there, or PLACE_DIRECT.
+ *   - has_slow_hops(): a hop may outlast its timeout; only then does its age matter.
+ *   - A node's hard_state is its stored term and vote.  It is free once its promise to vote for
+ *     no other has ended.  `answers`: who has agreed to its last message.  `backoff`: how often
+ *     its timeout for hops was doubled.  `follows`: it takes the node it voted for as the
+ *     leader.
+ *   - For the judges: `voters`, who voted for a node in its term; `members`, the membership that
+ *     its lease was counted by; `grants`, the past leases that a later one could conflict with.
+ *   - The fence is the highest term that the shared resource has seen in a write.  holds_write:
+ *     the node stalled just before a write in write_term.
+ *   - The active list is the membership under `quorum active`.  Its pending changes are made no
+ *     sooner than their ready_us, and at least hold_off_us apart.
+ *   - TIME_PAST as a time means "none". */
 #include "explore/pack.h"
 
 #include <string.h>
@@ -29,6 +50,7 @@
 #include "explore/reduce.h"
 #include "ring/node_clock.h"
 
+/* NIBBLE_NONE is "no node" in four bits.  UNPACK_AT_TICKS is the time of an unpacked state. */
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
 /* First byte of a node; life takes two bits, role the next two. */
 enum { ROLE_SHIFT = 2, FOLLOWS = 16, HOLDS_WRITE = 32, FAST_CLOCK = 64, HAS_PRE_VOTE = 128 };
@@ -97,6 +119,7 @@ static void survey_terms(struct packer *packer) {
             note_term(packer, node->elect.lease_term);
     }
 
+    /* If a broken rule lets a node return to an old term, any write may still be too low. */
     packer->fence_open = packer->lowest < state->fence.highest || !terms_only_rise(packer->config);
     if (packer->fence_open)
         note_term(packer, state->fence.highest);
@@ -171,7 +194,8 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         return at;
 
     if (has_pre_vote) {
-        /* If a RELEASE may end its promise early, the wait must not include the promise. */
+        /* The next pre-vote waits for both the interval and the promise to end.  If a
+         * RELEASE may end its promise early, the wait must not include the promise. */
         const bool releases = !free && elect->hard_state.voted != elect->me &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us =
@@ -185,6 +209,8 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         at = put(at, term_of(packer, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
+    /* heartbeat_us is when the next heartbeat is due.  A candidate gives up a lease's length
+     * after candidate_since_us. */
     if (elect->role != ROLE_FOLLOWER) {
         at = put_left(at, elect->heartbeat_us + heartbeat_memory_us(config) - now_us);
         at = put(at, node->voters.bits);
@@ -199,6 +225,7 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
             at = put(at, node->members.bits);
     }
 
+    /* Two bits for the kind of a message and three for each node; a ring has at most five. */
     for (int i = 0; i < elect->waiting_count; i++) {
         const struct waiting *hop = &elect->waiting[i];
         const struct message *message = &hop->message;
@@ -232,11 +259,13 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     struct packer survey = { .state = state, .config = config };
     REQUIRE(config->unit_us == EXPLORE_UNIT_US);
 
+    /* The move that led here needed more flights or grants than a state can hold. */
     if (state->overflow)
         return 0;
 
     survey_terms(&survey);
     const struct packer packer = survey;
+    /* Terms that are further apart than the user's bound (at most 14) are not explored. */
     if (packer.highest - packer.shift > config->term_spread)
         return 0;
 
@@ -324,6 +353,7 @@ static void get_content(struct unpacker *unpacker, struct message *message) {
     const unsigned terms = get(unpacker);
     message->term = terms >> 4;
     message->need = terms & 15;
+    /* What was packed is the time left until a lease's length after its sending. */
     message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
 }
 
@@ -380,6 +410,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     if (elect->role == ROLE_CANDIDATE) {
         elect->candidate_since_us = get_deadline(unpacker) - config->timers.lease_us;
     } else if (elect->role == ROLE_LEADER) {
+        /* When a leader became a candidate no longer matters, so it was not packed. */
         elect->candidate_since_us = unpacker->now_us;
         elect->lease_us = get_deadline(unpacker);
         elect->lease_term = get(unpacker);
@@ -388,6 +419,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     }
 
     for (uint32_t i = 0; i < elect->waiting_count; i++) {
+        /* The byte has two bits of kind, three of origin and three of receiver. */
         const unsigned names = get(unpacker);
         struct waiting *hop = &elect->waiting[i];
         *hop = (struct waiting){ .to = names & 7, .deadline_us = get_deadline(unpacker) };
@@ -409,6 +441,8 @@ static void get_flight(struct unpacker *unpacker, struct flight *flight) {
     message->kind = (enum message_kind)(ends >> 6);
     message->from = ends >> 3 & 7;
     message->origin = (uint8_t)(names >> 5);
+    /* The low five bits are the place, which get_node() has made the hop's number.  tried_us is
+     * when the hop was sent. */
     message->direct = (names & 31) == PLACE_DIRECT;
     message->hop = message->direct ? 0 : names & 31;
     message->tried_us = unpacker->now_us - age_us;
@@ -461,6 +495,7 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     const unsigned highest = get(&unpacker);
     grants->highest_term = highest >> 4;
     grants->highest_node = node_of(highest);
+    /* The active list has its own copy of the highest term granted, which is packed only once. */
     active_granted(active, grants->highest_term);
     out->fence.highest = get(&unpacker);
 

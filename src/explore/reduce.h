@@ -34,8 +34,8 @@ void reduce_safe_hops(struct explore_state *self);
 
 /* `acks`: does the acknowledgement of this hop end a wait of the node, at once? */
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
-
                           const struct message *hop);
+
 /* `acks` and `dead acks`: may the node take the acknowledgement of this hop at once? */
 bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop);
 

@@ -4,7 +4,25 @@
  * workers (threads) take one at a time.  To expand a state is to have the model make its
  * successors.  They wait in the worker's batch, and are then looked up in a hash table by their
  * fingerprint, a 64-bit hash.  A new state gets a number, which indexes the arrays of fingerprints,
- * parents and facts (its fault-free moves, or edges, for judging liveness). */
+ * parents and facts (its fault-free moves, or edges, for judging liveness).
+ *
+ * From the headers:
+ *   - Memory comes in blocks of BLOCK_BYTES, cut from huge pages.  block[array] lists the blocks
+ *     of an array and blocks[array] counts them; taken[array] counts the elements that workers
+ *     have reserved.  search_at() is the address of an element.  `spare` holds the unused
+ *     blocks.
+ *   - In a block of a queue, `used` bytes are written and `done` of them are expanded.
+ *   - The table (ARRAY_SLOTS) has `slots` slots, with linear probing, and is at most 80 % full.
+ *     A slot is 0, or a state's number + 1 in the bits of number_mask, with the fingerprint's
+ *     own bits in the others.  A number that was reserved but not used has the fingerprint 0.
+ *   - A batch has `count` successors in next[], and their states back to back in `used` bytes.
+ *     A successor of 0 bytes is beyond the model's bounds: it is counted, but not followed.  Its
+ *     `fault` says that the move was one.  A batch's `violation` is 0, or a rank; the lowest is
+ *     best.
+ *   - model->bytes points to the size of the model's own memory, or is NULL.  keep_edges:
+ *     liveness will be judged.  A scout looks for a violation by other means, such as random
+ *     walks.
+ *   - `stop` ends the search.  `crowded` makes all threads pause so that the table can grow. */
 #include "explore/search.h"
 
 #include <pthread.h>
@@ -52,6 +70,7 @@ struct queued_state {
     uint32_t number, bytes;
 };
 
+/* A 64-bit hash of the state.  It is never 0, which marks an unused number. */
 uint64_t search_fingerprint(const void *state, size_t bytes) {
     const uint64_t low = XXH3_128bits(state, bytes).low64;
     return low == 0 ? 1 : low;
@@ -149,6 +168,7 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     pthread_mutex_lock(&self->lock);
     const struct range range = { self->taken[array], self->taken[array] + count };
     const bool numbers = array == ARRAY_FINGERPRINTS;
+    /* With at most 2^31 state numbers, the table's size still fits into 32 bits. */
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
         reach_limit(self, LIMIT_STATES);
 
@@ -218,8 +238,10 @@ static void grow_table(struct search *self) {
     if (!search_grow(self, ARRAY_SLOTS, self->slots))
         return;
 
+    /* Enough low bits for any number + 1, since there are fewer numbers than slots. */
     self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
 
+    /* This can take long, so the limits are checked every POLL_STEPS states. */
     const uint32_t numbers = self->taken[ARRAY_FINGERPRINTS];
     for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
         const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
@@ -266,6 +288,7 @@ static bool add_edge(struct search_worker *worker, struct state_facts *from, str
     struct search *self = worker->search;
     struct range *reserved = &worker->edges;
     if (from->edges == 1) {
+        /* A state has at most UINT8_MAX edges: see search_run(). */
         if (reserved->end - reserved->next < UINT8_MAX &&
             !reserve(self, ARRAY_EDGES, EDGES_TAKEN, reserved))
             return false;
@@ -293,6 +316,8 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
     const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
 
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
+        /* If the slot of a later successor has its tag, fetch the fingerprint that insert() will
+         * compare. */
         if (end - next > PREFETCH) {
             const uint64_t ahead = next[PREFETCH].fingerprint;
             const uint32_t slot = *slot_at(self, first_slot(self, ahead));
@@ -301,6 +326,8 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                     search_at(self, ARRAY_FINGERPRINTS, (slot & self->number_mask) - 1));
         }
 
+        /* Only fault-free moves are edges.  STATE_LEAVES marks a state with one that leads
+         * beyond the bounds. */
         struct state_facts *from =
             model->keep_edges && !next->fault ? search_at(self, ARRAY_FACTS, next->parent) : NULL;
         if (next->bytes == 0) {
@@ -315,6 +342,7 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
             return false;
 
         const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
+        /* The state is new if it has got the next unused number. */
         if (number == unused) {
             ++*added;
             *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
@@ -367,6 +395,7 @@ static void flush(struct search_worker *worker) {
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
     worker->expanded = 0;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
+    /* Only the first worker, which is the calling thread, reports progress. */
     if (worker == self->worker && limits->progress != NULL)
         limits->progress(&now);
 }
@@ -410,6 +439,7 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
     }
 
     pthread_mutex_unlock(&self->lock);
+    /* A model may ask for the rest of the level, which could hold a better violation. */
     if (!self->model->finish_level)
         self->stop = true;
 }
@@ -439,6 +469,8 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
             continue;
         }
 
+        /* Undo what the model has added.  Unless it gives up, it wants this state again when no
+         * other thread runs. */
         *batch = before;
         if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
             self->stop = true;
@@ -509,6 +541,7 @@ static void search(struct search *self) {
     self->threads = 1;
     grow_table(self);
 
+    /* The "parent" of a start state is its index. */
     for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
         const struct successors before = first->batch;
         model->start(model->context, i, &first->batch);
@@ -519,10 +552,12 @@ static void search(struct search *self) {
     }
 
     flush(first);
+    /* Start states have the numbers below this: search_path() knows them by it. */
     self->start_numbers = first->numbers.next;
 
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
+        /* A small level is not worth the threads.  `prepare` lets the model get ready for them. */
         const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
         expanded = self->stats.states;
         self->stats.depth = self->level_depth++;
@@ -535,6 +570,7 @@ static void search(struct search *self) {
         for (int i = 0; i < jobs; i++)
             blocks_join(&self->level, &self->worker[i].deferred);
 
+        /* The deferred states, on one thread. */
         expand_level(self, 1, false);
     }
 }
@@ -546,6 +582,8 @@ struct search *search_run(const struct model *model, const struct search_limits 
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
     REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
 
+    /* Behind the struct lie the pointers to all pages, and for each array as many pointers to
+     * blocks as if it took all the memory. */
     size_t pages = limits->memory_max / HUGE_PAGE;
     if (pages > PAGES_MAX)
         pages = PAGES_MAX;
@@ -590,6 +628,7 @@ struct search *search_run(const struct model *model, const struct search_limits 
     return NULL;
 }
 
+/* Frees the pages, which hold all arrays and queues, and the search itself.  NULL is allowed. */
 void search_close(struct search *self) {
     if (self == NULL)
         return;
@@ -606,6 +645,7 @@ bool search_path(const struct search *self, uint32_t state, struct search_path *
     for (out->length = 0; at >= self->start_numbers; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
+    /* One more, so that an empty path is not mistaken for a lack of memory. */
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
     if (out->fingerprint == NULL)
         return false;

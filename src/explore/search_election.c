@@ -3,7 +3,21 @@
  * The search keeps states packed into bytes, and knows them by their fingerprints (hashes).  A move
  * is one transition.  A path is a counterexample: a start state, and for each step an index into
  * the moves of its state.  Safety is judged move by move; L1 (recovery: once faults stop, a leader
- * is agreed in time) is judged on the finished graph.  A walk is a path found at random. */
+ * is agreed in time) is judged on the finished graph.  A walk is a path found at random.
+ *
+ * From other files:
+ *   - explore_moves() lists the moves of a state, and explore_apply() makes one, writing its
+ *     events to a log: all if the log is `complete`, else only those that are judged.
+ *     reduce_normalize() must follow; it brings states that behave alike into one form.
+ *   - The kinds of move from MOVE_FIRST_FAULT on are faults and repairs.  A move's `a` is an
+ *     index into the messages in flight, a node, or a number of ticks, by its kind.
+ *   - No state holds a judge.  state_judge_resume() rebuilds one from a state;
+ *     state_judge_move() shows it a log, stores what it must remember in the state, and returns
+ *     true on a violation.
+ *   - A path's `loop` is the step from which it repeats for ever, or -1.  `race`: terms rise
+ *     without end on it.  `left`: the faults of each kind that a walk did not use.  "Calm" is
+ *     the part of a path after its last fault.
+ *   - config.bound[] is how many faults of each of the BOUND_COUNT kinds may happen. */
 #include "explore/search_election.h"
 
 #include <stdlib.h>
@@ -33,7 +47,7 @@
 #include "trace/property.h"
 
 enum {
-    PARALLEL_MIN = 1024,
+    PARALLEL_MIN = 1024, /* states: a level of the search with fewer is left to one thread */
     SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
     SHRINK_WALK_STATES = 50000,  /* for a walk, which takes many searches that reach no end */
 };
@@ -43,6 +57,8 @@ enum {
 /* Normalizes and packs the state that a move has led to, and appends it with what the check of
  * liveness needs to know.  A state beyond the bounds is only counted. */
 static void add_successor(struct explore_state *state, struct move move, struct successors *out) {
+    /* Whether a leader is required and missing, or required and there; with one-way cuts not all
+     * nodes need acknowledge it.  No flag: no quorum is connected, so none is required. */
     static const uint8_t flags[] = {
         [AGREEMENT_MISSING] = STATE_LEADERLESS,
         [AGREEMENT_REACHED] = STATE_AGREED,
@@ -54,6 +70,8 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
                               .fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.a : 0 };
+    /* It could not be packed: it has too many messages or grants, or its terms are too far
+     * apart. */
     if (next.bytes == 0) {
         if (state->overflow)
             out->overflows++;
@@ -61,6 +79,7 @@ static void add_successor(struct explore_state *state, struct move move, struct 
             out->beyond_terms++;
     } else if (state->config->liveness) {
         next.flags = flags[state_judge_agreement(state)];
+        /* The time that a recovery from this state may take. */
         next.bound_ticks = (uint8_t)time_min(state_judge_bound_ticks(state), UINT8_MAX);
     }
 
@@ -97,6 +116,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     for (int i = 0; i < count; i++) {
         explore_copy(&after, &state);
         explore_apply(&after, moves[i], &log);
+        /* `forged`: a node has passed on a heartbeat that it never got, which has no event. */
         if (log.count > 0 || log.forged) {
             if (!has_judge)
                 state_judge_resume(&resumed, &state);
@@ -104,6 +124,8 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
             has_judge = true;
             memcpy(&judge, &resumed, judge_safety_bytes(config->elect.nodes));
             if (state_judge_move(&judge, &after, &log, violation)) {
+                /* The violating move is counted, but leads to no state.  All violations have the
+                 * same rank, 1. */
                 successors_add(out, (struct successor){ .fault = true });
                 out->violation = 1;
                 return;
@@ -126,6 +148,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
 
 /* Describes the built-in election to the search.  Edges are kept only if liveness is judged. */
 struct model election_model(struct explore_config *config) {
+    /* The index of a start state has 32 bits; STATE_NONE is UINT32_MAX. */
     REQUIRE(explore_starts(config) < STATE_NONE);
 
     return (struct model){ .context = config,
@@ -157,6 +180,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
         out = (struct successors){ .next = next, .states = buffer };
         add_successors(&path->config, state, bytes, &out, &path->violation);
+        /* The violating move is the last that add_successors() has added. */
         if (out.violation != 0)
             path->move[path->length++] = (uint8_t)(out.count - 1);
         if (i == states->length)
@@ -189,6 +213,7 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
                     &livelock);
     out->stats = search->stats;
+    /* `judged` is false if a limit cut the check short. */
     const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
     const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
     free(livelock.path.fingerprint);
@@ -226,12 +251,15 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     struct explore_config fixed = *config; /* the path changes while threads run */
     struct walks walks = { .result = out, .interrupted = limits->interrupted };
     struct model model = election_model(&fixed);
+    /* A fixed seed makes the walks the same in every run.  The search calls its scout as each
+     * level begins. */
     rng_init(&walks.rng, 0);
     model.scout = walks_scout;
     model.scout_context = &walks;
 
     struct search *search = search_run(&model, limits, &out->stats);
     bool done = search != NULL;
+    /* stats.violating is the number of the state that has the violating move. */
     if (done && out->stats.violation != 0) {
         struct search_path states;
         out->violated = true;
@@ -252,6 +280,8 @@ bool explore_run(const struct explore_config *config, const struct search_limits
  * The search keeps packed states.  Here the same moves are made on one state that lives on from
  * step to step, with absolute times and terms. */
 
+/* LOOP_ROUNDS: how often a loop is shown, so that it outlasts any bound on recovery.
+ * RACE_TERMS: see cut_race().  IDS_MAX: messages with higher ids are not marked as overtaken. */
 enum { LOOP_ROUNDS = 30, RACE_TERMS = 2, IDS_MAX = 4096 };
 
 struct replay {
@@ -284,6 +314,8 @@ static void complete_event(struct replay *self, struct event *event) {
         event->reordered = self->overtaken[event->id];
     if (event->direct)
         return; /* such a hop is not waited for */
+    /* A duplicate (copy_of is not 0) is no new attempt.  A drop without an id is a node giving
+     * up its own hop. */
     struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
     if (send && event->copy_of == 0)
         *attempt = (struct envelope){ event->id, event->to };
@@ -327,6 +359,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     if (move.kind == MOVE_LIST)
         text_add(heading, "the active list changes");
 
+    /* A fault of nodes or links logs its command first, which serves as the heading. */
     if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {
         text_add(heading, "--- ");
         command_print(&self->log.event[0].command, heading);
@@ -427,6 +460,8 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
     brief.states_max = walked ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
     brief.jobs = 1; /* the same path every time */
 
+    /* Each round lowers one value: a bound on faults or, with `bound` outside their range, the
+     * number of nodes.  A search that was large is not repeated. */
     for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
         struct explore_config config = best->config;
         for (int k = 0; k < BOUND_COUNT; k++)
@@ -440,6 +475,7 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
         const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
         for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
             struct explore_result again;
+            /* The timers depend on the number of nodes, so they are derived anew. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
             if (!explore_run(&config, &brief, &again) || !again.violated)

@@ -7,10 +7,22 @@
  * One depth-first search finds all that.  It completes each strongly connected component after
  * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
  * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
- * connected components", 2016).  The table has done its work, so its slots are these words.\n *\n *
- * States are given by their numbers.  A place is a position on the stack, counted from 1.  A
- * state\n * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too
- * high. */
+ * connected components", 2016).  The table has done its work, so its slots are these words.
+ *
+ * States are given by their numbers.  A place is a position on the stack, counted from 1.  A state
+ * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too high.
+ *
+ * From the search:
+ *   - search_at() is the address of an element of one of its arrays, which are made of blocks.
+ *     taken[ARRAY_FINGERPRINTS] is above all state numbers; an unused number has empty facts.
+ *   - The facts of a state are its edges, each with the ticks that it takes; bound_ticks, the time
+ *     allowed for a recovery from it; and flags.  STATE_LEADERLESS: a leader is required and
+ *     missing.  STATE_AGREED: one is required and there.  STATE_ONE_WAY, with either: a link is cut
+ *     one way.  STATE_LEAVES: a fault-free move leaves the bounds.
+ *   - A frame on the stack has its state; the place of its `caller`; `low`, the lowest place known
+ *     to be reachable from it; its `result` so far; and the next `edge` to follow.
+ *   - search_poll() checks for an interrupt and the limit on memory; a limit sets `stop`.
+ *   - STATE_NONE is the number of no state. */
 #include "explore/search_liveness.h"
 
 #include <stdlib.h>
@@ -72,6 +84,7 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
     for (uint32_t i = first; i < last; i++)
         result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
+    /* From a stable state agreement lasts already, so its recovery takes no time. */
     if ((result & UNSTABLE) == 0)
         result &= ~(uint32_t)TICKS;
 
@@ -98,6 +111,7 @@ static void judge_from(struct search *self, uint32_t root) {
             word = *word_of(self, edge.to);
             if (word == 0)
                 break; /* this edge is looked at again afterwards */
+            /* The edge leads to a state that is still on the stack, so it closes a cycle. */
             if ((word & DONE) == 0) {
                 frame->result |= ON_CYCLE;
                 if (word < frame->low)
@@ -105,6 +119,7 @@ static void judge_from(struct search *self, uint32_t root) {
                 continue;
             }
 
+            /* The edge leads to a finished state: keep the longest time, and inherit its flags. */
             const uint32_t ticks = (word + edge.ticks) & TICKS;
             if (ticks > (frame->result & TICKS))
                 frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
@@ -118,6 +133,7 @@ static void judge_from(struct search *self, uint32_t root) {
         }
 
         *word_of(self, frame->state) = frame->low;
+        /* It reaches nothing below itself, so it and all above it are one component. */
         if (frame->low == place) {
             complete(self, place, top);
             top = place - 1;
@@ -133,6 +149,8 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
                              struct livelock *out) {
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
+    /* no_quorum counts the states that need no leader until another fault happens: all but those
+     * that have one or can come to miss one. */
     stats->no_quorum = self->stats.states;
 
     for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
@@ -144,6 +162,7 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
         if ((word & UNSTABLE) == 0)
             continue;
 
+        /* Its time is unknown, since some path from it was not explored to its end. */
         if ((word & CAN_LEAVE) != 0) {
             stats->unsure++;
             continue;
@@ -169,7 +188,9 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
 }
 
 /* Returns a state on a cycle of unstable ones, one that leaves the bounds, or STATE_NONE.  The
- * clearest example is a leaderless state near the start that returns to itself. */
+ * clearest example is a leaderless state near the start that returns to itself.
+ * races: leaving the bounds without a fault counts as a livelock.  Sets out->kind if it finds a
+ * state. */
 static uint32_t find_livelock(const struct search *self, bool races, struct livelock *out) {
     uint32_t first = STATE_NONE;
     for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
@@ -220,6 +241,7 @@ static uint32_t follow_slowest(struct search *self) {
             break;
 
         const struct edge edge = edge_of(self, facts_of(self, state), i++);
+        /* Skip the edge unless its ticks and the time from its end add up to this state's time. */
         if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0)
             continue;
         if (!push(self, place + 1, edge.to, place))
@@ -240,6 +262,8 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     if (!search_path(self, state, path) || !push(self, 1, state, 0))
         return false;
 
+    /* The steps from `calm` on are fault-free, and those from `loop` on repeat.  A race needs no
+     * more steps: this state leaves the bounds. */
     out->calm = path->length;
     if (out->kind == LIVELOCK_RACE)
         return true;
@@ -264,6 +288,7 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
  * there is one, else a recovery that is too slow. */
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out) {
+    /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */
     *out = (struct livelock){ .loop = -1 };
     for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
@@ -284,6 +309,7 @@ void search_liveness(struct search *self, bool races, struct explore_liveness *s
         stats->bound_ticks = facts_of(self, worst)->bound_ticks;
 
     stats->judged = out->kind == LIVELOCK_NONE || follow(self, worst, out);
+    /* follow() has failed without reaching a limit of the search, so an allocation has failed. */
     if (!stats->judged && !self->stop)
         self->stats.limit = LIMIT_MEMORY;
 }

@@ -4,7 +4,22 @@
  * The judge of traces remembers a run's history, but a state must be small.  So a judge is rebuilt
  * from the state before a move, and the little that it must not forget is copied back afterwards:
  * voters, memberships and grants (which node got a lease in which term).  A vote comes with a
- * promise to vote for nobody else for a while.  `blocked[i]` is the nodes that i cannot reach. */
+ * promise to vote for nobody else for a while.  `blocked[i]` is the nodes that i cannot reach.
+ *
+ * From other files:
+ *   - What the judge keeps of a node, as sets of terms: `announced`, in which it sent a
+ *     heartbeat; `led`, in which it got a lease; `worked`, in which it began a write;
+ *     voted_for[n], in which it voted for n.
+ *   - The fence is the highest term that the shared resource has accepted in a write.
+ *     holds_write: a node has stalled just before a write in write_term.
+ *   - The active list is the membership under `quorum active`.  Its changes wait in a queue and
+ *     lie at least a hold-off apart; a revived node joins only after timers_join_us().
+ *   - A node acknowledges a leader if it is that leader, or follows it and is still promised to
+ *     it.
+ *   - A flight is a message on its link; a late one is held back.  elect.waiting[] is the hops
+ *     that a node has sent and that are not acknowledged yet.  LIFE_UP is neither dead nor
+ *     stalled.
+ *   - node_clock_cluster() converts a time on a node's own clock to the cluster's. */
 #include "explore/state_judge.h"
 
 #include <string.h>
@@ -100,6 +115,7 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
 /* Can another node still be granted this term, or an older one? */
 static bool is_term_open(const struct explore_state *state, uint32_t term, uint8_t node) {
     const struct elect_config *config = &state->config->elect;
+    /* With either of these rules broken, a node's term may fall, so no term is ever closed. */
     if (rule_broken(config->broken, RULE_STABLE_STORAGE))
         return true;
     if (rule_broken(config->broken, RULE_TERM_ORDER))
@@ -136,12 +152,14 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
          * renew it, because that is not a new grant. */
         const struct term_set led = judge->node[at].led;
 
+        /* Bit `back` of the set's mask stands for the term that is so far below its top. */
         for (uint32_t back = 0; back < 64 && led.mask >> back != 0; back++) {
             const uint32_t term = led.top - back;
             const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
             if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at)))
                 continue;
 
+            /* A state with more grants than it can hold is marked as unusable. */
             state->overflow |= grants->count == GRANTS_MAX;
             if (state->overflow)
                 return;
@@ -151,6 +169,7 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
         }
     }
 
+    /* The highest grant, too, is kept only while another node could conflict with it. */
     const bool open = judge->policy != QUORUM_NONE &&
                       is_term_open(state, judge->granted_term, judge->granted_node);
     grants->highest_term = open ? judge->granted_term : 0;
@@ -165,6 +184,7 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
     found.count = 0;
     for (int i = 0; i < log->count; i++)
         judge_safety_event(judge, &log->event[i], &found);
+    /* A forged heartbeat has no event of its own: the step that sent it has set this flag. */
     if (log->forged) {
         found.t_us = state->now_us;
         violations_add(&found, PROPERTY_S6,
@@ -173,6 +193,7 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
 
     remember(judge, state);
     for (int i = 0; i < found.count; i++) {
+        /* `properties` has a bit for each property that is to be judged. */
         if ((state->config->properties >> found.v[i].property & 1) == 0)
             continue;
         if (!property_applies(found.v[i].property, SUBJECT_BUILTIN, state->config->elect.policy))
@@ -252,6 +273,7 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
         return AGREEMENT_MISSING;
     }
 
+    /* Do some awake nodes make a quorum and all reach each other both ways? */
     if (!quorum_is_connected(policy, nodes, members, awake, state->blocked))
         return AGREEMENT_NOT_REQUIRED;
 
@@ -265,6 +287,7 @@ static bool is_handing_over(const struct explore_state *state) {
     const struct message *release = &flight->message;
     if (state->flight_count != 1 || flight->late)
         return false;
+    /* The only message must be the resigned leader's RELEASE, on its first hop. */
     if (release->kind != MESSAGE_RELEASE || release->from != release->origin)
         return false;
     if (flight->to != config->next[release->origin])
@@ -273,6 +296,7 @@ static bool is_handing_over(const struct explore_state *state) {
         const struct explore_node *node = &state->node[i];
         if (node->life != LIFE_UP || !set_is_empty(state->blocked[i]))
             return false;
+        /* The only wait must be the leader's, for the acknowledgement of that hop. */
         if (node->elect.waiting_count != (i == release->origin ? 1 : 0))
             return false;
     }

@@ -3,7 +3,14 @@
  * With many faults, a breadth-first search runs out of memory before the first leader is elected.
  * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
  * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
- * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run. */
+ * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run.
+ *
+ * A move is one transition.  The kinds of move up to MOVE_TICK_LATE are deliveries, timers,
+ * changes of the membership and the passing of time; those above begin or end a fault.
+ * MOVE_TICK_LATE (time passes while a message is held back) is also MOVE_FIRST_FAULT: it uses up
+ * no fault, but delays a recovery as one does.  A path is a start state and, for each step, an
+ * index into the moves that explore_moves() lists.  reduce_normalize() puts a state into the
+ * form that the search has, so that these indexes agree. */
 #include "explore/walks.h"
 
 #include <string.h>
@@ -38,6 +45,7 @@ static uint8_t choose_move(struct rng *rng, const struct move *moves, int count,
     uint32_t best = 0;
     for (int i = 0; i < count; i++) {
         uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
+        /* Each kind has three random bits of `order` as its rank, above that of plain moves. */
         if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
             rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
         /* The highest wins: by kind, then by a random number.  The low byte carries the index. */
@@ -61,9 +69,12 @@ struct recovery {
 static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
+    /* state_judge_bound_ticks() is the time that a recovery from this state may take. */
     const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
     if (fault || until_us < self->until_us)
         *self = (struct recovery){ now_us, until_us, now_us };
+    /* The two values mean that a quorum is connected but has no agreed leader, or, amid one-way
+     * cuts, no leader at all. */
     const enum agreement agreement = state_judge_agreement(state);
     if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING)
         return false;
@@ -89,6 +100,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
     struct move_log log;
+    /* Only the events that the judge needs are logged. */
     log.complete = false;
     path->start = rng_below(rng, (uint32_t)explore_starts(config));
     explore_start(&state, config, path->start, &log);
@@ -108,6 +120,8 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         const int count = explore_moves(&state, moves);
         const uint8_t at = choose_move(rng, moves, count, pause > 0 ? 0 : kinds);
         path->move[path->length++] = at;
+        /* The judge is rebuilt from the state before each move.  The faults that stay unused are
+         * noted for shrinking the path. */
         state_judge_resume(&judge, &state);
         explore_apply(&state, moves[at], &log);
         memcpy(path->left, state.left, sizeof path->left);
@@ -123,6 +137,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         if (moves[at].kind <= MOVE_TICK_LATE)
             continue;
 
+        /* After a fault or a repair comes a pause of up to 2, 4, 8, 16 or 32 steps. */
         recovery.missed_us = state.now_us;
         pause = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
         if (rng_below(rng, 8) == 0)
@@ -147,6 +162,7 @@ bool walks_scout(void *context, const struct search_stats *stats) {
 
     self->transitions = stats->transitions;
 
+    /* loop = -1: no part of the path repeats.  `walked` marks it as perhaps not the shortest. */
     struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
     while (ahead >= AHEAD_MIN && (double)self->steps * SHARE < ahead &&
            (self->interrupted == NULL || !self->interrupted())) {

@@ -4,7 +4,22 @@
  * A plan is a list of timed commands.  Faults go on until calm_us; then cures, commands that end
  * them, are given, and a leader is due.  Each seed switches only some kinds of fault on (a swarm).
  * The nodes run the built-in election, or are other people's programs.  With the quorum policy
- * `none` votes are not counted, so it survives few faults.  rho is the bound on a clock's drift. */
+ * `none` votes are not counted, so it survives few faults.  rho is the bound on a clock's drift.
+ *
+ * From other files:
+ *   - A command names nodes in `who`, or a link in `from` and `to`; NODE_NONE there means all
+ *     links.  `ppm` is a probability and drift_ppm the error of a clock's rate, both in
+ *     millionths.
+ *   - A fault that is `at_leader` hits whoever leads at its time in place of `who`, if any node
+ *     does.
+ *   - A stall freezes a node; with mid_write, between the test of its lease and its next write.
+ *     ISOLATE cuts all links of its nodes.  FAULT_HALF is one-way cuts that are never healed.
+ *   - The timers: hop_us is the delay of one hop, hop_timeout_us the wait for its
+ *     acknowledgement, after which the receiver is skipped, and ring_us the longest round of the
+ *     ring.  promise_us is how long a vote binds a node.  timers_derive() computes those that
+ *     are 0, and ring_us.
+ *   - plan->ring is the order of the nodes; elect_ring() sets a config's size and successors
+ *     from it.  config.broken is the rules that are switched off on purpose. */
 #include "sim/fault_plan.h"
 
 #include <inttypes.h>
@@ -32,6 +47,7 @@ enum {
 };
 
 #define X(symbol, name, policies, help) policies,
+/* For each kind of fault, a bit for each quorum policy that promises to survive it. */
 static const int survived_by[FAULT_KIND_COUNT] = { FAULT_KINDS(X) };
 #undef X
 
@@ -143,6 +159,8 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
                                     timers->lease_us,
                                     timers->lease_us * 9 / 10,
                                     timers->promise_us };
+    /* Switching it off leaves the value 0.  If that is for one link only, others may still have
+     * the fault. */
     const bool off = self->active[kind] && one_in(self, 2);
     out->kind = kind;
     if (one_in(self, 2))
@@ -186,6 +204,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
 
     switch (kind) {
     case FAULT_CRASH:
+        /* `none` does not survive a revival, so its nodes stay dead. */
         ends = config->policy != QUORUM_NONE && !set_is_empty(self->dead) &&
                (set_is_empty(live) || one_in(self, 2));
         command->kind = ends ? COMMAND_REVIVE : COMMAND_KILL;
@@ -244,6 +263,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         may_aim = true;
         break;
     case FAULT_RESIGN:
+        /* All nodes are told; only one that leads does anything. */
         command->kind = COMMAND_RESIGN;
         command->who = all;
         break;
@@ -281,6 +301,7 @@ static void draw_swarm(struct generator *self) {
     if (count == 0)
         return;
 
+    /* Each pause is a random part of a random scale, in thousandths. */
     int64_t at_us =
         one_in(self, 4) ? 0 : timers->ring_us * 2; /* during the first election, or after */
     while (plan->count < FAULTS_MAX - CURE_MAX - LASTING_CUTS_MAX) {
@@ -308,6 +329,7 @@ static void draw_bad_links(struct generator *self) {
         self->cut = false;
         for (uint32_t left = pick(self, 3); left > 0; left--)
             draw_fault(self, others[pick(self, COUNT_OF(others))], at_us);
+        /* In half of the phases every message is doubled. */
         if (!one_in(self, 2))
             add(self->plan, at_us, COMMAND_DUPLICATE)->command.ppm = PPM_PER_ONE;
         if (one_in(self, 2))
@@ -388,10 +410,12 @@ static void adapt_to_programs(struct generator *self) {
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
     }
 
+    /* The policy and the broken rules belong to the built-in election; programs have neither. */
     plan->config.policy = QUORUM_NONE;
     plan->config.broken = (struct rule_set){ 0 };
 
-    /* In every fourth run disks hang, once in each phase. */
+    /* In every fourth run disks hang, once in each phase; a DISK command without `hangs` ends
+     * that.  These are drawn from a stream of numbers of their own. */
     const int64_t length_us = plan->calm_us / PHASES;
     uint64_t seed = ~plan->seed;
     rng_init(&self->rng, rng_splitmix64(&seed));
@@ -454,6 +478,7 @@ static void draw_setup(struct generator *self, const struct plan_options *option
 
     if (options->programs != NULL)
         plan->kinds &= ~(1u << FAULT_HALF); /* may need every link */
+    /* With `shuffle` the simulator draws the order of things that are due at the same instant. */
     plan->shuffle = one_in(self, 2);
 }
 
@@ -508,6 +533,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
  * does `quorum active`, whose list of members may have to change once for each node. */
 int64_t plan_recovery_us(const struct fault_plan *self) {
     const struct timers *timers = &self->config.timers;
+    /* Programs have no known timers: their bound is a setting. */
     if (self->programs != NULL)
         return self->programs->recover_us;
 
@@ -515,6 +541,7 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
                                                      : timers_recovery_us(timers);
     if (self->config.policy != QUORUM_ACTIVE)
         return bound_us;
+    /* Changes of the list lie a hold-off apart, and a revived node waits before it joins. */
     return bound_us + self->config.nodes * timers_hold_off_us(timers) + timers_join_us(timers);
 }
 

@@ -1,6 +1,17 @@
 /* Watches the events of a run for the rare situations that random faults should bring about; the
  * table SOMETIMES in the header says what each is.  `before` is the state before the event.  A
- * claimant is a live node with the role leader, whether or not its lease still runs. */
+ * claimant is a live node with the role leader, whether or not its lease still runs.
+ *
+ * From other files:
+ *   - An event's `why` is the reason that the node gave for its step, and a drop's `reason` is
+ *     why the message was lost or discarded.
+ *   - self->kept: the nodes that have led ever since links were last cut or healed, at cut_us.
+ *   - self->copy[]: recent duplicated messages, at their id modulo its size; each names the
+ *     `other`.
+ *   - cuts_mutual(): the nodes that a node reaches and is reached by.  cuts_are_clean(): the
+ *     cuts split the ring into groups, each fully connected within.
+ *   - state_awake(): the nodes that are alive and not stalled.  state_lapsed(): the claimants
+ *     whose lease is over.  state_acknowledged(): the leader that a node follows. */
 #include "sim/sometimes.h"
 
 #include "base/node.h"
@@ -76,6 +87,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
 static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
+    /* `cuts` marks the kinds of command that cut links. */
     if (command_info[command->kind].cuts || command->kind == COMMAND_HEAL) {
         self->kept = state_claimants(before);
         self->cut_us = event->t_us;
@@ -106,6 +118,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         self->leader_write_node = set_of(node);
         break;
     case EVENT_STALL:
+        /* It froze in the very instant in which it began a write to the shared resource. */
         saw(self, SOMETIMES_MID_WRITE,
             set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
@@ -113,6 +126,8 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_WOKE_LATE, set_has(state_lapsed(before, event->t_us), node));
         break;
     case EVENT_SEND:
+        /* A node passes a release on without being freed by it.  If it follows the release's
+         * origin all the same, then it does so in a later term. */
         if (event->why == WHY_NOT_ITS_LEADER) {
             saw(self, SOMETIMES_LATE_RELEASE,
                 state_acknowledged(before, event->from, event->t_us) == event->origin);
@@ -133,14 +148,17 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_RETURNED_UNUSED, event->reason >= DROP_NOT_FOLLOWER);
         break;
     case EVENT_MEMBERSHIP:
+        /* `joining` and `leaving` are the nodes whose change of membership still waits. */
         saw(self, SOMETIMES_LIST_QUEUED, !set_is_empty(set_or(event->joining, event->leaving)));
         saw(self, SOMETIMES_LIST_EMPTY, set_is_empty(event->members));
         saw(self, SOMETIMES_LIST_JOIN, !set_is_empty(set_minus(event->members, before->members)));
         break;
     case EVENT_SKIP:
+        /* A node was skipped for not acknowledging a hop in time, although it runs. */
         saw(self, SOMETIMES_SKIPPED_LIVE, set_has(state_awake(before), event->skipped));
         break;
     case EVENT_WRITE:
+        /* The shared resource refuses a write if it has seen a higher term. */
         saw(self, SOMETIMES_LATE_WRITE, !event->accepted);
         break;
     case EVENT_RELEASE:

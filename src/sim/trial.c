@@ -1,6 +1,19 @@
 /* A trial runs one plan of faults in the simulator, under the monitor, which keeps the state of the
  * run and judges its events.  The plan's faults end at calm_us, with commands called cures; a
- * leader is then due, by L1 (recovery).  A plan that fails can be shrunk to a smaller one. */
+ * leader is then due, by L1 (recovery).  A plan that fails can be shrunk to a smaller one.
+ *
+ * Events go from the simulator to the monitor's sink, from there to on_event(), and on to `to`.
+ *   - `done` is the plan as it was carried out, with each fault on the node that it really hit.
+ *     Such a plan is marked `as_done`.
+ *   - `broken_off`: the trial was interrupted or could not be run, so it says nothing of the
+ *     plan.
+ *   - `lives` counts the starts of nodes.  For programs that is the measure of effort; for the
+ *     built-in election it is runs.
+ *   - `sometimes` collects the rare situations that the run has shown.
+ *   - `shuffle`: the simulator draws the order of things that are due at the same instant.
+ *   - monitor_time() tells the judges that time has passed, so that they check their deadlines.
+ *   - state_awake(): the nodes that are alive and not stalled.  state_agreed(): the leader that
+ *     all of these nodes acknowledge, or NODE_NONE. */
 #include "sim/trial.h"
 
 #include <string.h>
@@ -39,6 +52,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     if (event->kind == EVENT_VIOLATION && !self->failed) {
         self->failed = true;
+        /* by_time: a deadline has passed after the last event, so no event caused it. */
         self->by_time = event->t_us > self->state->now_us;
         self->violation.property = (enum property)event->property;
         self->violation.t_us = event->t_us;
@@ -88,6 +102,8 @@ static bool run_calm(struct trial *self) {
     const struct fault_plan *plan = self->plan;
     const struct state *state = &self->monitor.state;
     const struct ring *ring = &self->sim.ring;
+    /* A leader is due only if the policy and the timers let liveness be judged, the plan lasts
+     * beyond the deadline, and some quorum is connected.  whole: no link is cut. */
     const int64_t deadline_us = plan->calm_us + plan_recovery_us(plan) + 1;
     const bool whole = !cuts_any(&ring->cuts);
     const bool due = self->monitor.liveness.judged && plan->end_us > deadline_us &&
@@ -95,6 +111,8 @@ static bool run_calm(struct trial *self) {
     uint8_t leader = NODE_NONE;
     int64_t since_us = plan->calm_us;
 
+    /* Follow who leads, and since when: in a whole ring until there is agreement, else to the
+     * end.  recovered_us stays -1 unless that began in time. */
     do {
         const uint8_t now =
             whole ? state_agreed(state, state_awake(state), ring->now_us) : awake_leader(self);
@@ -132,6 +150,7 @@ static void run_election(struct trial *self) {
         if (!run_to(self, fault->at_us))
             return;
 
+        /* A fault that is aimed at the leader hits its own `who` if there is none. */
         const uint8_t leader = fault->at_leader ? awake_leader(self) : NODE_NONE;
         if (leader != NODE_NONE)
             command.who = set_of(leader);
@@ -151,6 +170,7 @@ static void run_election(struct trial *self) {
     if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
         return;
 
+    /* monitor_open_us() is until when the run must go on to decide what was open at its end. */
     do {
         open_us = monitor_open_us(monitor, plan->end_us);
         if (self->sim.ring.now_us > open_us)
@@ -181,11 +201,13 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->done.as_done = true;
     self->state = &self->monitor.state;
     monitor_init(&self->monitor, &header, &self->sink);
-    /* if nobody reads the events, work that only a reader needs is left out */
+    /* If nobody reads the events, work that only a reader needs is left out: numbering them, and
+     * following messages in the state. */
     self->monitor.unnumbered = to == NULL;
     self->monitor.state.skips_messages = to == NULL;
 
     if (plan->programs != NULL) {
+        /* The owner of the trial supplies `play`, which runs the programs. */
         self->play(self, &header);
     } else {
         run_election(self);
@@ -253,6 +275,7 @@ int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan 
     *scratch = *plan;
     while (scratch->count > 0 && scratch->fault[scratch->count - 1].at_us > end_us)
         scratch->count--;
+    /* After a violation in the calm, a drawn plan keeps its end: see `due` in run_calm(). */
     if (plan->calm_us > end_us || plan->as_done)
         scratch->end_us = end_us;
 

@@ -10,7 +10,27 @@
  * returns with a quorum grants a lease of L from its sending.  A voter promises to vote for nobody
  * else for P, and is free afterwards; if the term is too low for it, it names the one it needs.  A
  * release ends promises early.  H is the interval of heartbeats, E that of pre-votes.  If the ring
- * fails a message, its origin asks all nodes directly. */
+ * fails a message, its origin asks all nodes directly.
+ *
+ * The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 3 vote, 4 the own
+ * heartbeat returns, 5 send a heartbeat, 6 step down, 7 skip a silent node, 8 ask directly, 9
+ * hand over.  why_rule() adds the text of one.  `elect.broken` is the parts of rules that are
+ * switched off.
+ *
+ * From other files:
+ *   - An event's `why` is the reason that the node gave, and a drop's `reason` is why the
+ *     message had no effect.  `leader` is whom the node votes for, follows, or is released from.
+ *   - `about` has the event and, where known (else NULL): its `cause` in the same step, the SEND
+ *     of the message in question (`sent`), and a later event that carries the reason (`answer`).
+ *   - The times of a node in the state are TIME_PAST if they have not happened.  promise_us and
+ *     lease_us are when these end; leased_us is the last renewal; tried_us its last pre-vote or
+ *     giving way to one; heartbeat_us the last heartbeat that it got or sent; released_us when a
+ *     release ended its promise; changed_us its last change of role or life.  `gave_up`: it has
+ *     stepped down.
+ *   - state_voters(): the nodes whose votes count.  state_votes(): how many of a set are voters.
+ *     state_component(): a node and the awake nodes that are connected to it.
+ *   - A phrase or a short_text is a string in a struct, in `data`.  time_minus() and time_plus()
+ *     saturate. */
 #include "why/decision.h"
 
 #include "base/node.h"
@@ -332,6 +352,8 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
     const char *origin = node_name(decision->message.origin);
     const char *role = decider->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
     const bool directly = state_pre_votes_directly(decision->state, decision->node);
+    /* Node number i waits i turns longer: of a hop's timeout if it asks directly, else of the
+     * stagger. */
     const int64_t turn_us =
         directly ? decision->timers->hop_timeout_us : decision->timers->stagger_us;
 
@@ -463,6 +485,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
     if (why_phrase_is_empty(&words))
         return;
 
+    /* With `quorum none` votes are not counted, so any number will do. */
     const bool holds =
         held || (guard == HAS_QUORUM && decision->state->elect.policy == QUORUM_NONE);
     const bool usual =
@@ -491,6 +514,8 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
         const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
         if (heartbeat)
             then = "not have voted for it";
+        /* free_us is how long ago the promise ended.  It is quoted only if that was within the
+         * last P. */
         if (promised && free_us <= decision->timers->promise_us)
             why_if(out, "had %s's promise to %s run %s longer, it would %s", decision->name,
                    decider->voted == decision->node ? "itself" : node_name(decider->voted),
@@ -542,6 +567,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
                decision->decider->term + (decision->decider->term < UINT32_MAX));
+    /* The rest needs the message's votes or its time of sending. */
     if (!message->known)
         return;
 
@@ -559,6 +585,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
 
     if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
         !rule_broken(broken, rule_of(decision, HAS_QUORUM))) {
+        /* spare: the votes beyond a quorum; negative if some are missing. */
         const int spare =
             state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (spare >= 0)
@@ -575,6 +602,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
  * wins. */
 static void describe_after_pre_vote(const struct decision *decision, struct why *out) {
     const struct state *state = decision->state;
+    /* An earlier attempt has failed, so with the rule kept it asks directly now. */
     if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)why_broken(state, RULE_DIRECTLY, out);
     if (state_pre_votes_directly(state, decision->node))
@@ -640,6 +668,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
             why_so(out, "it could not be renewed: %s can talk to %s, %u needed", decision->name,
                    words_votes(state, state_component(state, decision->node)).data,
                    state_quorum_size(state));
+        /* Stepping down ends its promise to itself, unless the rule `release` is broken. */
         if (decision->decider->promise_us > decision->t_us && !why_broken(state, RULE_RELEASE, out))
             why_so(out,
                    "it may vote for another at once, but stands no sooner than its promise to "
@@ -660,6 +689,8 @@ static void describe_after_send(const struct decision *decision, const struct ev
                                 struct why *out) {
     const struct state *state = decision->state;
     const char *forwards = event->direct ? "sends it straight back" : "passes it on";
+    /* own: it is the message's origin.  asks: the message names a higher term that a voter
+     * needs. */
     const bool own = event->origin == event->from, asks = event->need > decision->decider->term;
     if (event->message == MESSAGE_RELEASE) {
         why_so(out, "it frees every node from its promise to %s, for term %u or earlier",
@@ -674,6 +705,7 @@ static void describe_after_send(const struct decision *decision, const struct ev
                state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
         why_so(out, "it has no objection, and %s", forwards);
+        /* It has passed on a better candidate, to which it should give way. */
         if (event->origin < event->from)
             (void)why_broken(state, RULE_GIVE_WAY, out);
     } else if (set_has(event->votes, event->from)) {
@@ -741,6 +773,7 @@ static void describe_consequences(const struct decision *decision, const struct 
             break;
         }
         why_so(out, event->direct ? "it does not answer" : "it goes no further");
+        /* A free node that refuses should have asked for a higher term. */
         if (decision->t_us >= decision->decider->promise_us)
             (void)why_broken(decision->state, RULE_NEED, out);
     }
@@ -759,6 +792,7 @@ static struct seen_message message_as_sent(const struct state *state, const stru
                                                                                   : TIME_PAST,
                                     .votes = sent->votes,
                                     .known = true };
+    /* The message while it is on its way, or NULL. */
     const struct state_flight *flight = state_flight(state, sent->id);
 
     /* direct answers are counted together */
@@ -793,6 +827,7 @@ static struct seen_message find_message(const struct state *state, const struct 
         message.origin = event->leader;
     }
 
+    /* The SEND counts only if it is of the message that this event is about. */
     const bool own = message.origin == event->node;
     if (sent != NULL && sent->message == message.kind && own == (sent->origin == event->node)) {
         message = message_as_sent(state, sent);
@@ -803,6 +838,8 @@ static struct seen_message find_message(const struct state *state, const struct 
         message.known = true;
     }
 
+    /* The event has the term that was asked for.  A lease has its votes; for a candidate that
+     * gives up, the state knows who voted for it. */
     if (event->why == WHY_TERM_NEEDED)
         message.need = event->term;
     if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {

@@ -7,7 +7,27 @@
  * stalled, and its component is the nodes connected to it.  With `quorum none` votes are not
  * counted; with `quorum active` the dead are struck off the list of voters.  The glyphs are
  * messages as the dashboard draws them: ◇ a pre-vote, ◉ a request for votes, ♥ a heartbeat and ○ a
- * release. */
+ * release.
+ *
+ * From other files:
+ *   - A summary's `tone` is how grave things are; its `remedy` is what would help: to heal
+ *     links, wake or revive nodes, free a disk that hangs, or to ask "why?".
+ *   - state_leaders(): the live claimants whose lease runs, stalled or not.  leaders_conflict():
+ *     the set has more than one.  state_acknowledged(): the leader that a node is or follows, if
+ *     any.
+ *   - state_voters(): the nodes whose votes count.  state_votes(): how many of a set are voters.
+ *     state_connected(): the largest component.  state->leaving: dead nodes that are still
+ *     voters.
+ *   - A node's lease_us and promise_us are when these end; lease_term is the term in which it
+ *     got the lease.  A program may report no term (TERM_NONE) and no lease (TIME_NEVER).
+ *   - A program can commit if it has a lease or no term, or if a majority backs it: awake nodes
+ *     that it reaches and that know no later term.  minority_elects: a program has been seen to
+ *     win without a majority; then any leader can.
+ *   - subject_info[].reports_roles: the nodes are programs or members, which say what they are.
+ *   - The fence: the shared resource refuses a write from a lower term than the highest it has
+ *     seen.
+ *   - A phrase or a short_text is a string in a struct, in `data`.  set_first() is the lowest
+ *     node of a set, or NODE_NONE. */
 #include "why/situation.h"
 
 #include <stdlib.h>
@@ -102,6 +122,8 @@ struct node_set situation_leaders(const struct state *state, int64_t now_us) {
 /* Are all but one of these leaders merely out of date?  That takes different terms and no
  * leases, and that no two leaders have acknowledged writes at once. */
 bool situation_old_leaders_linger(const struct state *state, struct node_set leaders) {
+    /* two_us: for how long two leaders have both confirmed clients' writes, since the set of
+     * leaders last changed. */
     if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
         return false;
 
@@ -138,6 +160,8 @@ static bool votes_outlast_leases(const struct state *state) {
             return false;
     }
 
+    /* Votes must count, no rule may be switched off, and the timers must satisfy all their
+     * inequalities: timers_broken() returns the first that fails, or else INEQUALITY_COUNT. */
     return elect->policy != QUORUM_NONE && elect->broken.bits == 0 &&
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
@@ -339,6 +363,8 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
         return why_phrase("%s leads, but reaches too few to commit", name);
     }
 
+    /* Although nothing is cut off, the clients of a real system have had no write confirmed
+     * lately. */
     if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state->hung_disks))
             out->remedy = REMEDY_FREE;
@@ -377,6 +403,7 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set awake = state_awake(state);
     if (set_count(awake) == 1)
         return why_phrase("%s leads alone", name);
+    /* Not every program reports whom it follows, so agreement may be unknown. */
     if (state_agreed(state, awake, now_us) != leader)
         return why_phrase("%s says that it leads", name);
 
@@ -432,6 +459,7 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
 
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, first), now_us);
+    /* So many dead have been struck off the list that half of all nodes, or fewer, are a quorum. */
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
     if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
@@ -439,6 +467,7 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     if (promised && votes_outlast_leases(state))
         return why_phrase("a vote outlasts the lease that it gives, so two never lead");
     if (promised) {
+        /* It is promised but follows nobody: that is the promise which a revived node keeps. */
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
         return why_phrase(
             "%s %s to %s%s for %s", short_letters(waiting).data,
@@ -463,6 +492,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
+        /* Those that are connected will be a majority once the dead have left the list. */
         if (2 * together > set_count(set_minus(voters, state->leaving)))
             return why_phrase(
                 "the dead are struck off a list, one by one; then fewer votes will do");
@@ -478,6 +508,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
     const struct node_set pre_candidates = with_status(state, STATUS_PRE_CANDIDATE, now_us);
     const struct node_set waiting = with_status(state, STATUS_FOLLOWER, now_us);
+    /* Is a release still on its way? */
     bool releasing = false;
     for (int i = 0; i < state->flight_count; i++)
         releasing |=
@@ -488,6 +519,8 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     if (!set_is_empty(candidates)) {
         const uint8_t node = set_first(candidates);
         const char *name = node_name(node);
+        /* Between its event of becoming leader and that of its lease, a node still counts as a
+         * candidate. */
         if (state_lease_pending(state, node))
             return why_phrase("%s is leader, and its lease comes with this very step", name);
         if (state->elect.policy == QUORUM_NONE)
@@ -560,6 +593,7 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
                                                  struct text *says, struct text *means) {
     const bool lingers = situation_old_leaders_linger(state, leaders);
     text_addf(says, "%s lead at once", words_names(leaders).data);
+    /* It is called legal only if a leader needs a majority to commit, and at most one has that. */
     if (lingers && subject_info[state->subject].commits_by_majority &&
         !leaders_conflict(state->availability.able))
         text_add(means, "legal: an old leader goes on until it hears of the new term");
@@ -711,6 +745,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
         return why_phrase("every node is down");
     }
 
+    /* A real system takes time to form; other subjects are always ready. */
     if (!writes_ready(&state->writes))
         return why_phrase("starting: ready when every member answers and just one leads");
 
@@ -722,6 +757,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     return teller->one_leader(state, set_first(leaders), now_us, out);
 }
 
+/* Fills in the status line: calm and without a remedy, unless summarize() says otherwise. */
 void situation_summarize(const struct state *state, int64_t now_us, struct summary *out) {
     *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
     text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);

@@ -13,6 +13,8 @@ void why_add_short(const struct why *why, struct text *out) {
     static const char *const prefix[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = "", [WHY_IS_FAILED] = "not ", [WHY_IS_BROKEN] = "but "
     };
+    /* The rule is -1 if the answer names none.  A `minor` line is a guard that did not decide,
+     * or that nearly always holds. */
     const char *separator = why->rule >= 0 ? ": " : "";
     if (why->rule >= 0)
         text_addf(out, "rule %d", why->rule);

@@ -8,7 +8,20 @@
  *
  * Messages go round a ring.  Each hop is acknowledged (HOPACK), and a node that is silent for TH is
  * skipped: that is rule 7.  L is the lease, P how long a vote is promised, H the interval of
- * heartbeats, R the longest round, and rho the bound on a clock's drift. */
+ * heartbeats, R the longest round, and rho the bound on a clock's drift.
+ *
+ * From other files:
+ *   - `about` has the event and, where known (else NULL), its `cause` in the same step and the
+ *     SEND of the message in question (`sent`).
+ *   - A message's `origin` is the node that began it; `from` and `to` are the ends of this hop.
+ *     A `direct` one does not go round the ring, and is not acknowledged.
+ *   - drop_table[reason].arrived: the protocol itself discarded the message or gave it up; else
+ *     the network lost it.
+ *   - An answer's `rule` is the number of the protocol's rule that why_rule() has named, or -1;
+ *     its `broken` is the switched-off rules that it has named so far.
+ *   - state_leaders(): the nodes whose lease runs.  state_connected(): the largest group of
+ *     awake nodes that are connected.  state_reaches(): the link works in that direction.
+ *   - A short_text is a string in a struct, in `data`.  words_votes() is "2 of 5". */
 #include "why/why_event.h"
 
 #include <stdlib.h>
@@ -95,6 +108,7 @@ static void describe_side(const struct state *state, struct node_set side, struc
  * of each side; for a drift whether it is within rho. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
+    /* A trace may come from anywhere, so its kinds are checked. */
     if (command->kind >= COMMAND_COUNT)
         return;
 
@@ -102,6 +116,8 @@ static void explain_command(const struct state *state, const struct command *com
     const char *word = command_word(command->kind);
     why_so(out, "%s: %s", word, command_info[command->kind].help);
     describe_fixed(&by_command[command->kind], out);
+    /* `cuts` marks the commands that cut links.  Those with a duration or a percentage are the
+     * faults of messages: delay, loss and the like. */
     if (command_info[command->kind].cuts)
         why_if(out, "`heal` (the key h) restores all links");
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
@@ -114,6 +130,7 @@ static void explain_command(const struct state *state, const struct command *com
         }
         describe_side(state, set_minus(state_connected(state), command->who), out);
     } else if (command->kind == COMMAND_PARTITION) {
+        /* The nodes that no group names are one more side. */
         struct node_set rest = set_all(state->elect.nodes);
         for (uint8_t i = 0; i < command->group_count && i < NODES_MAX; i++) {
             describe_side(state, set_and(command->group[i], rest), out);
@@ -160,6 +177,8 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_if(out, "`loss 0` turns the fault off; the seed decides which are lost");
     }
 
+    /* The node that waits is the sender of the message, and so the receiver of a lost
+     * acknowledgement. */
     if (!ack && about->sent != NULL && about->sent->direct)
         why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
     else
@@ -180,6 +199,7 @@ static void explain_skip(const struct state *state, const struct why_case *about
     why_rule(PROTOCOL_HOP, out);
     why_guard(out, false, "answered: nothing came back from %s within TH = %s", to,
               short_time(timeout_us).data);
+    /* A node doubles its timeout when acknowledgements come late. */
     if (waited_us >= 2 * timeout_us)
         why_so(out, "nor within %s: it waits longer because other answers came late",
                short_time(waited_us).data);
@@ -306,6 +326,7 @@ static void explain_start(const struct state *state, const struct event *event, 
     if (event->leader == NODE_NONE) {
         why_guard(out, true, "no vote on stable storage: %s has never voted",
                   node_name(event->node));
+        /* Its term has fallen, so it has lost what it had stored. */
         if (state->node[event->node].term > event->term)
             (void)why_broken(state, RULE_STABLE_STORAGE, out);
 
@@ -342,6 +363,7 @@ static void explain_list(const struct state *state, const struct event *event, s
     else
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
+    /* `leaving` and `joining` are the changes that are still queued. */
     if (!set_is_empty(event->leaving))
         why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart",
                words_names(event->leaving).data,
@@ -409,6 +431,8 @@ static void explain_election(const struct state *state, const struct why_case *a
         return;
     }
 
+    /* An event about the whole ring has no node; then node_state is not used.  lease_us is how
+     * long its lease still runs. */
     const struct state_node *node_state = &state->node[event->node < NODES_MAX ? event->node : 0];
     const int64_t lease_us = time_minus(node_state->lease_us, event->t_us);
     describe_fixed(&by_kind[event->kind], out);
@@ -485,11 +509,13 @@ static void explain_election(const struct state *state, const struct why_case *a
 static void explain_program(const struct state *state, const struct why_case *about,
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
+    /* is_polled: it is a real system, whose members are asked for their roles from outside. */
     const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL)
         why_so(out, "%s", meaning);
 
+    /* An ALARM is a program being woken at the time that it had asked for. */
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
         why_fact(out, "answers", "the wake that it had asked for");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
@@ -515,12 +541,15 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
+    /* The description leaves out the checks that a broken rule skips.  Only the built-in
+     * election has known rules. */
     event_describe_broken(event, before->elect.broken, &says);
     why_answer(out, "%s", says.data);
     if (subject_info[before->subject].has_known_rules)
         explain_election(before, about, out);
     else
         explain_program(before, about, out);
+    /* cause_seq is the number of the event that broke the property; 0 if there is none. */
     if (violation && event->cause_seq > 0)
         why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);
 

@@ -26,6 +26,7 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
 /* Adds three lines on a rule of the protocol: what it says, what triggers it, and where to read
  * it. */
 void why_rule(enum protocol_rule rule, struct why *out) {
+    /* The values of enum protocol_rule are the rules' numbers. */
     out->rule = (int)rule;
     why_add_plain(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
                   protocol_table[rule].what);
@@ -39,6 +40,7 @@ void why_rule(enum protocol_rule rule, struct why *out) {
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     if (!rule_broken(state->elect.broken, rule))
         return false;
+    /* out->broken is the rules that this answer has named already. */
     if (!rule_broken(out->broken, rule))
         why_add_plain(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
                       rule_table[rule].change);

@@ -3,7 +3,22 @@
  * Logs are incomplete, so much is inferred.  A claimant is a member that claims to lead or is said
  * to (hearsay); an actor is one that can act as the leader.  A member that is ELECTED has won, but
  * cannot act yet.  An outage is a time in which no leader can act; outage_us is when the current
- * one began, or TIME_NEVER.  All times are by the clock of one member. */
+ * one began, or TIME_NEVER.  All times are by the clock of one member.
+ *
+ * From other files:
+ *   - view->state->logs is what is known at this moment.  `accounted`: there was a leader, and
+ *     the logs show what became of it.  `two_act`: two members that provably can both act.
+ *     `outage`: how long the current one lasts in all.  `term`: that of the latest leader.
+ *   - A member's since_us is when it got its status, `was` is its last status that was known,
+ *     and heard_us its last sign of life in any log, or TIME_PAST.
+ *   - header.logs is about the whole run.  `term`: the system's word for a term.  `majority`: a
+ *     leader needs one to act.  `unlogged`: members known only from the logs of others.
+ *     `clock`: the member whose clock the times are by.
+ *   - A duration_range is a least and a most time, and whether it holds only if the clocks
+ *     agree.
+ *   - names->of[] is the members' names; names_fit() fills it, shortening to so many columns.
+ *   - An answer (struct why) is a list of lines, each of a kind (WHY_IS_).  Its rule is -1: no
+ *     rule of the built-in election applies.  text_in() on a used text empties it. */
 #include "why/why_logs.h"
 
 #include "base/node.h"
@@ -205,6 +220,7 @@ void why_logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, b
     }
 
     text_addf(out, "last %s ", heard);
+    /* Below ten seconds words_duration() would show tenths. */
     if (ago_us < 10 * US_PER_S)
         text_addf(out, "%d s", (int)(ago_us / US_PER_S));
     else
@@ -301,6 +317,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
         why_add(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", "%s:%u", logged->file,
                 event->log_line);
         why_add(out, WHY_IS_SOURCE, "line", "%s", logged->text);
+        /* `caused`: the line is about a message, `topic`, whose sender has logged it, too.
+         * `shifted`: the time in the line is not the event's. */
         if (logged->caused && event->from < header->elect.nodes)
             why_add_plain(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`",
                           names.of[event->from], event->topic);
@@ -314,6 +332,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     if (how != NULL)
         why_add(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", "%s", how);
     text = text_in(text.data, text.bytes);
+    /* waited_ms: the line was written only when a timeout of this length had passed. */
     if (event->waited_ms > 0) {
         logs_add_time(&header->logs, event->t_us + event->waited_ms * US_PER_MS, 0, &text);
         why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
@@ -321,6 +340,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
         text = text_in(text.data, text.bytes);
     }
 
+    /* Adds "between ... and ..." if the time is uncertain, else nothing. */
     logged_add_span(&header->logs, event, &text);
     if (text.length > 0)
         why_add_plain(out, WHY_IS_WHEN, "%s", text.data);

@@ -7,7 +7,21 @@
  * In the built-in election a node first sends a pre-vote ("candidacy", "stands" in the text) round
  * the ring, which takes at most R; a lower node number is the better candidate.  As a candidate it
  * collects votes with a heartbeat, and a quorum grants it a lease.  A voter promises to vote for
- * nobody else for P. */
+ * nobody else for P.
+ *
+ * From other files:
+ *   - The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 6 step down.
+ *     `elect.broken` is the parts of rules that are switched off on purpose.
+ *   - A node's promise_us and lease_us are when these end.  lease_term and `votes` are those of
+ *     its lease.  changed_us is its last start, stop, stall, wake or change of role; pre_vote_us
+ *     is when its current pre-vote began; tried_us is its last pre-vote or giving way to one.  A
+ *     time that has not happened is TIME_PAST.
+ *   - state_component(): the node and the awake nodes that are connected to it.  state_voters():
+ *     the nodes whose votes count.  state_acknowledged(): the leader that a node follows, or
+ *     NODE_NONE.
+ *   - STATUS_LAPSED: its role is leader, but its lease is over.
+ *   - decision_free_guard() and decision_quorum_guard() word the guards "free to vote" and "the
+ *     votes of a quorum".  Such phrases are strings in a struct, in `data`. */
 #include "why/why_node.h"
 
 #include "base/node.h"
@@ -133,6 +147,8 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     const struct state_node *node_state = &state->node[node];
     const struct node_set votes = state_votes_for(state, node);
     const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
+    /* Between its event of becoming leader and that of its lease, a node still counts as a
+     * candidate. */
     if (state_lease_pending(state, node)) {
         why_answer(out, "%s does not lead yet: its lease comes with this very step",
                    node_name(node));
@@ -156,6 +172,8 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
 static void explain_pre_candidate(const struct state *state, uint8_t node, int64_t now_us,
                                   struct why *out) {
     const struct state_node *node_state = &state->node[node];
+    /* The best candidate in reach is the lowest number.  With the rule `election-quorum` broken,
+     * a pre-vote wins without a quorum. */
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
     const bool can_win =
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
@@ -248,6 +266,8 @@ static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_
 static void why_program_node(const struct view *view, uint8_t node, int64_t now_us,
                              struct why *out) {
     const struct state *state = view->state;
+    /* The program's last words on its role, its reason, what it stored and its error, with their
+     * times; "" or TIME_PAST if it has given none. */
     const struct view_report *report = &view->reported[node];
     const struct state_node *node_state = &state->node[node];
     const uint8_t leader = node_state->follows == node ? NODE_NONE : node_state->follows;
@@ -292,11 +312,13 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                  words_moment(report->follows_us).data);
     if (set_has(state->hung_disks, node))
         why_fact(out, "disk", "hangs");
+    /* The clients of a real system write to each member, and read back what it has confirmed. */
     if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
                  short_count(state->writes.node[node].acknowledged).data,
                  short_count(state->writes.node[node].lost).data);
 
+    /* is_polled: it is a real system. */
     const struct node_set rivals = set_without(situation_leaders(state, now_us), node);
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
         !set_is_empty(rivals))
@@ -305,13 +327,15 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                "one, or gives up. What it confirms until then may be lost",
                words_names(rivals).data);
 
-    /* in a real system only a few heartbeats have events */
+    /* When it last heard from its leader.  In a real system (sends_packets) only a few
+     * heartbeats have events, so it is left out there. */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
         (node_state->live || node_state->heartbeat_us != TIME_PAST))
         why_fact(out, "heard it", "%s",
                  node_state->heartbeat_us == TIME_PAST
                      ? "never; another node told it"
                      : words_ago(time_minus(now_us, node_state->heartbeat_us)).data);
+    /* TIME_NEVER: the program reports no lease. */
     if (node_state->live && node_state->role == ROLE_LEADER && node_state->lease_us != TIME_NEVER)
         why_fact(out, "lease", "until %s", words_moment(node_state->lease_us).data);
     if (report->woken_us != TIME_PAST)
@@ -343,6 +367,7 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
     SUBJECT_TABLE_CHECK(answers);
 
     REQUIRE(node < view->header.elect.nodes);
+    /* rule = -1: the answer names no rule of the protocol. */
     *out = (struct why){ .rule = -1 };
     answers[view->header.subject](view, node, now_us, out);
 }

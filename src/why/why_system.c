@@ -31,6 +31,7 @@ const char *why_in_system(const struct event *event) {
         return event->routine ? "routine packets are sampled: about one a second on each link"
                               : NULL;
     case EVENT_VIOLATION:
+        /* W1 (durability): a write that was confirmed is not lost. */
         if (event->property != PROPERTY_W1)
             return NULL;
         return "writes were confirmed to clients, but a later read did not find them. A common "

@@ -46,7 +46,8 @@ struct short_text words_clock(int64_t us) {
 }
 
 /* A term in at most five columns: large numbers in thousands or millions.  A term that is a name
- * is left to short_term(). */
+ * is left to short_term().
+ * A program's term may be a number with a node, such as 3/B; that is what "a name" means. */
 struct short_text words_term(uint32_t term) {
     if (term_is_named(term) || term < 100000)
         return short_term(term);
@@ -55,6 +56,7 @@ struct short_text words_term(uint32_t term) {
     return short_format("%uM", term / 1000000);
 }
 
+/* "120 ms ago", or "just now" below a tenth of a millisecond. */
 struct short_text words_ago(int64_t us) {
     if (us < US_PER_MS / 10)
         return short_format("just now");
@@ -66,10 +68,12 @@ struct short_text words_moment(int64_t us) {
     return short_format("%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
 }
 
+/* "2 of 5": how many of the nodes whose votes count are in the set. */
 struct short_text words_votes(const struct state *state, struct node_set set) {
     return short_format("%u of %u", state_votes(state, set), set_count(state_voters(state)));
 }
 
+/* The nodes' letters, or only their count if there are more than five, which would be too long. */
 struct short_text words_names(struct node_set set) {
     return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }
