@@ -34,7 +34,7 @@ TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt %/n
     $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt tests/readers/*.sh))
 TESTS_tty = $(filter-out $(if $(SAN),%/completions.sh),$(call programs,tty) $(wildcard tests/tty/*.sh))
 TESTS_fuzz = $(call programs,fuzz)
-TESTS_lint = $(wildcard tests/lint/*.sh)
+TESTS_lint = $(wildcard tests/lint/*.sh tests/lint/*.py)
 TESTS_memory = $(wildcard tests/memory/*.sh)
 # what has threads: chaos of its own, the tests of the layer, scenarios, the dashboard, many jobs
 TESTS_chaos = $(call programs,chaos) $(filter %_threads %/program_live $(BUILD)/tests/unit/threads_%,$(TESTS_unit)) \

@@ -11,7 +11,7 @@ const PREFERENCES = Object.entries({
   forced: '(forced-colors: active)',
   calm: '(prefers-reduced-motion: reduce)',
 }).map(([name, query]) => [name, matchMedia(query)]);
-const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/config.h
+const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/model/config.h and progress.h
 const SEEN_SHARE = 0.3; // of the ring, before it begins
 const ASKED_MS = 5000; // after a key, a file counts as asked for
 const NARROW_COLS = 80;

@@ -15,11 +15,11 @@ struct tui_options {
     char *const
         *sources; /* the names or files of scenarios, one for each act; or the recording's */
     int source_count;
-    bool recorded;                         /* it is `recording`, and no new run */
-    struct trace_source_options recording; /* only if `recorded` */
-    const char *scenario_text;             /* the lines of a scenario that has no file */
-    struct settings settings;              /* they override the scenario's */
-    const char *beside;                    /* a second world, as second_run_parse() reads it */
+    bool recorded;                            /* it is `trace_source`, and no new run */
+    struct trace_source_options trace_source; /* only if `recorded` */
+    const char *scenario_text;                /* the lines of a scenario that has no file */
+    struct settings settings;                 /* they override the scenario's */
+    const char *beside;                       /* a second world, as second_run_parse() reads it */
 
     /* Where it begins. */
     const char *do_lines; /* commands with their times, which have happened by then */

@@ -560,7 +560,8 @@ static void expand_node(struct expander *self, uint8_t node) {
 void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
-    self->check->sets = self->tried_sets = true;
+    self->check->sets = true;
+    self->tried_sets = true;
     if (self->symmetry != NULL)
         (void)model_symmetry_holds(self); /* asks for the images of all steps */
     memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);

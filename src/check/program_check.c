@@ -617,7 +617,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     /* An earlier try may have set these. */
-    check->sets = check->walked = false;
+    check->sets = false;
+    check->walked = false;
     if (!model_start(self, self->path)) {
         check->broken = (enum property)self->path->action.broken;
         return;
@@ -674,7 +675,8 @@ static void summarize(struct explorer *self) {
     enum unjudged_reason *why = check->unjudged.why;
     check->has_terms = cache->has_terms;
     /* S1 and S3 need nodes that report terms, and S6 a node that names another as its leader. */
-    why[PROPERTY_S1] = why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
+    why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
+    why[PROPERTY_S1] = why[PROPERTY_S3];
     why[PROPERTY_S6] = UNJUDGED_LEADER;
     why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
     for (uint32_t i = 1; i <= cache->locals; i++) {

@@ -90,8 +90,10 @@ void progress_show(const struct search_stats *stats) {
     const struct progress_sample now = { *stats, now_us };
     /* A lower count means that a new search has begun.  Samples are an eighth of the count
      * apart. */
-    if (stats->expanded < progress.newer.stats.expanded)
-        progress.newer = progress.older = now;
+    if (stats->expanded < progress.newer.stats.expanded) {
+        progress.newer = now;
+        progress.older = now;
+    }
     if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {
         progress.older = progress.newer;
         progress.newer = now;

@@ -169,14 +169,14 @@ enum mark_result {
 static const char *const result_names[] = { "open", "holds", "fails", "not judged", "blocked" };
 
 /* One line of the report: a criterion, or the scenario of a step. */
-struct mark {
+struct grade_mark {
     const char *name, *title; /* static storage */
     int step;                 /* 0: of none */
     int points;               /* that it is worth */
     enum mark_result result;
-    const struct mark *cause; /* BLOCKED: the one that fails or is not judged */
-    const char *missing;      /* FAILS, UNJUDGED: a sentence in static storage */
-    struct finding finding;   /* FAILS, UNJUDGED */
+    const struct grade_mark *cause; /* BLOCKED: the one that fails or is not judged */
+    const char *missing;            /* FAILS, UNJUDGED: a sentence in static storage */
+    struct finding finding;         /* FAILS, UNJUDGED */
 };
 
 enum { MARK_OF_STEP = CRITERION_COUNT, MARK_COUNT = MARK_OF_STEP + 1 + STEPS_MAX };
@@ -184,7 +184,7 @@ enum { MARK_OF_STEP = CRITERION_COUNT, MARK_COUNT = MARK_OF_STEP + 1 + STEPS_MAX
 struct grading {
     const struct options *options;
     const struct scenario *scenario;
-    struct mark mark[MARK_COUNT]; /* by enum criterion; then MARK_OF_STEP + step */
+    struct grade_mark mark[MARK_COUNT]; /* by enum criterion; then MARK_OF_STEP + step */
     struct finding searched[SEARCH_COUNT][PROPERTY_COUNT]; /* an empty command: not searched yet */
     int first_term;        /* in which three nodes elect, once `check` has seen that */
     int exit;              /* EXIT_HOLDS: it goes on; else it ends with this, and without points */
@@ -211,8 +211,12 @@ static const struct options *begin_line(const struct grading *self, const char *
     /* The caller has loaded the scenario, so "-" only stands in for the operand. */
     char *rest =
         text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
-    while ((argv[count] = strsep(&rest, " ")) != NULL)
-        ENSURE(++count < (int)COUNT_OF(argv));
+    while (rest != NULL) {
+        ENSURE(count + 1 < (int)COUNT_OF(argv));
+        argv[count++] = strsep(&rest, " ");
+    }
+    argv[count] = NULL;
+
     ENSURE(options_parse(&options, count, argv, &info) == ERR_NONE);
     settings_override(&options.settings, &self->options->settings);
 
@@ -424,7 +428,7 @@ static const struct finding *search_for(struct grading *self, enum grade_search 
 /* Sets *mark by what a search finds about the rule's property: it fails if that property is
  * broken, and it is not judged if the program misbehaves, cannot be explored, or reports too
  * little. */
-static void mark_by_check(struct grading *self, struct mark *mark, enum grade_search search,
+static void mark_by_check(struct grading *self, struct grade_mark *mark, enum grade_search search,
                           const struct grading_rule *rule) {
     struct finding *found = &mark->finding;
     *found = *search_for(self, search, rule->property);
@@ -450,7 +454,7 @@ static void mark_by_check(struct grading *self, struct mark *mark, enum grade_se
 
 /* Returns whether `other` holds.  If it does not, `mark` is blocked and gets no points, and its
  * cause is the mark that failed in the first place. */
-static bool depend_on(struct mark *mark, const struct mark *other) {
+static bool depend_on(struct grade_mark *mark, const struct grade_mark *other) {
     if (other->result == MARK_HOLDS)
         return true;
     mark->result = MARK_BLOCKED;
@@ -466,9 +470,9 @@ static void show_progress(const char *title) {
 
 /* Returns the mark of a criterion.  The first call decides it, after the criterion that it
  * depends on.  Whether its step has failed is not considered here. */
-static const struct mark *mark_criterion(struct grading *self, enum criterion criterion) {
+static const struct grade_mark *mark_criterion(struct grading *self, enum criterion criterion) {
     const struct grading_rule *rule = &rules[criterion];
-    struct mark *mark = &self->mark[criterion];
+    struct grade_mark *mark = &self->mark[criterion];
     if (mark->result != MARK_OPEN)
         return mark;
     if (rule->depends_on != CRITERION_COUNT &&
@@ -502,10 +506,10 @@ static const struct mark *mark_criterion(struct grading *self, enum criterion cr
 
 /* Returns the mark for the scenario of a step; step 0 is a file without steps.  The first call
  * decides it: the scenario has to hold with its own seed, or else with each of STEP_SEEDS seeds. */
-static const struct mark *mark_step(struct grading *self, int step) {
+static const struct grade_mark *mark_step(struct grading *self, int step) {
     const struct scenario *scenario = self->scenario;
     const bool seeded = settings_have(&scenario->header, SETTING_SEED);
-    struct mark *mark = &self->mark[MARK_OF_STEP + step];
+    struct grade_mark *mark = &self->mark[MARK_OF_STEP + step];
     struct finding *found = &mark->finding;
     if (mark->result != MARK_OPEN)
         return mark;
@@ -552,18 +556,19 @@ static const struct mark *mark_step(struct grading *self, int step) {
 /* Decides the marks of all steps, and of all criteria that are worth points. */
 static void mark_all(struct grading *self) {
     const struct exercise *exercise = &self->scenario->exercise;
-    struct mark *steps = &self->mark[MARK_OF_STEP];
+    struct grade_mark *steps = &self->mark[MARK_OF_STEP];
     const int first_step = exercise->step_count > 0; /* a file without steps is step 0 */
     for (enum criterion i = 0; i < CRITERION_COUNT; i++)
         self->mark[i] =
-            (struct mark){ criterion_words[i], criterion_titles[i], exercise->points[i].step,
-                           .points = points_count(&exercise->points[i]) };
+            (struct grade_mark){ criterion_words[i], criterion_titles[i], exercise->points[i].step,
+                                 .points = points_count(&exercise->points[i]) };
     for (int step = first_step; step <= exercise->step_count; step++)
-        steps[step] = (struct mark){ "scenario",
-                                     step > 0 ? "what this step expects" : "what the file expects",
-                                     step, .points = points_count(&exercise->step[step].points) };
+        steps[step] =
+            (struct grade_mark){ "scenario",
+                                 step > 0 ? "what this step expects" : "what the file expects",
+                                 step, .points = points_count(&exercise->step[step].points) };
 
-    const struct mark *first = mark_step(self, first_step);
+    const struct grade_mark *first = mark_step(self, first_step);
 
     /* If the program does not repeat itself, any points would be luck. */
     for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT; i++) {
@@ -578,7 +583,7 @@ static void mark_all(struct grading *self) {
      * pass, when no other one depends on them any more. */
     for (int pass = 0; pass < 2; pass++) {
         for (enum criterion i = 0; i < CRITERION_COUNT; i++) {
-            struct mark *mark = &self->mark[i];
+            struct grade_mark *mark = &self->mark[i];
             if (mark->points == 0)
                 continue;
             if (mark->step == 0 || steps[mark->step].result != MARK_FAILS)
@@ -633,7 +638,7 @@ static void put_finding(struct writer *out, const char *missing, const struct fi
 
 /* Writes a mark: its points and title, and the reason if it earned none.  is_repeat says that an
  * earlier mark has shown the same finding, which the text then leaves out. */
-static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat) {
+static void put_mark(struct writer *out, const struct grade_mark *mark, bool is_repeat) {
     const int earned = mark->result == MARK_HOLDS ? mark->points : 0;
     struct text missing = text_local(300);
     writer_begin(out, NULL, '{');
@@ -661,14 +666,14 @@ static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat
 
 /* The marks to print: by step, each step's scenario first, those of no step last.  One that is
  * worth nothing is printed only if it blocks another.  Returns their number. */
-static int sort_marks(const struct grading *self, const struct mark *out[MARK_COUNT]) {
+static int sort_marks(const struct grading *self, const struct grade_mark *out[MARK_COUNT]) {
     const int steps = self->scenario->exercise.step_count + 1;
     int count = 0;
     /* The last round, in which step % steps is 0, takes the marks of no step.  The index begins
      * at MARK_OF_STEP and wraps round, so that scenarios come before criteria. */
     for (int step = 1; step <= steps; step++) {
         for (int i = 0; i < MARK_COUNT; i++) {
-            const struct mark *mark = &self->mark[(MARK_OF_STEP + i) % MARK_COUNT];
+            const struct grade_mark *mark = &self->mark[(MARK_OF_STEP + i) % MARK_COUNT];
             bool matters = mark->points > 0;
             for (int k = 0; k < MARK_COUNT; k++)
                 matters |= self->mark[k].points > 0 && self->mark[k].cause == mark;
@@ -684,7 +689,7 @@ static int sort_marks(const struct grading *self, const struct mark *out[MARK_CO
  * points, and otherwise EXIT_VIOLATED. */
 static int put_points(struct writer *out, const struct grading *self) {
     const struct exercise *exercise = &self->scenario->exercise;
-    const struct mark *marks[MARK_COUNT];
+    const struct grade_mark *marks[MARK_COUNT];
     const int count = sort_marks(self, marks);
     int points = 0, most = 0;
     writer_begin(out, "steps", '[');
@@ -694,7 +699,7 @@ static int put_points(struct writer *out, const struct grading *self) {
     writer_end(out);
     writer_begin(out, "properties", '[');
     for (int i = 0; i < count; i++) {
-        const struct mark *mark = marks[i];
+        const struct grade_mark *mark = marks[i];
         const bool begins_step = i == 0 || marks[i - 1]->step != mark->step;
         bool is_repeat = false;
         for (int k = 0; k < i && mark->result == MARK_UNJUDGED; k++)

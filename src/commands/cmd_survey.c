@@ -84,11 +84,11 @@ enum { FAULT_COUNT = sizeof faults / sizeof faults[0] };
 
 /* The phases of a row. */
 enum phase { BEFORE, DURING, AFTER, OVER };
-enum figure { NO_WRITES, TWO_LEAD, TWO_WRITE, NO_LEADER, FIGURE_COUNT };
+enum survey_figure { NO_WRITES, TWO_LEAD, TWO_WRITE, NO_LEADER, FIGURE_COUNT };
 
 struct row {
     enum phase phase;
-    struct mark { /* how things stood when a phase began */
+    struct survey_mark { /* how things stood when a phase began */
         int64_t t_us;
         struct availability spent;
         struct write_cost cost; /* since the start, as it was known then */
@@ -108,9 +108,9 @@ struct row {
 static void begin_phase(struct row *row, enum phase phase, const struct session *session) {
     row->phase = phase;
     row->mark[phase] =
-        (struct mark){ session->now_us,
-                       state_availability(&session->monitor.state, session->now_us),
-                       writes_cost(&session->monitor.state.writes, 0, session->now_us) };
+        (struct survey_mark){ session->now_us,
+                              state_availability(&session->monitor.state, session->now_us),
+                              writes_cost(&session->monitor.state.writes, 0, session->now_us) };
 }
 
 /* Updates the row with an event of its run: the first error, elections, the next leader, and the
@@ -160,7 +160,7 @@ static void measure(struct row *row, const struct session *session) {
         knows_writers |= writes->span[i].by_leader;
 
     for (int phase = DURING; phase < OVER; phase++) {
-        const struct mark *from = &row->mark[phase], *to = from + 1;
+        const struct survey_mark *from = &row->mark[phase], *to = from + 1;
         struct write_cost cost = writes_cost(writes, from->t_us, to->t_us);
         /* Only the latest spans of writes are kept.  If the phase began before those, take the
          * difference of the totals that were noted at its ends. */

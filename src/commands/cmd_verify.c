@@ -105,8 +105,11 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         last = event;
         self->line_no = self->source.lines.line_no;
         self->events++;
-        while ((answer = trace_source_next(&self->source, &next, &err, info)) == ENGINE_EVENT &&
-               next.kind == EVENT_VIOLATION) {
+        for (;;) {
+            answer = trace_source_next(&self->source, &next, &err, info);
+            if (answer != ENGINE_EVENT || next.kind != EVENT_VIOLATION)
+                break;
+
             last = next;
             self->events++;
             if (!next.expected)

@@ -169,7 +169,7 @@ struct tui_options options_tui(const struct options *self) {
         .sources = self->operands,
         .source_count = self->operand_count,
         .recorded = !text_equal(self->command, "tui"),
-        .recording = options_trace_source(self),
+        .trace_source = options_trace_source(self),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
         .beside = options_text(self, "beside"),

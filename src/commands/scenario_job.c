@@ -75,11 +75,11 @@ static void on_event(struct event_sink *sink, const struct event *event) {
                     i < scenario->count ? scenario->line[i].column : 1, event->t_us / US_PER_MS,
                     event->statement);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
-        /* `statement` shares its bytes with a violation's `detail`, and `scenario_line` with its
-         * `cause_seq`.  Event N is on line N + 1 of the trace, after the header. */
+        /* The event that caused it has the number `cause_seq`.  Event N is on line N + 1 of the
+         * trace, after the header. */
         text_format(failure, sizeof failure,
                     "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
-                    event->t_us / US_PER_MS, event->statement, event->scenario_line + 1);
+                    event->t_us / US_PER_MS, event->detail, event->cause_seq + 1);
         outcome->violated_first |= outcome->failure_count == 0;
         if (event->property == PROPERTY_N1 && outcome->misbehaviour[0] == '\0')
             text_copy(outcome->misbehaviour, sizeof outcome->misbehaviour, failure);

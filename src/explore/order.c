@@ -263,7 +263,8 @@ static void survey(struct survey *self) {
         survey_timers(self);
     for (const struct flight *flight = begin; flight < end; flight++) {
         const struct message *message = &flight->message;
-        const uint8_t from = message->from, at = self->source = flight->to;
+        const uint8_t from = message->from, at = flight->to;
+        self->source = at;
         if (message->kind == MESSAGE_HOPACK)
             continue;
         if (state->node[at].life != LIFE_UP && state->config->between_ticks)

@@ -112,7 +112,8 @@ static void blocks_join(struct blocks *to, struct blocks *from) {
         to->last->next = from->first;
 
     to->last = from->last;
-    from->first = from->last = NULL;
+    from->first = NULL;
+    from->last = NULL;
 }
 
 /* Removes the first block of a queue and returns it, or NULL if the queue is empty. */
@@ -196,7 +197,8 @@ static bool enqueue(struct search *self, struct blocks *queue, struct queued_sta
         if (block == NULL)
             return false;
 
-        block->used = block->done = 0;
+        block->used = 0;
+        block->done = 0;
         blocks_join(queue, &(struct blocks){ block, block });
     }
 

@@ -84,7 +84,8 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
         const struct elect *elect = &node->elect;
         struct judged_node *judged = &judge->node[at];
         judged->term = elect->hard_state.term;
-        judged->voted = judged->promised_to = elect->hard_state.voted;
+        judged->voted = elect->hard_state.voted;
+        judged->promised_to = elect->hard_state.voted;
         judged->promise_us = node_clock_cluster(&node->clock, elect->promise_us);
         judged->members = node->members;
         judged->lease_us = TIME_PAST;

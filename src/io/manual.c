@@ -20,7 +20,8 @@
 void manual_head(struct manual *self, const char *title) {
     if (self->begun)
         fputc('\n', self->out);
-    self->begun = self->indented = true;
+    self->begun = true;
+    self->indented = true;
     if (self->markdown) {
         fputs("## ", self->out);
         print_escaped(self->out, title, MARKUP);

@@ -56,8 +56,10 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
     };
 
     for (int i = 0; i < NODES_MAX; i++) {
-        self->node[i].voted = self->node[i].promised_to = NODE_NONE;
-        self->node[i].promise_us = self->node[i].lease_us = TIME_PAST;
+        self->node[i].voted = NODE_NONE;
+        self->node[i].promised_to = NODE_NONE;
+        self->node[i].promise_us = TIME_PAST;
+        self->node[i].lease_us = TIME_PAST;
     }
 }
 

@@ -103,7 +103,8 @@ static struct unjudged election_unjudged(const struct monitor *self, int64_t now
     if (!liveness->judged) {
         out.why[PROPERTY_L1] =
             state->elect.policy == QUORUM_NONE ? UNJUDGED_QUORUM : UNJUDGED_TIMERS;
-        out.why[PROPERTY_L2] = out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
+        out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
+        out.why[PROPERTY_L2] = out.why[PROPERTY_L3];
     } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
         out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
     }

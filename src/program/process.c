@@ -266,8 +266,10 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     self->launcher = launcher;
     if (self->folder == 0)
         self->folder = ++launcher->started;
-    self->input.begin = self->input.end = 0;
-    self->output.begin = self->output.end = 0;
+    self->input.begin = 0;
+    self->input.end = 0;
+    self->output.begin = 0;
+    self->output.end = 0;
     self->searched = 0;
     self->skips = false;
     self->frozen = false;

@@ -220,7 +220,8 @@ static int64_t wind_down(struct session *self) {
             continue;
 
         player_end(expect, self->now_us, &result);
-        expect->count = expect->index = 0;
+        expect->count = 0;
+        expect->index = 0;
         report_expectation(self, &result);
         return self->now_us;
     }
@@ -247,8 +248,10 @@ static int64_t play(struct session *self) {
     /* Stop at the first result, so that it is handed out before any other player acts. */
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
         struct player *expect = &self->expect[i].player;
-        if (!run_player(self, expect, &until_us))
-            expect->count = expect->index = 0;
+        if (!run_player(self, expect, &until_us)) {
+            expect->count = 0;
+            expect->index = 0;
+        }
 
         /* The run goes on while a result is to be handed out, or an expectation with an end is
          * open. */
@@ -358,7 +361,8 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
  * runs the engine until they must be asked again. */
 enum engine_answer session_next(struct session *self, bool wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
-        self->pending_next = self->pending_count = 0;
+        self->pending_next = 0;
+        self->pending_count = 0;
         if (self->ended)
             return self->err == ERR_NONE ? ENGINE_END : ENGINE_FAILED;
         if (self->err != ERR_NONE)
@@ -447,8 +451,10 @@ static void skip_players_to(struct session *self, const struct event *event) {
     for (int i = 0; i < self->expect_count; i++) {
         struct player *expect = &self->expect[i].player;
         player_next(expect, now_us, &action);
-        if (action.kind == PLAYER_EXPECT)
-            expect->count = expect->index = 0;
+        if (action.kind == PLAYER_EXPECT) {
+            expect->count = 0;
+            expect->index = 0;
+        }
     }
 
     for (;;) {

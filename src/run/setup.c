@@ -437,7 +437,8 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
     if (run.subject == SUBJECT_SYSTEM) {
-        timers.promise_us = timers.lease_us = all.programs.failover_us;
+        timers.promise_us = all.programs.failover_us;
+        timers.lease_us = all.programs.failover_us;
         timers.heartbeat_us = timers.promise_us / 3;
     } else {
         if (timers.hop_us == 0)

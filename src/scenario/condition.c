@@ -309,7 +309,9 @@ void condition_watch(struct condition_watch *self, const struct state *state) {
  * kept. */
 void condition_next(struct condition_watch *self) {
     self->leader = NODE_NONE;
-    self->since_us = self->again_us = self->begun_us = TIME_NEVER;
+    self->since_us = TIME_NEVER;
+    self->again_us = TIME_NEVER;
+    self->begun_us = TIME_NEVER;
 }
 
 /* Keeps the latest outage if it is the longest so far.  Only its part from self->outages_from_us

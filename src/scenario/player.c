@@ -219,7 +219,8 @@ void player_event(struct player *self, const struct event *event) {
 
     /* A real system has finished starting; the scenario's time counts from here. */
     if (event->kind == EVENT_READY) {
-        self->began_us = self->done_us = event->t_us;
+        self->began_us = event->t_us;
+        self->done_us = event->t_us;
         condition_forget_outages(&self->watch, event->t_us);
     }
 
@@ -342,7 +343,8 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     self->eventful = !self->pressed && (self->eventful || done_us > self->start_us);
     if (met && is_riddle(self)) { /* skip its solution */
         remark(self, false, "✓ solved, well done!", "");
-        self->this_page.pauses = self->eventful = true;
+        self->this_page.pauses = true;
+        self->eventful = true;
 
         /* The solution ends with an `expect` of the same condition, which next_line() then
          * passes. */
@@ -476,7 +478,8 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         self->page = self->index;
         self->page_lines = scenario_page_lines(self->line, self->count, self->index);
         self->index += self->page_lines - 1;
-        self->read = self->eventful = false;
+        self->read = false;
+        self->eventful = false;
         memset(&self->this_page, 0, sizeof self->this_page);
         break;
     case STATEMENT_CHOICE:
@@ -710,13 +713,15 @@ bool player_key(struct player *self, const char *name) {
     case STAGE_NEXT:
         if (!enter || !player_waits_for_turning(self))
             return false;
-        self->turned = self->read = true;
+        self->turned = true;
+        self->read = true;
         self->eventful = false;
         return true;
     case STAGE_WATCH:
         if (!enter || current(self)->kind == STATEMENT_EXPECT)
             return false;
-        self->pressed = self->read = true;
+        self->pressed = true;
+        self->read = true;
         break;
     case STAGE_ASK:
         self->pressed = enter;

@@ -370,7 +370,8 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
 void settings_of_run(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
     settings_init(out);
-    out->nodes = out->ring.count = elect->nodes;
+    out->nodes = elect->nodes;
+    out->ring.count = elect->nodes;
     memcpy(out->ring.node, header->ring, sizeof out->ring.node);
     out->quorum = elect->policy;
     out->seed = header->seed;

@@ -121,7 +121,8 @@ static struct fault *add(struct fault_plan *plan, int64_t at_us, enum command_ki
     memset(fault, 0, sizeof *fault);
     fault->at_us = at_us;
     fault->command.kind = kind;
-    fault->command.from = fault->command.to = NODE_NONE;
+    fault->command.from = NODE_NONE;
+    fault->command.to = NODE_NONE;
     return fault;
 }
 
@@ -230,7 +231,8 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         draw_partition(self, command);
         break;
     case FAULT_ISOLATE:
-        self->cut = may_aim = !self->cut || !one_in(self, 2);
+        may_aim = !self->cut || !one_in(self, 2);
+        self->cut = may_aim;
         if (!self->cut)
             break;
         command->kind = COMMAND_ISOLATE;

@@ -433,8 +433,10 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
         self->now_us = sys_real_ns() / 1000;
         struct seccomp_notif call = { 0 };
         if ((fds[JOB_START].revents & POLLIN) == 0) {
-            if (fds[JOB_START].revents != 0)
-                disk->listener = fds[JOB_START].fd = -1; /* the service is gone */
+            if (fds[JOB_START].revents != 0) {
+                disk->listener = -1; /* the service is gone */
+                fds[JOB_START].fd = -1;
+            }
         } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
             if (!is_affected(disk, &call))
                 disk_reply(disk, call.id, false);

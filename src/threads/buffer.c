@@ -12,8 +12,10 @@
  * memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
-    if (used == 0)
-        self->begin = self->end = 0;
+    if (used == 0) {
+        self->begin = 0;
+        self->end = 0;
+    }
     if (self->end + bytes <= self->capacity)
         return true;
     if (self->begin > 0)

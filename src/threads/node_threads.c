@@ -270,8 +270,10 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     if (self == NULL)
         return cluster_no_memory(info);
 
-    for (uint8_t node = 0; node < NODES_MAX; node++)
-        self->channel[node].pipe[0] = self->channel[node].pipe[1] = -1;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        self->channel[node].pipe[0] = -1;
+        self->channel[node].pipe[1] = -1;
+    }
 
     /* The nodes are those of the built-in election, but their lives are threads and their links
      * are pipes. */

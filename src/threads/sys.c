@@ -76,7 +76,8 @@ static bool prepare_pair(const int fds[2]) {
 /* Opens a non-blocking pipe that is closed on exec.  On failure it returns false, and both are
  * -1. */
 bool sys_pipe(int fds[2]) {
-    fds[0] = fds[1] = -1;
+    fds[0] = -1;
+    fds[1] = -1;
 #ifdef __linux__ /* another thread may start a process at any moment */
     return pipe2(fds, O_CLOEXEC) == 0 && prepare_pair(fds);
 #else
@@ -85,7 +86,8 @@ bool sys_pipe(int fds[2]) {
 }
 
 bool sys_socket_pair(int fds[2]) {
-    fds[0] = fds[1] = -1;
+    fds[0] = -1;
+    fds[1] = -1;
     return socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0 && prepare_pair(fds);
 }
 

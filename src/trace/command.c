@@ -292,7 +292,8 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
         memset(open, 0, sizeof *open);
     out->kind = verb ? COMMAND_DISK : kind;
     out->hangs = hangs;
-    out->from = out->to = NODE_NONE;
+    out->from = NODE_NONE;
+    out->to = NODE_NONE;
 
     const bool good = verb ? reader_word(in, "disk") && who_read(in, 0, open, &out->who)
                            : read_arguments(in, out, open);

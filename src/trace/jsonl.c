@@ -621,7 +621,8 @@ static void read_list(struct json_parser *parser, const char *list, void *record
     if (field->type != FIELD_NODES)
         return;
 
-    *(uint8_t *)at = parser->nodes = set_count(set); /* later names are checked against these */
+    parser->nodes = set_count(set); /* later names are checked against these */
+    *(uint8_t *)at = parser->nodes;
 
     /* Logs may be those of a single member; a cluster that runs has at least NODES_MIN. */
     if (parser->nodes < (parser->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(parser->nodes)))

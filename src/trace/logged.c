@@ -188,13 +188,16 @@ void logs_state_event(struct state *state, const struct event *event) {
     state->elections += what == LOGGED_LEADS || what == LOGGED_ELECTED || what == LOGGED_HEARSAY;
     node->started = true;
     node->live = status != MEMBER_STOPPED && status != MEMBER_DEAD;
-    node->stalled = node->frozen = status == MEMBER_PAUSED || status == MEMBER_FROZEN;
+    node->frozen = status == MEMBER_PAUSED || status == MEMBER_FROZEN;
+    node->stalled = node->frozen;
     node->role = status == MEMBER_CANDIDATE ? ROLE_CANDIDATE : ROLE_FOLLOWER;
     if (set_has(logs_claimants(self), event->node))
         node->role = ROLE_LEADER;
 
     node->changed_us = self->member[event->node].since_us;
-    node->term = node->lease_term = node->follows_term = event->term_after;
+    node->term = event->term_after;
+    node->lease_term = event->term_after;
+    node->follows_term = event->term_after;
     node->follows = event->follows < state->elect.nodes ? event->follows : NODE_NONE;
     node->led = set_has(logs_actors(self), event->node);
     node->lease_us = node->led ? TIME_NEVER : TIME_PAST;
@@ -248,8 +251,10 @@ void duration_range_describe(struct duration_range range, struct text *out) {
     }
 
     int64_t most_us = (range.most_us + grain_us - 1) / grain_us * grain_us;
-    if (range.most_us - range.least_us <= grain_us / 2)
-        least_us = most_us = (range.least_us + range.most_us + grain_us) / 2 / grain_us * grain_us;
+    if (range.most_us - range.least_us <= grain_us / 2) {
+        most_us = (range.least_us + range.most_us + grain_us) / 2 / grain_us * grain_us;
+        least_us = most_us;
+    }
     if (least_us > 0 && least_us < most_us)
         add_amount(out, least_us, grain_us, false);
     if (least_us < most_us)

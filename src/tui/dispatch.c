@@ -114,8 +114,10 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     /* A real key ends the hints for beginners (first_start), and makes the run the user's own
      * rather than a link's (borrowed), so that finished lessons count as progress.  It also
      * pauses a link where it has got to. */
-    if (code != CODE_RESIZE)
-        d->first_start = d->actions.borrowed = false;
+    if (code != CODE_RESIZE) {
+        d->first_start = false;
+        d->actions.borrowed = false;
+    }
     if (code != CODE_RESIZE && d->seek.active)
         seek_stop(d, true);
     d->changed = true;

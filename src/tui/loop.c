@@ -248,7 +248,8 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->cells = &cells;
     memset(&loop, 0, sizeof loop);
     d->branch = &d->branches.branch[0];
-    d->session = d->branch->session = session;
+    d->session = session;
+    d->branch->session = session;
     d->playhead = &d->branch->playhead;
     d->branches.count = 1;
     d->next = next;
@@ -348,7 +349,9 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
 
     d->ascii |= !display_is_unicode();
     find_size(d);
-    d->real_us = d->answered_us = d->played_us = clock_now_us();
+    d->played_us = clock_now_us();
+    d->real_us = d->played_us;
+    d->answered_us = d->played_us;
     d->drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;

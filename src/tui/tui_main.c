@@ -75,13 +75,13 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     static struct trace_source source;
     struct err_info info = { "" };
     struct text instead = text_local(220);
-    if (options->recording.follow) {
+    if (options->trace_source.follow) {
         err_info_describe(&info, "--follow needs a terminal, but %s is not one", stream);
         return setup_fail(ERR_NO_TERMINAL, &info);
     }
 
     if (options->recorded) {
-        const enum err err = trace_source_take(&source, &options->recording, &info);
+        const enum err err = trace_source_take(&source, &options->trace_source, &info);
         if (err != ERR_NONE)
             return setup_fail(err, &info);
 
@@ -184,9 +184,9 @@ static int show_session(const char *warning) {
  * By then `next` may describe another run.  Returns an exit code. */
 static int show_run(const struct scenario *scenario, const char *warning) {
     const struct tui_options *given = next.given;
-    const bool replay = given->recorded, follows = given->recording.follow;
+    const bool replay = given->recorded, follows = given->trace_source.follow;
     const struct session_options opening = { .header = &next.header,
-                                             .trace_source = replay ? &given->recording : NULL,
+                                             .trace_source = replay ? &given->trace_source : NULL,
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
@@ -305,7 +305,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
  * Returns the exit code. */
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
-    const struct session_options opening = { .trace_source = &options->recording,
+    const struct session_options opening = { .trace_source = &options->trace_source,
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE)

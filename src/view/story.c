@@ -243,8 +243,10 @@ static void on_command(struct story *self, const struct state *before, const str
     struct story_step *step = newest(self, kind);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
         story_repeat(step, before, event->t_us);
-        if (step->from != command->from || step->to != command->to)
-            step->from = step->to = NODE_NONE;
+        if (step->from != command->from || step->to != command->to) {
+            step->from = NODE_NONE;
+            step->to = NODE_NONE;
+        }
     } else {
         step = story_add(self, before, kind, event->t_us, NODE_NONE);
         step->command = (uint8_t)command->kind;
@@ -588,7 +590,11 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 
     int64_t t_us = state->now_us;
     settle(self, state, t_us);
-    while ((t_us = state_next_change(state, t_us)) <= now_us && t_us != TIME_NEVER) {
+    for (;;) {
+        t_us = state_next_change(state, t_us);
+        if (t_us > now_us || t_us == TIME_NEVER)
+            break;
+
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             if (state->node[i].led && state->node[i].lease_us == t_us)
                 add_lapse(self, state, i, t_us);

@@ -57,7 +57,10 @@ void view_init(struct view *self, const struct trace_header *header, const struc
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         struct view_report *report = &self->reported[i];
-        report->follows_us = report->woken_us = report->stored_us = report->error_us = TIME_PAST;
+        report->follows_us = TIME_PAST;
+        report->woken_us = TIME_PAST;
+        report->stored_us = TIME_PAST;
+        report->error_us = TIME_PAST;
         self->place[i] = i;
     }
 
@@ -274,8 +277,12 @@ static void note_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
     switch (event->kind) {
     case EVENT_START:
-        report->role[0] = report->why[0] = report->error[0] = '\0';
-        report->follows_us = report->woken_us = report->error_us = TIME_PAST;
+        report->error[0] = '\0';
+        report->role[0] = report->error[0];
+        report->why[0] = report->error[0];
+        report->follows_us = TIME_PAST;
+        report->woken_us = TIME_PAST;
+        report->error_us = TIME_PAST;
         break;
     case EVENT_ROLE:
         text_copy(report->role, sizeof report->role, event->role_name);

@@ -103,7 +103,7 @@ static const struct button {
     { &search_page, 1, CODE_ENTER, NULL },
 };
 
-struct shown {
+struct shown_controls {
     int code;
     const char *word;
     bool useful;
@@ -132,12 +132,12 @@ static bool is_called_for(const struct dashboard *d, int code) {
 /* Returns the button for a key code, labelled `word`, or with the key's own word if that is
  * NULL.  A key has a row in the keymap for each word that it may be called, and the useful one
  * counts. */
-static struct shown button_for(const struct dashboard *d, int code, const char *word) {
+static struct shown_controls button_for(const struct dashboard *d, int code, const char *word) {
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     bool useful = false;
     if (key == NULL)
-        return (struct shown){ code, "", false };
+        return (struct shown_controls){ code, "", false };
 
     for (int i = 0; i < count && !useful; i++) {
         if (strcmp(keys[i]->label, key->label) != 0 || keymap_if_useful(d, keys[i]) == CODE_NONE)
@@ -148,18 +148,18 @@ static struct shown button_for(const struct dashboard *d, int code, const char *
 
     if (word == NULL)
         word = key->word != NULL ? key->word : "";
-    return (struct shown){ code, word, useful && is_called_for(d, code) };
+    return (struct shown_controls){ code, word, useful && is_called_for(d, code) };
 }
 
 /* Chooses the button in each place for the page on top, by the rules at the table `buttons`. */
-static void place_buttons(const struct dashboard *d, struct shown shown[PLACES]) {
+static void place_buttons(const struct dashboard *d, struct shown_controls shown[PLACES]) {
     const struct page *page = page_on_top(d);
     bool placed = false;
     for (int i = 0; i < PLACES; i++)
-        shown[i] = (struct shown){ CODE_NONE, "", false };
+        shown[i] = (struct shown_controls){ CODE_NONE, "", false };
 
     for (size_t i = 0; i < COUNT_OF(buttons); i++) {
-        struct shown *place = &shown[buttons[i].place];
+        struct shown_controls *place = &shown[buttons[i].place];
         if (buttons[i].page != page || place->useful)
             continue;
         *place = button_for(d, buttons[i].code, buttons[i].word);
@@ -179,28 +179,28 @@ static void place_buttons(const struct dashboard *d, struct shown shown[PLACES])
 
 /* Returns the button of the useful key whose word begins what a lesson asks for, as r for
  * "revive A".  Its code is CODE_NONE if there is no such key. */
-static struct shown button_for_request(const struct dashboard *d, const char *request) {
+static struct shown_controls button_for_request(const struct dashboard *d, const char *request) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
         const int code = keymap_if_useful(d, keys[i]);
         if (code != CODE_NONE && keys[i]->word != NULL && text_starts(request, keys[i]->word))
-            return (struct shown){ code, keys[i]->word, true };
+            return (struct shown_controls){ code, keys[i]->word, true };
     }
 
-    return (struct shown){ CODE_NONE, "", false };
+    return (struct shown_controls){ CODE_NONE, "", false };
 }
 
 /* Changes the buttons while a lesson is shown: the last one goes on, the first is the key that
  * the lesson asks for unless that is there already, and a question gets one for each answer. */
-static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
+static void follow_lesson(const struct dashboard *d, struct shown_controls shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
     /* playlist_waits(): nothing plays, and Enter would begin the next scenario. */
     if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d)))
         return;
 
-    shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
+    shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, "go on", true };
     /* `page` is the lesson's current page; `wants` is what it waits for, named in `text`. */
     if (!player_page(&d->session->player, d->present_us, &page))
         return;
@@ -208,7 +208,7 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
     if (lesson_off_track(d, &off_track))
         return;
 
-    struct shown asked = { CODE_NONE, "press", true };
+    struct shown_controls asked = { CODE_NONE, "press", true };
     if (page.wants == PAGE_COMMAND)
         asked = button_for_request(d, page.text);
     if (page.wants == PAGE_KEY)
@@ -222,7 +222,7 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
 
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
     for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
-        shown[i] = (struct shown){ '1' + i, "answer", true };
+        shown[i] = (struct shown_controls){ '1' + i, "answer", true };
 }
 
 /* Returns whether a key is in the list behind the "more" button.  That has the keys that are
@@ -268,7 +268,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
 /* Writes the buttons as [KEY, WORD, USEFUL], the keys for the course and for a link ("" while
  * another page covers the main one), and the list behind "more" as [[KEY...], WORD, HELP]. */
 void buttons_write(struct dashboard *d, struct writer *json) {
-    struct shown shown[PLACES];
+    struct shown_controls shown[PLACES];
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     place_buttons(d, shown);

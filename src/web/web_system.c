@@ -15,7 +15,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "io/builtin.h"
-#include "logs/read/string_pool.h"
 #include "program/host.h"
 #include "program/launcher.h"
 #include "program/pool.h"
@@ -171,7 +170,8 @@ void process_kill(struct process *self) {
     if (self->pid != 0)
         page_program_end(self->pid);
     self->pid = 0;
-    self->output.begin = self->output.end = 0;
+    self->output.begin = 0;
+    self->output.end = 0;
 }
 
 void process_end(struct process *self, int64_t timeout_ns) {
@@ -200,8 +200,10 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
     /* Start the buffer anew after a failure, or if all of it has been read. */
-    if (answered < 0 || output->begin == output->end)
-        output->begin = output->end = 0;
+    if (answered < 0 || output->begin == output->end) {
+        output->begin = 0;
+        output->end = 0;
+    }
     self->no_memory |= !buffer_reserve(output, bytes + 1);
     if (self->no_memory)
         return false;

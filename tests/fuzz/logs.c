@@ -1,7 +1,7 @@
 /* tests/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
  *
  * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
- * promises of logs.h, and do not depend on the pieces in which the bytes come.
+ * promises of logs/read/reader.h, and do not depend on the pieces in which the bytes come.
  */
 #include <stdio.h>
 #include <stdlib.h>

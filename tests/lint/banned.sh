@@ -60,7 +60,7 @@ awk '
     /\t/ { complain("a tab; four blanks") }
     /[ \t\r]$/ { complain("blanks at the end") }
     /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_say() of base/error.h") }
+    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_describe() of base/error.h") }
     /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.election/ {
         complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
     }
@@ -69,6 +69,9 @@ awk '
     }
     FILENAME !~ /^tests/ {
         code = code_of($0)
+        if (code ~ /(^|[^a-z])(stood|signatures?|signers?|duty|beat|roster|chooser|complaints|rooms?)([^a-z]|$)/ &&
+            code !~ /X[(]/)
+            complain("a name in words of our own: say pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
         gsub(/put(s|c|char)[(]([^",]+[?] "" : )?""/, "literal(", code)
         if (code ~ /[(]/)
             for (i = 2; i <= rules; i++)

@@ -605,7 +605,7 @@ static bool move_letter(int k) {
     return letter->age_ticks >= question->hop_ticks;
 }
 
-/* election.h: the first change is made at once, later ones queue. */
+/* election/active.h: the first change is made at once, later ones queue. */
 static void change_list(struct world *w) {
     while (active_advance(&w->active, 0))
         continue;

@@ -1,6 +1,6 @@
 /* A plain search of the built-in election: a second opinion on `ringleader check`.
  *
- * It was written from the manual and from election.h alone, without a look at src/explore.  It
+ * It was written from the manual and from include/election alone, without a look at src/explore. It
  * shares no code with that search or with src/judge: it needs src/election and nothing else.  It is
  * slow on purpose.  Every order is tried, time passes tick by tick, and whole states are compared.
  * Where the descriptions had left a choice it has since been told ours: README.md lists these.

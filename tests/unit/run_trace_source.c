@@ -30,25 +30,25 @@
     "{'type':'verdict','exit':0,'events':2,'violations':0,'expectations':{'met':0,'failed':0},"    \
     "'elections':7,'messages':{'PRE_VOTE':0,'HEARTBEAT':0,'HOPACK':0}};"
 
-static struct trace_source recording;
+static struct trace_source trace_source;
 static struct event event;
 
 static void read_path(const char *path, struct text *out) {
     struct err_info info;
-    enum err err = trace_source_open(&recording, path, &info);
+    enum err err = trace_source_open(&trace_source, path, &info);
     if (err == ERR_NONE) {
         enum engine_answer answer;
         int count = 0;
-        while ((answer = trace_source_next(&recording, &event, &err, &info)) == ENGINE_EVENT)
+        while ((answer = trace_source_next(&trace_source, &event, &err, &info)) == ENGINE_EVENT)
             count++;
         assert_int_equal(answer, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
         text_addf(out, "%d read, ", count);
         if (err == ERR_NONE) {
-            assert_int_equal(recording.lines.taken_bytes, recording.lines.file_bytes);
-            text_addf(out, "%d nodes, %s, %d elections", recording.header.elect.nodes,
-                      short_duration(recording.t_us).data, (int)recording.verdict.elections);
+            assert_int_equal(trace_source.lines.taken_bytes, trace_source.lines.file_bytes);
+            text_addf(out, "%d nodes, %s, %d elections", trace_source.header.elect.nodes,
+                      short_duration(trace_source.t_us).data, (int)trace_source.verdict.elections);
         }
-        trace_source_close(&recording);
+        trace_source_close(&trace_source);
     }
     if (err == ERR_NONE)
         return;

@@ -302,7 +302,8 @@ static bool sort_entries(struct analysis *self) {
     free(moved);
     free(old);
     self->entries.data = sorted;
-    self->entries.count = self->entries.capacity = count;
+    self->entries.count = count;
+    self->entries.capacity = count;
     return ok;
 }
 

@@ -525,9 +525,9 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
     /* It complains in due time (case: etcd, tests/transcripts/logs_story.txt
      * "The story of a Raft cluster"), or writes anything while the others elect (case: Consul,
      * Nomad or Vault, tests/logs/cases/nomad-4749). */
-    const uint32_t complaints =
+    const uint32_t loss_reports =
         MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
-    if (entry_means(after->own, complaints) || wrote_before_win)
+    if (entry_means(after->own, loss_reports) || wrote_before_win)
         return cut_off;
 
     /* If it says "I lead" as though nothing had happened, it was frozen.

@@ -48,7 +48,7 @@ struct queued_line {
 };
 
 /* A fact that repetitions can still be folded into. */
-struct fold {
+struct line_fold {
     size_t fact;    /* its index */
     int64_t gap_us; /* since the previous equal fact; -1: none */
 };
@@ -62,7 +62,7 @@ struct segment {
     bool late;          /* its facts need sorting */
     uint64_t last_hash; /* of its last line that has one */
     bool echoes;        /* it repeats that line of the previous segment */
-    struct fold folds[FOLDS_MAX];
+    struct line_fold folds[FOLDS_MAX];
     int fold_count;
 };
 
@@ -301,7 +301,7 @@ static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const st
 /* Folds the fact into an earlier one that it repeats, or appends it with a copy of its text in
  * `texts`.  Returns false if memory runs out. */
 static bool add_fact(struct segment *self, const struct fact *fact, struct pool *texts) {
-    struct fold fold = { self->facts.count, -1 };
+    struct line_fold fold = { self->facts.count, -1 };
     bool folded = false;
     int open = 0;
 
@@ -431,7 +431,8 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
     memmove(later->spans, later->spans + gone, later->span_count * sizeof *later->spans);
     if (later->span_count > 0 && later->spans[0].from_us < from_us)
         later->spans[0].from_us = from_us;
-    later->resumes = later->echoes = false;
+    later->resumes = false;
+    later->echoes = false;
 }
 
 enum {

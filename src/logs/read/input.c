@@ -90,8 +90,10 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
                 return origin;
         }
 
-        if (tries > 0)
-            part = source = (struct slice){ 0 };
+        if (tries > 0) {
+            part = (struct slice){ 0 };
+            source = (struct slice){ 0 };
+        }
     }
 
     const struct origin origin = {

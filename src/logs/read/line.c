@@ -34,7 +34,7 @@ struct record {
     const char *end;             /* NULL: truncated or malformed */
 };
 
-struct json_parser {
+struct json_line_parser {
     const char *at; /* the next byte to read */
     char *to;       /* the end of the pairs written so far */
     struct record_buffers *buffers;
@@ -69,7 +69,7 @@ static bool is_code(const char *at) {
 
 /* Decodes the escape at self->at into `to`, and returns the end of what it wrote, which is never
  * longer than the escape.  Control characters such as a line break or a tab become a blank. */
-static char *unescape(struct json_parser *self, char *to) {
+static char *unescape(struct json_line_parser *self, char *to) {
     enum { CODE_BYTES = 6 };
     const char *at = self->at;
     if (!is_code(at)) {
@@ -92,7 +92,7 @@ static char *unescape(struct json_parser *self, char *to) {
 
 /* Consumes the JSON string whose opening quote is at self->at, and copies it unescaped to `to`.
  * Returns the end of the copy, or NULL if the line ends before the closing quote. */
-static inline char *copy_string(struct json_parser *self, char *to) {
+static inline char *copy_string(struct json_line_parser *self, char *to) {
     for (self->at++;; to = unescape(self, to)) {
         const size_t length = copy_plain(self->at, to);
         self->at += length;
@@ -112,7 +112,7 @@ static inline char *copy_string(struct json_parser *self, char *to) {
 /* ---- values ---------------------------------------------------------------------------------- */
 
 /* Consumes this character, and any blanks before it, if it is next. */
-static bool take(struct json_parser *self, char c) {
+static bool take(struct json_line_parser *self, char c) {
     if (*self->at != c)
         self->at = skip_blanks(self->at);
     if (*self->at != c)
@@ -122,12 +122,12 @@ static bool take(struct json_parser *self, char c) {
 }
 
 /* Objects, arrays and values call each other; `depth` counts how deeply they are nested. */
-static bool read_members(struct json_parser *self, int depth);
-static bool read_value(struct json_parser *self, struct slice key, int depth);
+static bool read_members(struct json_line_parser *self, int depth);
+static bool read_value(struct json_line_parser *self, struct slice key, int depth);
 
 /* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
  * that leaves space for a whole line.  Returns false if it is truncated or malformed. */
-static bool read_list(struct json_parser *self, struct slice key, int depth) {
+static bool read_list(struct json_line_parser *self, struct slice key, int depth) {
     char name[64];
     if (key.length > sizeof name)
         key.length = sizeof name;
@@ -149,7 +149,7 @@ static bool read_list(struct json_parser *self, struct slice key, int depth) {
 /* Reads a JSON value and appends " key=value" to the pairs; objects and arrays are flattened.
  * The key has been copied there already, one byte past their end.  Returns false, and drops the
  * value, if it is truncated or nested too deeply. */
-static bool read_value(struct json_parser *self, struct slice key, int depth) {
+static bool read_value(struct json_line_parser *self, struct slice key, int depth) {
     char *to = self->to + 1 + key.length;
     self->at = skip_blanks(self->at);
     if (*self->at == '{' || *self->at == '[') {
@@ -181,7 +181,7 @@ static bool read_value(struct json_parser *self, struct slice key, int depth) {
 /* Reads the value that is the record's message: a string, or a list of bytes, as journald writes
  * coloured messages.  Returns false if it is truncated; a string then keeps only its whole
  * words. */
-static bool read_message(struct json_parser *self) {
+static bool read_message(struct json_line_parser *self) {
     char *message = self->buffers->message, *end = message;
     bool whole;
     if (take(self, '[')) {
@@ -210,7 +210,7 @@ static bool read_message(struct json_parser *self) {
 
 /* Reads a value of the outermost object, where the message, the time and journald's fields are.
  * Returns false if it is truncated or malformed. */
-static bool read_top_value(struct json_parser *self, struct slice key) {
+static bool read_top_value(struct json_line_parser *self, struct slice key) {
     struct record *out = self->out;
     const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
     self->at = skip_blanks(self->at);
@@ -255,7 +255,7 @@ static bool read_top_value(struct json_parser *self, struct slice key) {
 
 /* Reads the members of a JSON object, after its `{`; `depth` is 1 for the outermost.  Returns
  * false if it is truncated or malformed. */
-static bool read_members(struct json_parser *self, int depth) {
+static bool read_members(struct json_line_parser *self, int depth) {
     if (take(self, '}'))
         return true;
 
@@ -275,7 +275,7 @@ static bool read_members(struct json_parser *self, int depth) {
 
 /* Parses the JSON record at `at`, a `{` in a loaded line. */
 static void record_read(const char *at, struct record_buffers *buffers, struct record *out) {
-    struct json_parser json_parser = { at + 1, buffers->pairs, buffers, out };
+    struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out };
     *out = (struct record){ 0 };
     if (read_members(&json_parser, 1))
         out->end = json_parser.at;
@@ -336,8 +336,9 @@ static const char *skip_name(const char *at) {
 /* Returns the end of the names separated by slashes that begin at `at`. */
 static const char *skip_path(const char *at) {
     const char *first = at;
-    while (*(at = skip_name(at)) == '/' && at - first < 4 * NAME_BYTES_MAX)
-        at++;
+    at = skip_name(at);
+    while (*at == '/' && at - first < 4 * NAME_BYTES_MAX)
+        at = skip_name(at + 1);
     return at;
 }
 
@@ -673,13 +674,15 @@ static bool pass_stamp(struct parser *self) {
     out->stamp_count++;
     name_source(out, found.name);
     self->before = slice_between(self->after_stamp, found.start);
-    self->at = self->after_stamp = found.end;
+    self->at = found.end;
+    self->after_stamp = found.end;
     const char *at = found.end;
     if (at[0] == ' ' && at[1] == 's' &&
         (text_starts(at, " stdout ") || text_starts(at, " stderr ")) &&
-        (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9]))
-        self->at = self->after_stamp = at + 9; /* the kubelet's container log format */
-    else if (!pass_rfc5424(self))
+        (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9])) {
+        self->after_stamp = at + 9; /* the kubelet's container log format */
+        self->at = self->after_stamp;
+    } else if (!pass_rfc5424(self))
         pass_syslog(self, stamp);
 
     return true;
@@ -749,7 +752,9 @@ static bool read_record(struct parser *self, const char *start) {
 /* Parses a line into `out`: strips the prefixes of tools, collects the stamps of all wrappers,
  * and builds the text for the patterns. */
 void line_read(struct line_buffers *buffers, struct slice line, struct log_line *out) {
-    out->part = out->source = out->rest = (struct slice){ 0 };
+    out->part = (struct slice){ 0 };
+    out->source = (struct slice){ 0 };
+    out->rest = (struct slice){ 0 };
     out->stamp_count = 0;
     out->damaged = false;
     out->bar = SIZE_MAX;

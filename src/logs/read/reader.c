@@ -67,7 +67,8 @@ static void free_result(struct log_reader *self) {
         free(self->logs.data[i].spans);
     }
 
-    self->logs.count = self->skipped.count = 0;
+    self->logs.count = 0;
+    self->skipped.count = 0;
     self->facts = (struct facts){ 0 };
     pool_free(&self->texts);
 }

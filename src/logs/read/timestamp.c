@@ -436,7 +436,7 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
 /* ---- the stamps of a line -------------------------------------------------------------------- */
 
 /* One stamp with its year and date filled in. */
-struct moment {
+struct stamp_moment {
     int64_t wall_us;
     int32_t grain_us;
     bool zoned;
@@ -444,19 +444,19 @@ struct moment {
 };
 
 /* In UTC, if it has a zone. */
-static int64_t time_of(struct moment moment) {
+static int64_t time_of(struct stamp_moment moment) {
     return moment.wall_us - moment.zone_s * US_PER_S;
 }
 
 /* Gives one of two stamps of a line the zone that makes it agree with the other. */
-static void infer_zone(struct moment *to, struct moment from) {
+static void infer_zone(struct stamp_moment *to, struct stamp_moment from) {
     to->zoned = true;
     to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_US) / US_PER_S);
 }
 
 /* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
  * is closer to the event, but the outer one may be more precise. */
-static struct moment joined(struct moment outer, struct moment inner) {
+static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment inner) {
     if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2)
         return outer;
 
@@ -524,11 +524,11 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
     }
 
     /* Combine the stamps, from the outside in. */
-    struct moment moment = { 0 }, outermost = { 0 };
+    struct stamp_moment moment = { 0 }, outermost = { 0 };
     for (int i = 0; i < count; i++) {
         const struct stamp *stamp = &stamps[i];
-        const struct moment one = { stamp == anchor ? near_us : wall_near(stamp, near_us),
-                                    stamp->grain_us, stamp->zoned, stamp->zone_s };
+        const struct stamp_moment one = { stamp == anchor ? near_us : wall_near(stamp, near_us),
+                                          stamp->grain_us, stamp->zoned, stamp->zone_s };
         if (i == 0)
             outermost = one;
         moment = i == 0 ? one : joined(moment, one);

@@ -285,13 +285,16 @@ bool growing_next(struct growing *self, struct event *out) {
         /* Insert an event for the end of the log. */
         memset(out, 0, sizeof *out);
         out->kind = EVENT_LOG;
-        out->t_us = out->earliest_us = out->latest_us = before_us - began_us;
+        out->latest_us = before_us - began_us;
+        out->t_us = out->latest_us;
+        out->earliest_us = out->latest_us;
         out->seq = self->seq + 1;
         out->node = ended;
         out->other_member = NODE_NONE;
         out->from = NODE_NONE;
         out->follows = NODE_NONE;
-        out->term = out->term_after = TERM_NONE;
+        out->term = TERM_NONE;
+        out->term_after = TERM_NONE;
         out->logged.what = LOGGED_LOG_ENDS;
         out->logged.status = (uint8_t)self->member[ended].status;
         self->member[ended].reported = true;

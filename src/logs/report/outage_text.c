@@ -116,7 +116,7 @@ enum {
     ZONE_WITHIN_US = 60000000,
 };
 
-struct report {
+struct outage_report {
     const struct analysis *analysis;
     struct line_sink *to;
     struct text line;
@@ -129,17 +129,17 @@ struct report {
 /* ---- names, times and durations -------------------------------------------------------------- */
 
 /* Hands the current line to the sink, and begins the next. */
-static void end_line(struct report *self) {
+static void end_line(struct outage_report *self) {
     self->to->put(self->to, self->line.data);
     self->line = text_in(self->line.data, self->line.bytes);
 }
 
-static const char *name_of(const struct report *self, uint8_t member) {
+static const char *name_of(const struct outage_report *self, uint8_t member) {
     return self->analysis->member[member].name;
 }
 
 /* Prints the names of these members as a list: "A, B and C". */
-static void describe_names(struct report *self, struct node_set set) {
+static void describe_names(struct outage_report *self, struct node_set set) {
     for (int i = 0, count = set_count(set); i < count; i++) {
         text_add_separator(&self->line, i, count, " and ");
         PRINT(self, "%s", name_of(self, set_first(set)));
@@ -154,7 +154,8 @@ static int64_t local_us(const struct analysis *analysis, int64_t t_us) {
 
 /* Prints `prefix` and a time with so many decimals.  The date comes first if it is not that of the
  * last time printed. */
-static void describe_instant(struct report *self, const char *prefix, int64_t utc_us, int digits) {
+static void describe_instant(struct outage_report *self, const char *prefix, int64_t utc_us,
+                             int digits) {
     const int64_t t_us = local_us(self->analysis, utc_us);
     const int64_t last_us = local_us(self->analysis, self->last_us);
     PRINT(self, "%s", prefix);
@@ -170,7 +171,7 @@ static void describe_instant(struct report *self, const char *prefix, int64_t ut
 
 /* Prints `prefix` and a time with no more digits than are known: "22:03:11.4", "22:03:11",
  * "about 22:03:11", or a range. */
-static void describe_time(struct report *self, const char *prefix, struct span at) {
+static void describe_time(struct outage_report *self, const char *prefix, struct span at) {
     const int64_t width_us = at.to_us - at.from_us;
     PRINT(self, "%s", prefix);
     if (width_us > RANGE_FROM_US) {
@@ -184,7 +185,8 @@ static void describe_time(struct report *self, const char *prefix, struct span a
 }
 
 /* Prints `prefix` and a range of durations.  A "*" marks one that assumes that clocks agree. */
-static void describe_length(struct report *self, const char *prefix, struct duration_range length) {
+static void describe_length(struct outage_report *self, const char *prefix,
+                            struct duration_range length) {
     PRINT(self, "%s", prefix);
     duration_range_describe(length, &self->line);
     if (length.assumed)
@@ -192,7 +194,7 @@ static void describe_length(struct report *self, const char *prefix, struct dura
 }
 
 /* Prints `prefix` and an exact duration. */
-static void describe_duration(struct report *self, const char *prefix, int64_t us) {
+static void describe_duration(struct outage_report *self, const char *prefix, int64_t us) {
     describe_length(self, prefix, (struct duration_range){ us, us, false });
 }
 
@@ -228,7 +230,7 @@ static bool logged_down(const struct tenure *tenure) {
 }
 
 /* Prints why a tenure ended, as the words after "it": "gave way to B", "probably died". */
-static void describe_ending(struct report *self, const struct tenure *tenure) {
+static void describe_ending(struct outage_report *self, const struct tenure *tenure) {
     const struct log_system *system = self->analysis->system;
     const enum ending ending = tenure->ending;
     const struct entry *reason = logged_down(tenure) ? tenure->quit : tenure->reason;
@@ -283,7 +285,7 @@ static const struct gap *gap_of(const struct analysis *analysis, const struct te
 /* Prints `prefix` and how long there was no leader in this gap.  The words are weaker if a
  * member whose log is missing may have led (`unsure`), or if the old leader may have served some
  * (`one_side`). */
-static void describe_gap(struct report *self, const char *prefix, const struct gap *gap) {
+static void describe_gap(struct outage_report *self, const char *prefix, const struct gap *gap) {
     PRINT(self, "%s", prefix);
     if (gap->after == NULL && gap->unsure) {
         PRINT(self, "the logs name no other");
@@ -297,7 +299,7 @@ static void describe_gap(struct report *self, const char *prefix, const struct g
 }
 
 /* Prints who led from when to when, how that ended, and how long there was no leader then. */
-static void describe_tenure(struct report *self, const struct tenure *tenure) {
+static void describe_tenure(struct outage_report *self, const struct tenure *tenure) {
     PRINT(self, "%s%s %s", tenure->hearsay ? "Others say that " : "", name_of(self, tenure->member),
           tenure->resumed ? "led on" : "led");
 
@@ -365,7 +367,7 @@ static int64_t weight_of(const struct analysis *analysis, size_t index) {
 
 /* Prints the most important tenures, in order of time and in at most so many lines; the last of
  * them counts those left out, if any.  That line is not ended, so that the caller can add to it. */
-static void describe_main_tenures(struct report *self, size_t lines) {
+static void describe_main_tenures(struct outage_report *self, size_t lines) {
     struct {
         size_t index;
         int64_t weight;
@@ -400,7 +402,7 @@ static void describe_main_tenures(struct report *self, size_t lines) {
 
 /* One line for each tenure if `all`, else at most so many `lines`; then the total time without a
  * leader. */
-static void report_tenures(struct report *self, bool all, size_t lines) {
+static void report_tenures(struct outage_report *self, bool all, size_t lines) {
     const struct analysis *analysis = self->analysis;
     for (size_t i = 0; all && i < analysis->tenures.count; i++) {
         if (i > 0)
@@ -427,7 +429,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
 /* ---- the other lines of the story ------------------------------------------------------------ */
 
 /* Prints the first line: the system, whose logs these are, their date and zone. */
-static void report_heading(struct report *self) {
+static void report_heading(struct outage_report *self) {
     const struct analysis *analysis = self->analysis;
     const char *title = analysis->system->title;
     uint8_t logs = 0;
@@ -449,7 +451,7 @@ static void report_heading(struct report *self) {
 
 /* Prints a possible cause of the incident, the first failure of a leader, if there is one: a
  * warning shortly before it, or else a recent failure of a member other than `leader`. */
-static void describe_precursor(struct report *self, uint8_t leader, int64_t incident_us) {
+static void describe_precursor(struct outage_report *self, uint8_t leader, int64_t incident_us) {
     const struct analysis *analysis = self->analysis;
     const struct entry *entry = entries_from(analysis, incident_us - WARNING_BEFORE_US);
     for (; entry < entries_end(analysis) && entry->at.from_us <= incident_us; entry++) {
@@ -479,7 +481,7 @@ static void describe_precursor(struct report *self, uint8_t leader, int64_t inci
 
 /* Prints the line "First: ...": which leader failed first, when and how, and the log line that
  * shows it.  Prints nothing if that is not known. */
-static void report_incident(struct report *self) {
+static void report_incident(struct outage_report *self) {
     const struct analysis *analysis = self->analysis;
     const int64_t incident_us = analysis_incident_us(analysis);
     /* Find the tenure that ended then, or whose leader was cut off then and led on (`isolated`). */
@@ -546,7 +548,7 @@ static const struct entry *last_attempt(const struct analysis *analysis) {
 
 /* Prints the line "Last: ..." about an election whose outcome the logs do not show.  If the
  * `attempt` has no term, the last one that its writer logged is used. */
-static void report_attempt(struct report *self, const struct entry *attempt) {
+static void report_attempt(struct outage_report *self, const struct entry *attempt) {
     uint32_t term = attempt->term;
     for (const struct entry *entry = attempt;
          term == FACT_NO_TERM && entry > self->analysis->entries.data;) {
@@ -568,7 +570,7 @@ static void report_attempt(struct report *self, const struct entry *attempt) {
 
 /* Prints the worst time in which two members claimed to lead, and how many were like it.  There
  * must be one. */
-static void describe_worst_overlap(struct report *self) {
+static void describe_worst_overlap(struct outage_report *self) {
     const struct overlap *first = self->analysis->overlaps.data, *worst = first;
     const struct overlap *end = first + self->analysis->overlaps.count;
     size_t similar = 0;
@@ -614,7 +616,7 @@ static void describe_worst_overlap(struct report *self) {
 
 /* Prints the line about the members whose clocks have `jumped`, or are `off` against the
  * reference clock. */
-static void report_clocks(struct report *self, struct node_set jumped, struct node_set off) {
+static void report_clocks(struct outage_report *self, struct node_set jumped, struct node_set off) {
     const char *separator = ": ";
     PRINT(self, "Times are by %s's clock", name_of(self, self->analysis->reference));
     for (uint8_t i = 0; i < self->analysis->members; i++) {
@@ -653,7 +655,7 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
 /* Tells the story in a few lines: the heading, what went wrong first, the tenures (`all`, or the
  * main ones), an open election, whether two led at once, and the clocks. */
 void outage_text_story(const struct analysis *analysis, bool all, struct line_sink *to) {
-    struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
+    struct outage_report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct entry *attempt = last_attempt(analysis);
     struct node_set jumped = SET_EMPTY, off = SET_EMPTY;
 
@@ -701,7 +703,7 @@ void outage_text_story(const struct analysis *analysis, bool all, struct line_si
 
 /* Prints one item of the list of what the logs cannot tell: the names of `who` between two
  * texts.  Prints nothing if the set is empty. */
-static void report_limit(struct report *self, const char *before, struct node_set who,
+static void report_limit(struct outage_report *self, const char *before, struct node_set who,
                          const char *after) {
     if (set_is_empty(who))
         return;
@@ -713,7 +715,7 @@ static void report_limit(struct report *self, const char *before, struct node_se
 
 /* Prints the questions that only other logs could answer, each with where to look.  Which they
  * are depends on whose logs are missing and on how the tenures ended. */
-static void report_open_questions(struct report *self) {
+static void report_open_questions(struct outage_report *self) {
     const struct analysis *analysis = self->analysis;
     /* `ended` holds, for each kind of ending (REPLACED is the last), who had such a tenure. */
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
@@ -790,7 +792,7 @@ static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
 /* Lists what these logs cannot tell and what was assumed, what else they contain, and how many
  * lines were understood. */
 void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
-    struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
+    struct outage_report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct facts *facts = analysis->facts;
     const char *timeout = analysis->system->timeout_name; /* "": it cannot be configured */
     to->put(to, "These logs cannot tell");

@@ -44,7 +44,7 @@ enum {
 
 /* ---- panels ---- */
 
-struct shape {
+struct stage_shape {
     bool wide; /* three panels in the top row, not one */
     bool slim;
     int side;    /* panels on the right, and as many on the left */
@@ -56,8 +56,8 @@ struct shape {
 /* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
  * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
  * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
-static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shape *out) {
-    *out = (struct shape){
+static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stage_shape *out) {
+    *out = (struct stage_shape){
         .wide = wide,
         .slim = !wide && cols < 2 * (PANEL_COLS_MIN + LINK_COLS_MIN),
         .bottom = nodes % 2 == 0,
@@ -144,7 +144,7 @@ static void place_block(struct rect middle, struct stage *out) {
 }
 
 /* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
-static void place_in_gaps(const struct shape *shape, int cols, struct stage *out) {
+static void place_in_gaps(const struct stage_shape *shape, int cols, struct stage *out) {
     /* The texts keep five or six columns away from the ring's sides. */
     struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
                         cols - 2 * out->inset - (shape->slim ? 10 : 11) };
@@ -163,11 +163,13 @@ static void place_in_gaps(const struct shape *shape, int cols, struct stage *out
 /* Places the panels of `nodes` nodes, the ring between them and the texts on a stage of cols x
  * rows.  out->fits is false if the stage is too small. */
 void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
-    struct shape shape;
+    struct stage_shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
 
     out->nodes = nodes;
-    out->headline = out->story = out->events = (struct rect){ 0 };
+    out->headline = (struct rect){ 0 };
+    out->story = (struct rect){ 0 };
+    out->events = (struct rect){ 0 };
     out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, cols, rows, true, &shape)) ||
                 shape_fits(nodes, cols, rows, false, &shape);
     if (!out->fits)
@@ -213,8 +215,10 @@ void stage_along(const struct stage *self, int from, int to, bool clockwise, uns
                  struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
-    out->count = out->links = 0;
-    out->first_cut = out->last_cut = -1;
+    out->count = 0;
+    out->links = 0;
+    out->first_cut = -1;
+    out->last_cut = -1;
     for (int place = from; place != to; out->links++) {
         const int link = clockwise ? place : (place + self->nodes - 1) % self->nodes;
         const int first = self->first[link], last = self->first[link + 1] - 1;
@@ -313,5 +317,6 @@ void stage_across(const struct stage *self, int from, int to, struct stage_route
 
     trace_line(best[0], best[1], out);
     out->links = 0;
-    out->first_cut = out->last_cut = -1;
+    out->first_cut = -1;
+    out->last_cut = -1;
 }

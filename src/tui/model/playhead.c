@@ -322,8 +322,10 @@ bool playhead_before_violation(struct playhead *self) {
 
 /* Returns to the present.  The result is false for a trace, which has none. */
 bool playhead_now(struct playhead *self) {
-    if (!self->recorded)
-        self->past = self->playing = false;
+    if (!self->recorded) {
+        self->past = false;
+        self->playing = false;
+    }
     return !self->recorded;
 }
 

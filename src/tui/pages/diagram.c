@@ -120,7 +120,8 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
         at = end;
 
     state = *history_view(history, cache, at)->state;
-    self->arrow_count = self->mark_count = 0;
+    self->arrow_count = 0;
+    self->mark_count = 0;
     self->crowded = false;
     for (int i = 0; i < state.flight_count; i++)
         add_arrow(self, state.flight[i]);

@@ -85,7 +85,9 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     bool wanted[FIELDS] = {
         [LEADER] = true, [HEARD] = subject->reports_roles && !subject->sends_packets
     };
-    wanted[PROMISE] = wanted[LEASE] = wanted[VOTE] = subject->has_promises;
+    wanted[PROMISE] = subject->has_promises;
+    wanted[LEASE] = subject->has_promises;
+    wanted[VOTE] = subject->has_promises;
 
     for (uint8_t i = 0; i < view->nodes; i++) {
         const int64_t lease_us = view->state->node[i].lease_us;

@@ -2,7 +2,7 @@
  * implementation for the browser.  Only one thread may use it.
  *
  * With --no-terminal there are only cells, and keys come from a script.  If the clock stands still
- * as well (threads.h), waiting advances it, so every run draws the same frames. */
+ * as well (threads/sys.h), waiting advances it, so every run draws the same frames. */
 #pragma once
 
 #include <stdbool.h>

@@ -11,7 +11,8 @@
 
 void line_set(struct line *self, const char *text) {
     text_copy(self->text, sizeof self->text, text);
-    self->length = self->cursor = (int)strlen(self->text);
+    self->cursor = (int)strlen(self->text);
+    self->length = self->cursor;
 }
 
 /* Replaces the characters from `from` up to the cursor by `length` bytes of `text`, and puts the

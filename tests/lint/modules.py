@@ -1,0 +1,65 @@
+#!/usr/bin/env python3
+"""Each module has its own header, and a file includes what it uses; judged by the objects' symbols.
+
+What FOLDER/NAME.o exports is declared in FOLDER/NAME.h, below include/ or beside the source.
+A source that names a symbol of another module includes that module's header, itself or in its own.
+"""
+import glob
+import os
+import platform
+import re
+import subprocess
+import sys
+
+BUILD = os.environ.get("BUILD", "build/gcc")
+# The tables SUBCOMMANDS and PAGES declare these.
+REGISTERED = re.compile(r"cmd_\w+|\w+_page")
+
+
+def code_of(*paths):
+    """The text of those files that exist, without comments."""
+    text = "".join(open(path, encoding="utf-8").read() for path in paths if os.path.exists(path))
+    return re.sub(r"/\*.*?\*/", "", text, flags=re.S)
+
+
+def header_of(module):
+    return code_of(f"include/{module}.h", f"src/{module}.h")
+
+
+def symbols(module, which):
+    listing = subprocess.check_output(["nm", "-g", which, f"{BUILD}/{module}.o"], text=True)
+    return [line.split()[-1] for line in listing.splitlines()]
+
+
+def mistakes(modules):
+    owner = {name: module for module in modules for name in symbols(module, "--defined-only")}
+    declared = {module: set(re.findall(r"\w+", header_of(module))) for module in modules}
+
+    for name, module in owner.items():
+        if name != "main" and name not in declared[module] and not REGISTERED.fullmatch(name):
+            yield f"src/{module}.c: {name} is not declared in {module}.h"
+
+    for module in modules:
+        source = code_of(f"src/{module}.c")
+        named = set(re.findall(r"\w+", re.sub(r'"(\\.|[^"\\\n])*"', "", source)))
+        included = set(re.findall(r'#include "(.*)\.h"', source + header_of(module)))
+        for name in symbols(module, "--undefined-only"):
+            other = owner.get(name)
+            if other and name in named and name in declared[other] and other not in included:
+                yield f"src/{module}.c: uses {name}, but does not include {other}.h"
+
+
+def main():
+    if os.environ.get("SAN") or platform.system() != "Linux":
+        print("1..0 # SKIP objects have other symbols under a sanitizer, and off Linux")
+        return 0
+
+    sources = glob.glob("src/**/*.c", recursive=True)
+    modules = sorted(path[4:-2] for path in sources if not path.startswith("src/web/"))
+    found = list(mistakes(modules))
+    for mistake in found:
+        print(mistake)
+    return 1 if found else 0
+
+
+sys.exit(main())
