@@ -23,6 +23,7 @@ _Static_assert(NODES_MAX <= 16, "a node_set holds every node");
 
 #define SET_EMPTY ((struct node_set){ 0 })
 
+/* The set that holds only this node.  Requires node < NODES_MAX. */
 static inline struct node_set set_of(uint8_t node) {
     return (struct node_set){ (uint16_t)(1u << node) };
 }
@@ -30,6 +31,7 @@ static inline struct node_set set_of(uint8_t node) {
 static inline struct node_set set_all(uint8_t count) {
     return (struct node_set){ (uint16_t)((1u << count) - 1u) };
 }
+/* Is the node in the set?  NODE_NONE is in no set, so it may be asked for. */
 static inline bool set_has(struct node_set set, uint8_t node) {
     return node < NODES_MAX && ((set.bits >> node) & 1u) != 0;
 }
@@ -41,18 +43,23 @@ static inline uint8_t set_first(struct node_set set) {
     }
     return NODE_NONE;
 }
+/* Returns a copy that has the node.  Requires node < NODES_MAX. */
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };
 }
+/* Returns a copy that lacks the node.  Requires node < NODES_MAX. */
 static inline struct node_set set_without(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits & ~(1u << node)) };
 }
+/* The nodes that are in both sets. */
 static inline struct node_set set_and(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & b.bits) };
 }
+/* The nodes that are in either set. */
 static inline struct node_set set_or(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits | b.bits) };
 }
+/* The nodes of `a` that are not in `b`. */
 static inline struct node_set set_minus(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & ~b.bits) };
 }

@@ -86,7 +86,9 @@ bool reader_end(struct reader *self);
 /* These record an error at the current word and return false; only the first error of a line is
  * kept.  reader_fail() makes its message from what was wanted. */
 bool reader_fail(struct reader *self);
+/* Records this message, which is copied, as the error at the current word.  Returns false. */
 bool reader_fail_with(struct reader *self, const char *message);
+/* Records a formatted message as the error at the current word.  Returns false. */
 bool reader_failf(struct reader *self, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* "one of kill, revive, ..." */

@@ -8,6 +8,7 @@
 /* Called before the program aborts, to restore the terminal.  It must be async-signal-safe, and be
  * set before threads start. */
 extern void (*require_on_failure)(const char *text);
+/* Reports the assertion that has failed, and aborts.  Only the macros below call it. */
 _Noreturn void require_failed(const char *kind, const char *expr, const char *file, int line);
 
 #define REQUIRE_(kind, cond) ((cond) ? (void)0 : require_failed(kind, #cond, __FILE__, __LINE__))

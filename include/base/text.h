@@ -30,14 +30,17 @@ struct text text_in(char *buffer, size_t bytes);
 
 /* These copy bytes as they are. */
 void text_add(struct text *self, const char *string);
+/* Adds `length` bytes as they are; the string need not end with a NUL. */
 void text_add_n(struct text *self, const char *string, size_t length);
 void text_add_char(struct text *self, char c);
 void text_add_code(struct text *self, uint32_t code); /* a code point, as UTF-8 */
+/* Copies a string into a buffer of `bytes`, cut between two characters if it does not fit. */
 void text_copy(char *out, size_t bytes, const char *string);
 
 /* As printf, but %s and %c are made visible; their width counts columns, their precision
  * characters. */
 void text_addf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* text_addf() with its arguments in a va_list. */
 void text_vaddf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 /* Formats into out[0, bytes) as text_addf() does, and returns `out`. */
@@ -50,6 +53,7 @@ char *text_format(char *out, size_t bytes, const char *format, ...)
 void text_add_int(struct text *self, int64_t value);
 /* What comes before item `index` of a list of `count`: nothing, ", ", or `last` (" and "). */
 void text_add_separator(struct text *self, int index, int count, const char *last);
+/* The ending of an English noun after this number: "" or "s". */
 static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
@@ -95,6 +99,7 @@ size_t text_fit(const char *string, int columns);
 static inline bool text_equal(const char *a, const char *b) {
     return strcmp(a, b) == 0;
 }
+/* Does the string begin with `prefix`? */
 static inline bool text_starts(const char *string, const char *prefix) {
     return strncmp(string, prefix, strlen(prefix)) == 0;
 }
@@ -108,6 +113,7 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
 /* The bytes of the first character; 0: it is not UTF-8.  Never reads past a NUL. */
 size_t text_character(const char *string, size_t length);
 uint32_t text_code(const char *character, size_t bytes); /* its code point */
+/* Is this a later byte of a UTF-8 character, and not its first? */
 static inline bool text_is_continuation(char c) {
     return ((unsigned char)c & 0xC0u) == 0x80u;
 }

@@ -11,7 +11,7 @@
 #define US_PER_S INT64_C(1000000)
 #define PPM_PER_ONE INT64_C(1000000)
 
-/* These saturate: times from a trace can have any value. */
+/* Adds two times.  The sum saturates, because times from a trace can have any value. */
 static inline int64_t time_plus(int64_t a, int64_t b) {
     if (b > 0 && a > INT64_MAX - b)
         return INT64_MAX;
@@ -19,6 +19,7 @@ static inline int64_t time_plus(int64_t a, int64_t b) {
         return INT64_MIN;
     return a + b;
 }
+/* Subtracts b from a.  The difference saturates at TIME_PAST and TIME_NEVER. */
 static inline int64_t time_minus(int64_t a, int64_t b) {
     if (b < 0 && a > INT64_MAX + b)
         return INT64_MAX;

@@ -72,16 +72,24 @@ const char *options_text(const struct options *self, const char *name);
 /* The value of an option, or `otherwise` if it was not given.  Use the function that fits the
  * option's type: see struct option_value. */
 uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
+/* The value of an option of the form A..B, or `otherwise` if it was not given. */
 struct option_range options_range(const struct options *self, const char *name,
                                   struct option_range otherwise);
+/* The value of an option of the form I/N, or `otherwise` if it was not given. */
 struct option_part options_part(const struct options *self, const char *name,
                                 struct option_part otherwise);
+/* The value of an option of the form WxH, or `otherwise` if it was not given. */
 struct option_size options_size(const struct options *self, const char *name,
                                 struct option_size otherwise);
+/* The value of a duration in microseconds, or `otherwise` if it was not given. */
 int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
+/* The value of a speed, where 1000 is real time, or `otherwise` if it was not given. */
 uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise);
+/* The value of a size such as 512M in bytes, or `otherwise` if it was not given. */
 uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise);
+/* The index of the given word among the option's words, or `otherwise` if it was not given. */
 uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
+/* One bit for each word that a repeatable option was given, or `otherwise` if there was none. */
 uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
 
 /* --at, --from or --to as a time of this trace, at least 0; *us stays if it is not given.

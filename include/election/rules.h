@@ -52,9 +52,11 @@ struct rule_set {
     uint32_t bits;
 };
 
+/* Is this rule among those that are broken on purpose? */
 static inline bool rule_broken(struct rule_set broken, enum rule rule) {
     return (broken.bits >> rule & 1u) != 0;
 }
+/* Returns a copy of the set in which this rule is broken, too. */
 static inline struct rule_set rule_break(struct rule_set broken, enum rule rule) {
     return (struct rule_set){ broken.bits | 1u << rule };
 }

@@ -30,8 +30,9 @@ struct writer {
     char closing[8]; /* brackets of the open objects and lists */
 };
 
-/* Opens an object ('{') or a list ('['), and closes the innermost one.  Text shows neither. */
+/* Opens an object ('{') or a list ('[').  Text shows neither. */
 void writer_begin(struct writer *self, const char *key, char bracket);
+/* Closes the innermost object or list that writer_begin() has opened. */
 void writer_end(struct writer *self);
 
 /* In JSON, the next value begins on a new line. */

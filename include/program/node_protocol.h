@@ -61,6 +61,7 @@ struct reported {
     char role[EVENT_WORD_BYTES];
 };
 
+/* Is the role that the program reported last that of a leader? */
 static inline bool reported_leads(const struct reported *self) {
     return role_by_name(self->role) == ROLE_LEADER;
 }

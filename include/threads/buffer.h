@@ -12,6 +12,7 @@ struct buffer {
     size_t begin, end, capacity;
 };
 
+/* How many bytes wait in the queue. */
 static inline size_t buffer_bytes(const struct buffer *self) {
     return self->end - self->begin;
 }

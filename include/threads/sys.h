@@ -27,6 +27,7 @@ int64_t sys_now_ns(void);
 
 /* The time of day, in microseconds since 1970 (UTC). */
 int64_t sys_day_us(void);
+/* The monotonic clock of sys_now_ns(), in microseconds. */
 static inline int64_t clock_now_us(void) {
     return sys_now_ns() / 1000;
 }

@@ -114,6 +114,7 @@ static inline bool command_is_midway(const struct command *command) {
     return (command->kind == COMMAND_STALL && command->mid_write) ||
            (command->kind == COMMAND_KILL && command->mid_answer);
 }
+/* The word with which a scenario gives this command, such as "kill"; static storage. */
 static inline const char *command_word(enum command_kind kind) {
     return command_info[kind].word;
 }

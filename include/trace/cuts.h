@@ -14,6 +14,7 @@ struct cuts {
                        [NODES_MAX]; /* [from][to]: each cut adds 1 and loses what is in flight */
 };
 
+/* Begins with every link between so many nodes working. */
 static inline void cuts_init(struct cuts *self, uint8_t nodes) {
     *self = (struct cuts){ .nodes = nodes };
 }
@@ -29,6 +30,7 @@ struct node_set cuts_mutual(const struct cuts *self, uint8_t node);
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t node);
 /* Splits all nodes into such groups, that of node A first.  Returns their number. */
 uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
+/* Is any link cut, in either direction? */
 bool cuts_any(const struct cuts *self);
 /* Do all links within each group work, and none between groups?  If not, the ring is
  * half-connected. */

@@ -206,6 +206,7 @@ struct event_sink {
     void (*put)(struct event_sink *self, const struct event *event);
 };
 
+/* The name of this kind of event in a trace; static storage. */
 static inline const char *event_name(enum event_kind kind) {
     return event_info[kind].name;
 }

@@ -72,9 +72,11 @@ extern const struct property_info {
     unsigned runs; /* FOR_ bits */
 } property_info[PROPERTY_COUNT];
 
+/* The short name of a property, such as "S2"; static storage. */
 static inline const char *property_name(enum property property) {
     return property_info[property].name;
 }
+/* Does the property say that something good happens in time, rather than that nothing bad does? */
 static inline bool property_is_liveness(enum property property) {
     return property_info[property].name[0] == 'L';
 }

@@ -54,8 +54,9 @@ static inline bool writes_read_back(const struct writes *self) {
 }
 /* For how long no write has been acknowledged; 0 while they are, and during the start. */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
-/* What became of the writes that a node acknowledged in [from, until); LOST if any is lost. */
 enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
+/* What became of the writes that a node acknowledged in [from_us, until_us).  The answer is
+ * WRITES_LOST if any of them is lost. */
 enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
                             int64_t until_us);
 /* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */

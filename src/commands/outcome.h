@@ -37,6 +37,7 @@ struct outcome {
     struct unjudged unjudged;
 };
 
+/* How many entries of `failure` are filled; failure_count may be greater. */
 static inline int outcome_failures_kept(const struct outcome *self) {
     return self->failure_count < OUTCOME_FAILURES_MAX ? self->failure_count : OUTCOME_FAILURES_MAX;
 }

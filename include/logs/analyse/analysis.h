@@ -28,6 +28,7 @@ void analysis_free(struct analysis *self); /* NULL is allowed */
 enum err analysis_open(struct analysis *self, const struct facts *facts,
                        const struct analysis_options *options, struct err_info *info);
 
+/* Frees what the analysis owns and zeroes it, but does not free *self. */
 void analysis_close(struct analysis *self);
 
 /* Does a duration, or the order of two leaders, depend on clocks that are only assumed to agree? */

@@ -26,6 +26,7 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
 /* False: there are no more events until it is rebuilt. */
 bool growing_next(struct growing *self, struct event *out);
 int64_t growing_now_us(const struct growing *self); /* it runs on from the newest line */
+/* Had any line been read when the events were last rebuilt? */
 bool growing_has_lines(const struct growing *self);
 uint8_t growing_member(const struct growing *self, const char *name); /* or NODE_NONE */
 /* Says that it still waits for a line about an election.  Returns false if it does not. */

@@ -23,14 +23,17 @@ typedef struct {
     size_t count, capacity;
 } span_list;
 
+/* The time halfway between the ends of a span.  Both ends must be finite. */
 static inline int64_t span_middle(struct span span) {
     return span.from_us + (span.to_us - span.from_us) / 2;
 }
 
+/* A span of no length: a time that is known exactly. */
 static inline struct span span_at(int64_t t_us) {
     return (struct span){ t_us, t_us };
 }
 
+/* Returns -1, 0 or 1 as `a` is less than, equal to or greater than `b`, for qsort(). */
 static inline int compare(int64_t a, int64_t b) {
     return a < b ? -1 : a > b;
 }

@@ -11,10 +11,12 @@ struct slice {
     size_t length;
 };
 
+/* The bytes from `from` up to, but without, `to`; they stay borrowed. */
 static inline struct slice slice_between(const char *from, const char *to) {
     return (struct slice){ from, (size_t)(to - from) };
 }
 
+/* A whole string without its NUL; it stays borrowed. */
 static inline struct slice slice_of(const char *string) {
     return (struct slice){ string, strlen(string) };
 }
@@ -23,6 +25,7 @@ static inline bool slice_equal(struct slice a, struct slice b) {
     return a.length == b.length && (a.length == 0 || memcmp(a.data, b.data, a.length) == 0);
 }
 
+/* Has the slice exactly the bytes of this string? */
 static inline bool slice_is(struct slice slice, const char *string) {
     return slice_equal(slice, slice_of(string));
 }
@@ -50,20 +53,24 @@ static inline bool is_letter(char c) {
     return is_lower((char)(c | 0x20));
 }
 
+/* Is it an ASCII letter, a digit or an underscore? */
 static inline bool is_word_char(char c) {
     return is_letter(c) || is_digit(c) || c == '_';
 }
 
+/* Is it a space or a tab? */
 static inline bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
 
+/* Returns the first byte from `at` on that is no space or tab.  There must be one. */
 static inline const char *skip_blanks(const char *at) {
     while (is_blank(*at))
         at++;
     return at;
 }
 
+/* Returns the first byte from `at` on that is no digit.  There must be one. */
 static inline const char *skip_digits(const char *at) {
     while (is_digit(*at))
         at++;

@@ -53,6 +53,7 @@ struct rect {
     int row, col, rows, cols;
 };
 
+/* Returns the value, or the nearer bound if it lies outside [low, high]. */
 static inline int clamp(int value, int low, int high) {
     if (value < low)
         return low;
@@ -85,10 +86,11 @@ uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
 /* A row as text, without trailing blanks.  Returns its length in bytes. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes);
 
-/* A click on what is drawn between these two calls refers to `what`. */
+/* A click on what is drawn from now until cells_end() refers to `what` with this number. */
 static inline void cells_begin(struct cells *self, enum click_on what, uint32_t number) {
     self->click = (struct click){ what, number };
 }
+/* A click on what is drawn from now on refers to nothing. */
 static inline void cells_end(struct cells *self) {
     self->click = (struct click){ CLICK_NOTHING, 0 };
 }

@@ -134,6 +134,7 @@ static inline const struct view *dashboard_present(const struct dashboard *d) {
     return history_newest(&d->playhead->history);
 }
 
+/* The state of the selected node at the moment that is shown; it lives in d->view. */
 static inline const struct state_node *dashboard_selected(const struct dashboard *d) {
     return &d->view->state->node[d->selected];
 }

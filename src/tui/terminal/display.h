@@ -54,4 +54,5 @@ struct display_signals {
     bool continued; /* SIGCONT: another program may have used the terminal */
     bool resized;   /* SIGWINCH */
 };
+/* Returns the signals that have come since the last call, and forgets them. */
 struct display_signals display_take_signals(void);
