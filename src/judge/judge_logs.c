@@ -35,6 +35,7 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
     if (event->kind != EVENT_LOG || event->node >= NODES_MAX)
         return;
 
+    /* These flags are for judge_logs_unjudged().  A suspicion counts even if it is inferred. */
     monitor->logs.suspected |= logged->what == LOGGED_TWO_MAY;
     if (logged->inferred)
         return;

@@ -97,6 +97,9 @@ void judge_programs_init(struct monitor *monitor) {
 /* Can an election be expected to succeed: is a majority awake and connected, and no message
  * delayed or lost? */
 static bool is_calm(const struct state *state) {
+    /* link_faults has a bit for each kind of command that has left a fault on some link.
+     * quorum_is_connected() asks whether some awake nodes make a majority and all reach each
+     * other both ways; blocked[i] holds those that node i does not reach. */
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
            quorum_is_connected(QUORUM_MAJORITY, state->elect.nodes, state->members,
                                state_awake(state), state->cuts.blocked);
@@ -111,6 +114,8 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
     if (subject_info[monitor->state.subject].is_polled || event->term == TERM_NONE)
         return;
 
+    /* judge_safety_lead() records the term, and returns the other nodes that have led it.  For a
+     * term that this node has led before it returns none, so nothing is reported twice. */
     const struct node_set rivals = judge_safety_lead(&monitor->safety, event->node, event->term);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (!set_has(rivals, i))
@@ -125,6 +130,7 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
 static bool may_mean_leader(const char *role) {
     static const char *const others[] = { "master", "primary", "coordinator", "chief" };
     const size_t length = strlen(role);
+    /* text_find() ignores case and returns the offset of the match, so 0 means "begins with". */
     for (size_t i = 0; i < COUNT_OF(others); i++) {
         if (length == strlen(others[i]) && text_find(role, length, others[i]) == 0)
             return true;
@@ -153,6 +159,9 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
         node->restarted = false;
     }
 
+    /* `misnamed` is kept for the monitor's hint on why nobody leads.  A node that has `led` and
+     * calls itself leader again may only be telling of a higher term, so it is not yet taken to
+     * lead that term. */
     if (event->role != ROLE_LEADER) {
         if (may_mean_leader(event->role_name))
             memcpy(monitor->programs.misnamed, event->role_name, sizeof event->role_name);
@@ -172,6 +181,8 @@ static void track_leaders(struct judge_programs *self, const struct state *state
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct judged_program *node = &self->node[i];
         const bool leads = state_leads(state, i, state->now_us) && !state->node[i].stalled;
+        /* node->lease_us is still that of the last call.  If it has run out since, there was a
+         * break, even if a new lease runs now. */
         const bool led = node->leads_us != TIME_NEVER && state->now_us <= node->lease_us;
         node->lease_us = state->node[i].lease_us;
         if (leads && led)
@@ -224,6 +235,7 @@ static void judge_lease(struct monitor *monitor, uint8_t holder) {
 static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, uint8_t other) {
     const struct judge_programs *self = &monitor->programs;
     const struct judged_program *a = &self->node[one], *b = &self->node[other];
+    /* The overlap began when the later of the two began to lead. */
     const int64_t from_us = time_max(a->leads_us, b->leads_us);
     if (from_us == TIME_NEVER || set_has(a->overlaps, other))
         return TIME_NEVER;
@@ -353,8 +365,12 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
 
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
+
+        /* Message ids rise in the order of sending. */
         if (claim->leader != event->to || event->id > claim->last_id)
             continue;
+        /* A receiver that is past the claim's term may ignore the news.  A claim without a term
+         * never is outdated, since TERM_NONE is the largest number. */
         if (lost || (node->term != TERM_NONE && node->term > claim->term))
             claim->missed = true;
         if (claim->coming > 0)
@@ -423,6 +439,7 @@ static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
             served = set_with(served, i);
     }
 
+    /* state_is_majority() asks whether more than half of the voters are in the set. */
     return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
@@ -456,6 +473,7 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
 
     judge_overlaps(monitor, now_us);
 
+    /* The leaders that can act at now_us, without those whose lease has run out by then. */
     const struct availability now = state_availability(&monitor->state, now_us);
     if (now_us > recovery_deadline_us(monitor, &now)) {
         monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
@@ -492,6 +510,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
         self->faulted_us = event->t_us;
         break;
     case EVENT_COMMAND:
+        /* A command is a fault if it does something to nodes or links. */
         if (command_disturbs(event->command.kind))
             self->faulted_us = event->t_us;
         break;
@@ -535,6 +554,8 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     case EVENT_FOLLOW:
         self->reports = true;
         self->reports_leader = true;
+        /* A polled member reports too late to be judged.  Nor is there a claim if a node names
+         * itself, or no node of the cluster. */
         if (!subject_info[state->subject].is_polled && event->leader != at &&
             event->leader < state->elect.nodes)
             add_claim(self, event);
@@ -595,16 +616,20 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
     } else if (state->has_clients) {
         if (!writes_read_back(&state->writes))
             out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
+        /* Polled members have no limit unless the user gives `overlap`. */
         if (self->overlap_us == TIME_NEVER)
             out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
     } else if (subject_info[state->subject].has_start_up) { /* a real system without clients */
         out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
+
+        /* NEEDS_TERMS marks the properties that say nothing without terms. */
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
             if ((property_info[i].runs & NEEDS_TERMS) != 0)
                 out.why[i] = UNJUDGED_TERM;
         }
 
+        /* With terms, two leaders at once are legal, so only leases could break S2. */
         if (self->reports_term && !self->reports_lease)
             out.why[PROPERTY_S2] = UNJUDGED_LEASE;
         if (!self->reports_leader)

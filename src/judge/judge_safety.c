@@ -93,6 +93,9 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
 
     if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER)
         return; /* not a vote */
+
+    /* Nothing new: it repeats its vote, or has restarted in this term without one.  The vote on
+     * record stays, so that a second one is found. */
     if (term == node->term && (voted == node->voted || voted == NODE_NONE))
         return;
 
@@ -130,6 +133,7 @@ static void judge_grant(struct judge_safety *self, const struct event *event,
     }
 
     const struct node_set rivals = judge_safety_lead(self, event->node, event->term);
+    /* Bit i of a set is node i, so the loop ends after the last rival. */
     for (uint8_t i = 0; rivals.bits >> i != 0; i++) {
         if (!set_has(rivals, i))
             continue;
@@ -223,6 +227,8 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     }
 
     self->restating = set_without(self->restating, event->node); /* its vote came before */
+
+    /* If its last lease has run out, this is a new one, whose violations are reported anew. */
     if (holder->lease_us <= event->t_us)
         end_lease(self, event->node);
     holder->lease_us = event->lease_until_us;
@@ -251,6 +257,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
 static void judge_heartbeat(struct judge_safety *self, const struct event *event,
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].announced;
+    /* copy_of is the id of the message that the network duplicated, or 0 for an original. */
     if (event->from == event->origin) {
         if (event->copy_of == 0)
             term_set_add(announced, event->term);
@@ -264,6 +271,7 @@ static void judge_heartbeat(struct judge_safety *self, const struct event *event
 /* Judges S6 (leader view): a node follows only a leader that has sent a heartbeat in that term. */
 static void judge_follow(const struct judge_safety *self, const struct event *event,
                          struct violations *out) {
+    /* A leader that is no node (NODE_NONE) has announced nothing. */
     if (event->leader < NODES_MAX &&
         term_set_has(&self->node[event->leader].announced, event->term))
         return;
@@ -350,6 +358,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         judge_promises(self, out);
         break;
     case EVENT_ROLE:
+        /* A node that stands or leads votes for itself. */
         judge_vote(self, event, at, out);
         if (event->role == ROLE_FOLLOWER)
             end_lease(self, at);

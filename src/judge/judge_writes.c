@@ -17,6 +17,9 @@
 void judge_writes_check(struct monitor *monitor) {
     if (monitor->state.writes.lost <= monitor->may_lose)
         return;
+
+    /* The violation's text has only its heading; writes_describe() adds how many writes were
+     * confirmed and how many of them are gone. */
     struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
     writes_describe(&monitor->state.writes, &text);
     monitor->may_lose = monitor->state.writes.lost;
@@ -30,6 +33,9 @@ int64_t judge_writes_open_us(const struct state *state) {
     enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
     const struct writes *writes = &state->writes;
     const struct node_set awake = state_awake(state);
+
+    /* asked_us is the time of the last `read` (TIME_NEVER: there was none), and
+     * writes_read_back() says that it has been answered.  Awake nodes run and are not stalled. */
     if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
         return TIME_PAST;
 

@@ -96,6 +96,8 @@ static int64_t election_open_us(const struct monitor *self, int64_t asked_us) {
 static struct unjudged election_unjudged(const struct monitor *self, int64_t now_us) {
     const struct state *state = &self->state;
     const struct judge_liveness *liveness = &self->liveness;
+
+    /* An agreed leader has met its deadline, and a violation has missed one. */
     const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
                               liveness->agreed != NODE_NONE || state->broken[PROPERTY_L1] > 0;
 
@@ -165,6 +167,9 @@ static bool program_hint(const struct monitor *self, struct text *out) {
     const struct trace_verdict *verdict = &self->verdict;
     const char *type = self->header.programs.leader_sends;
     const bool given = type[0] != '\0';
+
+    /* The way of showing a leader works if that type was sent, or, without the option, if some
+     * node has told of its state.  Without any message there are no types to suggest. */
     const bool works =
         given ? find_type(verdict, type) < verdict->type_count : self->programs.reports;
     if (works || verdict->type_count == 0)
@@ -241,7 +246,9 @@ _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor fro
 
 /* Prepares for the run that `header` describes.  Events will be passed on to `to`, if not NULL. */
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
-    /* The large arrays are not cleared: sweep does this for every seed. */
+    /* The large arrays are not cleared: sweep does this for every seed.  Only the fields before
+     * `state` are, and the channel's counters before its array `flying`.  The other parts are
+     * set below or before they are used. */
     memset(self, 0, offsetof(struct monitor, state));
     memset(&self->channel, 0, offsetof(struct judge_channel, flying));
     self->sink.put = put;
@@ -263,6 +270,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
  * built-in election on real threads, where a loaded machine can cause it, unless strict_liveness
  * is set. */
 bool monitor_fails(const struct monitor *self, const struct event *violation) {
+    /* Of the subjects, only the built-in election has_known_rules. */
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
                                  subject_info[self->state.subject].has_known_rules;
@@ -344,6 +352,7 @@ static void pass_found(struct monitor *self, bool may_end) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
         const struct violation *found = &self->found.v[i];
+        /* property_applies() asks whether the property is judged for this subject and quorum. */
         const bool applies =
             found->property == PROPERTY_O1 ||
             property_applies(found->property, self->state.subject, self->state.elect.policy);
@@ -368,6 +377,8 @@ HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
     judge(self, event);
     if (self->found.count == 0)
         return;
+
+    /* `ended` marks an error that is a program's exit, rather than a breach of the protocol. */
     pass_found(self,
                event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
@@ -384,6 +395,7 @@ void monitor_time(struct monitor *self, int64_t now_us) {
     pass_found(self, false);
 }
 
+/* Passes on a violation that was found outside the judges, with the last event as its cause. */
 void monitor_violation(struct monitor *self, const struct violation *violation) {
     pass_violation(self, violation, self->seq, false);
 }
@@ -402,6 +414,7 @@ void monitor_replay(struct monitor *self, const struct event *event) {
  * were open then, or TIME_PAST. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     const int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
+    /* The common judge may wait for an outage to be decided, or for writes to be read back. */
     return time_max(open_us, judge_common_open_us(self, asked_us));
 }
 
@@ -411,6 +424,7 @@ bool monitor_hint(const struct monitor *self, struct text *out) {
     return judges->hint != NULL && judges->hint(self, out);
 }
 
+/* Returns for each property why a run that ends at now_us could not judge it, or UNJUDGED_NOT. */
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
     return judges_of[self->state.subject].unjudged(self, now_us);
 }

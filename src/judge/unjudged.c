@@ -8,6 +8,7 @@
 
 /* Returns the words for a reason, such as "no node tells a term". */
 const char *unjudged_reason(enum unjudged_reason why) {
+/* UNJUDGED_REASONS calls X with the symbol and the words of each reason. */
 #define X(symbol, reason) [UNJUDGED_##symbol] = reason,
     static const char *const reasons[] = { UNJUDGED_REASONS(X) };
 #undef X

@@ -14,15 +14,20 @@ enum {
 
 /* The index of the first span that ends after t_us. */
 static size_t span_after(const span_list *spans, int64_t t_us) {
+    /* The spans are sorted and disjoint.  This counts those whose to_us is before t_us + 1. */
     return list_count_before(spans->data, spans->count, sizeof(struct span),
                              offsetof(struct span, to_us), time_plus(t_us, 1));
 }
 
+/* Returns when the member next writes a line, from t_us on; or TIME_NEVER.  Any time within a
+ * span counts as writing. */
 int64_t activity_next_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
     return i < self->activity.count ? time_max(self->activity.data[i].from_us, t_us) : TIME_NEVER;
 }
 
+/* Returns when the member last wrote a line, up to t_us; or TIME_PAST.  Within a span that is
+ * t_us itself. */
 int64_t activity_last_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
     if (i < self->activity.count && self->activity.data[i].from_us < t_us)
@@ -30,6 +35,9 @@ int64_t activity_last_us(const struct member *self, int64_t t_us) {
     return i > 0 ? self->activity.data[i - 1].to_us : TIME_PAST;
 }
 
+/* Returns when the member was down before the line `start`, which says that it starts: the
+ * longest pause between two spans that ends at most about STARTUP_US before that line.  Without
+ * one, it returns the moment of the line. */
 struct span activity_downtime(const struct member *self, const struct entry *start) {
 
     const span_list *spans = &self->activity;

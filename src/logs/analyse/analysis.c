@@ -104,6 +104,8 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
             if ((rule->means & (MEANS_ROLE | leading)) == 0)
                 continue;
 
+            /* Find the system's tally, or begin one.  Systems that do not fit the table are
+             * ignored. */
             struct tally *tally = tallies;
             while (tally < end && tally->system != rule->system)
                 tally++;
@@ -113,6 +115,8 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
                 *end++ = (struct tally){ .system = rule->system };
 
             tally->lines += log->facts[k].times;
+
+            /* A log counts once for a system, at its first line that shows a leader. */
             if ((rule->means & leading) == 0 || tally->log == log)
                 continue;
 
@@ -212,6 +216,7 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
         if (name[0] == '\0')
             continue;
 
+        /* Equal names in facts are the same pointer. */
         size_t i = 0;
         while (i < groups.count && groups.data[i].name != name)
             i++;
@@ -233,6 +238,9 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
         struct group *group = &groups.data[i];
         if (wanted != NULL && strstr(group->name, wanted) == NULL)
             continue;
+
+        /* A shorter name scores higher.  Without `wanted`, a major group's start of UINT32_MAX
+         * puts it above any minor one. */
         if (wanted != NULL)
             group->score = UINT32_MAX - strlen(group->name);
         if (best == NULL || group->score > best->score)
@@ -279,6 +287,7 @@ static bool sort_entries(struct analysis *self) {
     size_t count = 0;
 
     for (size_t i = 0; ok && i < all; i++) {
+        /* Lines without a group belong to every election.  Equal names are the same pointer. */
         const char *group = old[i].fact->group;
         const bool chosen = self->group[0] == '\0' || group[0] == '\0' || group == self->group;
         if (old[i].member != NODE_NONE && chosen)
@@ -323,11 +332,13 @@ static void measure_watchers_timeout(struct analysis *self) {
         if (!entry->watcher)
             continue;
         if (entry_means(entry, MEANS(NAMES))) {
+            /* The first line that names a leader, or one that repeats the name, is no switch. */
             old_leader[entry->member] =
                 last != NULL && last->who != entry->who ? last->who : NODE_NONE;
             switched[entry->member] = entry;
         } else if (last != NULL && entry->who == old_leader[entry->member] &&
                    entry->who != NODE_NONE) {
+            /* Only the first mention of the old leader after the switch is timed by it. */
             if (entry_means(entry, MEANS(MISSED)))
                 least_us = time_min(least_us, entry->at.to_us - last->at.from_us);
             old_leader[entry->member] = NODE_NONE;
@@ -357,6 +368,8 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
         const struct fact *fact = entry->fact;
         /* The rule of a TIMEOUT line may give the timeout as a multiple of the logged duration. */
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
+
+        /* `count` is the number that the line states, or 0.  The last such line wins. */
         if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
             times = time_min(fact->count, 1000);
         if (entry_means(entry, MEANS(TIMEOUT)) && fact->long_us > 0)
@@ -396,6 +409,7 @@ static enum err run_steps(struct analyzer *self, const struct analysis_options *
     if (self->no_memory || !sort_entries(analysis))
         return ERR_NO_MEMORY;
 
+    /* The steps that follow report a lack of memory in self->no_memory. */
     find_timeout(analysis, options->timeout_us);
     tenures_find(self);
     if (!self->no_memory)
@@ -434,6 +448,7 @@ void analysis_close(struct analysis *self) {
  * error. */
 enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info) {
+    /* The facts belong to the reader, and are NULL if memory runs out. */
     const struct facts *facts = log_reader_facts(reader);
     *out = calloc(1, sizeof **out);
     if (facts == NULL || *out == NULL)
@@ -452,6 +467,8 @@ void analysis_free(struct analysis *self) {
 static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
     const struct entry *entry = entries_from(self, tenure->from.from_us - STARTUP_US);
     bool started = false;
+
+    /* If that is not the first entry of all, the logs begin more than STARTUP_US earlier. */
     if (entry != self->entries.data ||
         tenure->until.to_us - tenure->from.from_us > STARTUP_TENURE_US)
         return false;
@@ -495,6 +512,8 @@ bool analysis_assumes_clocks(const struct analysis *self) {
                    time_max(clocks_error_us(a), clocks_error_us(b)) == TIME_NEVER;
     }
 
+    /* A gap is a time without a leader, an overlap one with two.  `assumed` marks a length that
+     * was measured across clocks whose offset is unknown. */
     for (size_t i = 0; i < self->gaps.count; i++)
         assumes |= self->gaps.data[i].length.assumed;
     for (size_t i = 0; i < self->overlaps.count; i++)

@@ -116,6 +116,9 @@ static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
     /* "Lost leader X at term N" gives the writer's new term, not X's.
      * Case: etcd, tests/logs/cases/etcd-13352. */
     const uint32_t term = entry_means(entry, MEANS(LOST)) ? FACT_NO_TERM : entry->term;
+
+    /* `clock` is the member on whose clock the tenure's end is measured, and `other` its
+     * successor; later steps of the analysis may change both. */
     const struct tenure tenure = { .member = member,
                                    .term = term,
                                    .from = entry->at,
@@ -154,6 +157,7 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
         claim->elected = false;
 
     struct span from = span_at(log_begins_us);
+    /* The previous claim bounds this one only if the logs cover it to its end. */
     if (previous != NULL && previous->unknown_us == TIME_NEVER && !is_older) {
         /* Where leading takes a majority, it began after the previous leader stepped down.
          * Case: Consul, Nomad or Vault, tests/logs/series/consul "without A". */
@@ -183,6 +187,7 @@ static void end_claim(struct claim_finder *self, uint8_t member, const struct en
 
 /* Has another member been elected since this member's open claim began? */
 static bool is_superseded(const struct claim_finder *self, uint8_t member) {
+    /* The member must have an open claim.  The claims after it in the list were revealed later. */
     for (size_t i = self->history[member].open_claim + 1; i < self->claims.list.count; i++) {
         if (self->claims.list.data[i].elected)
             return true;
@@ -238,6 +243,8 @@ static void on_still_leads(struct claim_finder *self, const struct entry *entry)
 
     /* A late "I lead" right after it stepped down opens no new claim. */
     const bool just_ended = entry->at.from_us < time_plus(writer->claim_ended_us, LATE_LEADS_US);
+
+    /* After a restart last_role is NULL, and the line is not a late one of the old claim. */
     if (just_ended && writer->last_role != NULL)
         return;
 
@@ -259,6 +266,7 @@ static void on_still_leads(struct claim_finder *self, const struct entry *entry)
      * Case: Redis with Sentinel, tests/logs/series/redis. */
     if (self->analysis->system->leading == LEADS_WATCHED && writer->last_role == NULL) {
         claim->elected = false;
+        /* It goes on after a break if it has restarted and some claim came before this one. */
         claim->tenure.resumed = writer->start_logged && self->claims.list.count > 1;
     }
 }
@@ -271,8 +279,8 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
     else if (entry_means(entry, MEANS(LEADS)))
         on_still_leads(self, entry);
 
-    /* A member that steps down before it has logged any other role must have led.
-     * Case: etcd, tests/logs/cases/etcd-13352. */
+    /* LOST alone says that the writer knows no leader, so it is none itself; if it names itself,
+     * it was the one.  With GONE it tells only of a connection to another member. */
     const bool has_no_leader = entry_means(entry, MEANS(LOST)) && !entry_means(entry, MEANS(GONE));
     const bool steps_down = (has_no_leader && entry->who == entry->member) ||
                             entry_means(entry, MEANS(DOWN) | MEANS(RESIGNS));
@@ -319,6 +327,7 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
 /* Would the member's own log show it if it led at this time?  Then hearsay is not needed. */
 static bool own_log_would_show(const struct claim_finder *self, uint8_t member, int64_t t_us) {
     const struct member_history *history = &self->history[member];
+    /* It would if the log has shown a role or a start, and has not ended well before t_us. */
     const int64_t next_line_us =
         activity_next_us(&self->analysis->member[member], t_us - SAME_CHANGE_US);
     return (history->last_role != NULL || history->start_logged) && next_line_us != TIME_NEVER;
@@ -354,6 +363,7 @@ static bool reveals_new_claim(const struct claim_finder *self, const struct entr
     const uint8_t named = entry->who;
     const bool lost = entry_means(entry, MEANS(LOST));
     const bool rival = entry_means(entry, MEANS(RIVAL));
+    /* Terms decide if both are known.  A LOST line has the writer's new term, not the leader's. */
     const bool by_term = self->highest_term != FACT_NO_TERM && entry->term != FACT_NO_TERM && !lost;
 
     /* The named member's own log has priority.  If terms decide, it must go on after this line to
@@ -428,6 +438,7 @@ static void on_hearsay(struct claim_finder *self, const struct entry *entry) {
         witnessed = saw_election(self, entry);
         if (!witnessed)
             backdate(self, claim);
+        /* A second leader of which another complains has not replaced the first. */
         claim->elected = !entry_means(entry, MEANS(RIVAL));
     } else if (claim != NULL && claim->tenure.hearsay && claim->tenure.led_before) {
         /* Two members that begin to name it at the same time have both seen its election.
@@ -499,6 +510,7 @@ static void drop_claims_never_ready(struct claims *claims) {
         const struct tenure *tenure = &claim->tenure;
         const bool quits_soon =
             tenure->quit != NULL && tenure->quit->at.from_us - tenure->from.to_us < NEVER_READY_US;
+        /* The line `ready` may be missing from the logs if the win is, or the member's own log. */
         if (claim->ready || !quits_soon || tenure->led_before || tenure->hearsay)
             claims->list.data[kept++] = *claim;
     }

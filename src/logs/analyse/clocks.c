@@ -151,6 +151,8 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
     point.from = point.arrives ? entry->who : entry->member;
     point.to = point.arrives ? entry->member : entry->who;
     point.entry = entry;
+
+    /* A sender without a log has no line that could be the cause. */
     if (point.from != NODE_NONE && !analysis->member[point.from].has_log)
         return;
 
@@ -191,11 +193,16 @@ static void find_endpoints(struct aligner *self) {
         const char *sends = entry->fact->rule->sends, *receives = entry->fact->rule->receives;
         if (entry->member == NODE_NONE)
             continue;
+
+        /* Forget both lines when another log begins, and the named leader also at a restart. */
         if (last_naming != NULL &&
             (last_naming->log != entry->log || entry_means(entry, MEANS(START))))
             last_naming = NULL;
         if (last_broadcast != NULL && last_broadcast->log != entry->log)
             last_broadcast = NULL;
+
+        /* A line may be several endpoints: a sending (to all if it names nobody), an arrival, a
+         * win, and the news of a win. */
         if (sends[0] != '\0' && entry->who == NODE_NONE)
             last_broadcast = entry;
         if (sends[0] != '\0')
@@ -268,6 +275,8 @@ static int by_tag(const void *left, const void *right) {
 static const struct endpoint *cause_with_tag(const struct endpoint *causes,
                                              const struct endpoint *effect) {
     const struct endpoint *found = NULL;
+    /* The effect itself is in the group, after all sendings, so the loop ends there at the
+     * latest. A sending fits if another member sent it, to all or to the effect's writer. */
     for (const struct endpoint *c = causes; !c->arrives && c - causes < TERM_CAUSES_MAX; c++) {
         if (c->from == effect->to || (c->to != NODE_NONE && c->to != effect->to))
             continue;
@@ -319,6 +328,9 @@ static int by_route_and_time(const void *a, const void *b) {
 static const struct endpoint *cause_before(const struct route *route, size_t effect,
                                            int64_t ahead_us, int64_t within_us) {
     const struct span at = route->effects[effect].entry->at;
+
+    /* Move the effect to the sender's clock.  A cause may seem up to JITTER_US later than its
+     * effect; the + 1 includes that bound. */
     const int64_t shift_us = route->sign * ahead_us;
     const size_t count =
         list_count_before(route->causes, route->cause_count, sizeof(struct endpoint),
@@ -445,6 +457,8 @@ static void pair_members(struct aligner *self, uint8_t a, uint8_t b, size_t tagg
             behind_us = time_min(behind_us, pair->most_us);
     }
 
+    /* Take the upper bound on the offset, else the lower one.  Each is off by only about the
+     * time that the fastest message took. */
     if (ahead_us == UNBOUNDED)
         ahead_us = behind_us != UNBOUNDED ? -behind_us : likely_offset_us(&traffic);
 
@@ -505,6 +519,9 @@ static void find_pairs(struct aligner *self) {
  * and nothing is added. */
 static bool add_bound(struct clock_period *period, uint8_t a, uint8_t b, int64_t most_us) {
     int64_t(*most)[NODES_MAX] = period->most_us;
+
+    /* Nothing is new if a bound as tight is known.  A cycle of negative length would put a clock
+     * behind itself. */
     if (most_us >= most[a][b])
         return true;
     if (most[b][a] != UNBOUNDED && most[b][a] + most_us < 0)
@@ -566,6 +583,7 @@ static void bound_by_terms(const struct analysis *analysis, struct clock_period 
     size_t count = 0, agreeing = 0;
     const struct entry *of_a = next_term(analysis, a, NULL), *of_b = next_term(analysis, b, NULL);
 
+    /* Walk through both members' rising terms in step, and note the distance at each common one. */
     while (of_a != NULL && of_b != NULL && count < COUNT_OF(apart_us)) {
         if (of_a->term == of_b->term)
             apart_us[count++] = of_b->at.from_us - of_a->at.from_us;
@@ -616,6 +634,8 @@ static void sort_pairs(struct aligner *self, uint8_t suspect) {
             if (cause == suspect || effect == suspect || !set_has(before, cause) ||
                 set_has(before, effect))
                 continue;
+
+            /* Of the pairs that reach this clock in this round, keep the tightest. */
             if (!set_has(placed, effect) || ahead_us[cause] + pair->most_us < ahead_us[effect])
                 ahead_us[effect] = ahead_us[cause] + pair->most_us;
 
@@ -688,6 +708,8 @@ static size_t find_periods(struct aligner *self, uint8_t suspect) {
          * jumped. */
         struct clock_period *period = &analyzer->periods.data[analyzer->periods.count - 1];
         struct clock_period extended = *period;
+        /* The first election has no period before it, and the last period allowed takes all the
+         * rest.  Both just leave out the pairs that contradict. */
         if (add_bounds(&extended, first, end) || first == self->pairs.data ||
             analyzer->periods.count == PERIODS_MAX) {
             *period = extended;
@@ -744,6 +766,7 @@ static uint8_t settle_offsets(struct clock_period *period, uint8_t count) {
                 next = i;
         }
 
+        /* Intersect the ranges that the settled clocks allow for this one. */
         for (uint8_t i = 0; i < count; i++) {
             if (!set_has(settled, i))
                 continue;
@@ -837,6 +860,8 @@ static void shift_entry(struct entry *entry, int64_t back_us) {
 static int64_t step_back_us(const struct analyzer *self, size_t index) {
     const struct log *log = &self->analysis->facts->logs[index];
     const struct log_info *info = &self->logs[index];
+
+    /* A log that resumes is never the first, and every log has at least one span. */
     if (!log->resumes || info->member == NODE_NONE || info[-1].member != info->member ||
         info[-1].watcher != info->watcher)
         return 0;
@@ -868,6 +893,8 @@ static void undo_steps_back(struct analyzer *self) {
         if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US)
             step_us = HOUR_US;
 
+        /* back_us is all that is subtracted from a log's times.  The loop runs from the last log
+         * to the first, so the steps add up.  jump_us is negative for a step back. */
         info[-1].back_us = info->back_us + step_us;
         struct member *member = &self->analysis->member[info->member];
         if (step_us > -member->jump_us) {
@@ -947,6 +974,7 @@ static void find_activity(struct aligner *self, const struct log *log,
 
 /* How far the member's clock was ahead of the common one when it showed own_us. */
 static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t own_us) {
+    /* Find the last period that had begun by then on this member's clock. */
     size_t i = self->periods.count - 1;
     while (i > 0 && self->periods.data[i].own_us[member] > own_us)
         i--;
@@ -1047,6 +1075,7 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
         return span;
     }
 
+    /* The times are already corrected by applied_us; only what the bounds leave open is added. */
     const int64_t applied_us = period->ahead_us[to] - period->ahead_us[from];
     return (struct span){ time_plus(span.from_us, bounds.from_us - applied_us),
                           time_plus(span.to_us, bounds.to_us - applied_us) };
@@ -1055,6 +1084,7 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
 /* Returns how far the true offset of the member's clock can at most be from the one chosen;
  * TIME_NEVER if it is unbounded. */
 int64_t clocks_error_us(const struct member *self) {
+    /* `ahead` holds the bounds on the offset, and ahead_us is the one chosen. */
     if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER)
         return TIME_NEVER;
     return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);

@@ -74,6 +74,8 @@ static void suspect(struct suspicion *self, const struct analysis *analysis,
         self->count = 0;
     self->last_us = time_max(self->last_us, entry->last_us);
 
+    /* Only the first line of each rule dates the failure.  After a request to take over, further
+     * lines follow from that request. */
     for (int i = 0; i < self->count; i++) {
         const struct entry *known = self->line[i];
         if (known->fact->rule == entry->fact->rule || entry_means(known, MEANS(HANDED)))
@@ -107,6 +109,8 @@ static bool suspects_leader(const struct contact *self, const struct entry *entr
     if (entry_means(entry, MEANS(LOST)))
         return self->unlogged && (names_leader || names_nobody);
 
+    /* A member that takes over or campaigns has given up its leader.  A watcher counts only by
+     * the lines above. */
     return entry_means(entry, MEANS(HANDED) | MEANS_CAMPAIGN) && !entry->watcher;
 }
 
@@ -114,6 +118,7 @@ static bool suspects_leader(const struct contact *self, const struct entry *entr
 static void on_line_of_other(struct contact *self, const struct analysis *analysis,
                              const struct entry *entry) {
     struct suspicion *suspicion = &self->suspicion[entry->member];
+    /* A line that follows without a name is taken to mean this leader. */
     const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
                          (entry->who == self->leader || entry->fact->who[0] == '\0');
 
@@ -202,6 +207,7 @@ struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t memb
     const struct entry *first = entries_from(analysis, since_us);
     for (const struct entry *entry = first;
          entry < entries_end(analysis) && entry - first < ENTRIES_MAX; entry++) {
+        /* A WOKE line that states no duration (-1) is a hiccup, too. */
         const bool hiccup = entry_means(entry, MEANS(WOKE)) && entry->fact->long_us < HICCUP_US;
         const bool tells_something = entry_means(entry, ~MEANS_NOTHING) && !hiccup;
         if (after.own == NULL && entry_is_of(entry, member) && tells_something)
@@ -209,6 +215,7 @@ struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t memb
         if (after.heard == NULL && (won == NULL || entry >= won) && entry_hears(entry, member))
             after.heard = entry;
 
+        /* After a restart, it no longer matters when others hear it. */
         if (after.own != NULL && (after.heard != NULL || entry_means(after.own, MEANS(START))))
             break;
     }
@@ -221,8 +228,11 @@ struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t memb
 static bool is_silent_since_suspected(const struct contact *self, const struct analysis *analysis,
                                       uint8_t member, int64_t now_us) {
     const int64_t notices_within_us = timing_notices_within_us(analysis);
+    /* The caller makes sure that the member suspects the leader, so line[0] exists. */
     const int64_t suspected_us = self->suspicion[member].line[0]->at.to_us;
     const int64_t next_line_us = activity_next_us(&analysis->member[self->leader], suspected_us);
+
+    /* The silence must last more than SILENT_AFTER_US, and to within that time of now_us. */
     if (notices_within_us == TIME_NEVER || next_line_us == TIME_NEVER ||
         next_line_us <= time_max(now_us - SILENT_AFTER_US, suspected_us + SILENT_AFTER_US))
         return false;

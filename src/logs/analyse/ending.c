@@ -3,6 +3,8 @@
 
 #include "trace/logged.h"
 
+/* For each ending: its name in JSON, whether it is only inferred, the event in the trace, and
+ * the report's words after the member's name. */
 const struct ending_row ending_table[] = {
     [ENDING_NONE] = { "open", false, LOGGED_VANISHES, "" },
     [ENDING_UNKNOWN] = { "unknown", true, LOGGED_VANISHES, "" },

@@ -133,6 +133,8 @@ static struct delay fixed_delay(int64_t least_us, int64_t most_us) {
  * the time from a fault to the first candidacy. */
 static struct delay delay_of(const struct log_system *system, const struct entry *entry) {
     const struct delay *of_rule = &entry->fact->rule->delay;
+
+    /* A win ends an election that began with the usual silence, whatever its rule's delay is. */
     if (entry_means(entry, MEANS_WON))
         return system->silence;
 
@@ -264,6 +266,8 @@ static int deciding_member(struct clues *self, bool surely_failed, int64_t until
     const int quorum_loss = timing_quorum_loss(self->analysis);
     if (count == 0)
         return NODE_NONE;
+
+    /* The majority is gone with the quorum_loss-th member that loses the leader. */
     if (count >= quorum_loss)
         return order[quorum_loss - 1];
 
@@ -323,6 +327,7 @@ static void add_fitting_clues(struct clues *self, int deciding, int64_t until_us
  * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
 static void add_missing_heartbeat(struct clues *self, const struct entry *heartbeat,
                                   int64_t until_us) {
+    /* The interval is that of the line's repetitions if there are enough, else the system's. */
     const int64_t interval_us = timing_heartbeat_interval_us(self->analysis, heartbeat);
     /* A heartbeat may be 5 % late. */
     const int64_t jitter_us = interval_us / 20;
@@ -330,6 +335,7 @@ static void add_missing_heartbeat(struct clues *self, const struct entry *heartb
     if (activity_next_us(&self->analysis->member[heartbeat->member], onset.to_us) < until_us)
         return;
 
+    /* Its delay is 0: the span above is the onset already. */
     struct clue clue = { .entry = heartbeat, .delay.given = true };
     clue.at = clocks_convert(self->analyzer, onset, heartbeat->member, self->contact->clock,
                              &clue.assumed);
@@ -360,6 +366,8 @@ static void measure_timeout(const struct clues *self) {
     struct span *timeout = &self->analyzer->measured_timeout;
     for (int i = 0; i < self->count; i++) {
         const struct delay *delay = &self->clue[i].delay;
+
+        /* Only a delay that grows with the timeout at both ends can be solved for it. */
         if (!delay->given || delay->least.permille == 0 || delay->most.permille == 0)
             continue;
 
@@ -390,6 +398,8 @@ static struct onset combine_clues(const struct clues *self, const struct entry *
         /* The evidence is the clue that sets the latest time of the onset. */
         if (clue->at.to_us == onset.at.to_us)
             onset.evidence = clue->entry;
+
+        /* A closed connection counts unless its clue lies wholly after the onset. */
         if (clue->at.from_us <= onset.at.to_us && entry_means(clue->entry, MEANS(GONE)))
             onset.closed = true;
 
@@ -398,6 +408,8 @@ static struct onset combine_clues(const struct clues *self, const struct entry *
         if (!is_bound)
             continue;
 
+        /* This clue sets an end of the onset.  timeout_matters lets the report point out that a
+         * duration depends on an assumed timeout. */
         onset.assumed |= clue->assumed;
         analysis->timeout_matters |= clue->delay.most.permille > 0;
         *guessed &= clue->delay.least.permille > 0;
@@ -428,6 +440,7 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     /* Begin with the best witness: the leader, the member that cost it the majority, or the win. */
     const int deciding =
         leader_knows ? NODE_NONE : deciding_member(&self, won != NULL || lost, until_us);
+    /* The line to go by if no member decides: the win, unless the leader knows better. */
     const struct entry *fallback = leader_knows || won == NULL ? own_report : won;
     if (deciding != NODE_NONE)
         use_suspicion(&self, deciding);
@@ -491,6 +504,7 @@ static struct diagnosis until_running(enum ending ending, const struct aftermath
         return until_heard(ending, after->heard);
 
     const struct entry *own = after->own;
+    /* next_us has no span of its own, so it gets the precision of the stamp of `own`. */
     const int64_t precision_us = own != NULL ? own->at.to_us - own->at.from_us : 0;
     const struct span back = { after->next_us, time_plus(after->next_us, precision_us) };
     return (struct diagnosis){ ending, back, NULL };
@@ -508,6 +522,7 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
      * would have reported a pause (case: keepalived, tests/logs/cases/keepalived-1686). */
     const int64_t notices_within_us = timing_notices_within_us(analysis);
     if (notices_within_us == TIME_NEVER) {
+        /* rules_have_meaning() asks whether any rule of the system has that meaning. */
         const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(WOKE));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }
@@ -562,8 +577,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     if (contact_own_watcher_suspects(contact))
         return log_goes_on ? until_running(ENDING_FROZEN, after) : vanished;
 
-    /* That watcher misses the other members instead, so it is the network.
-     * Case: Redis with Sentinel, tests/logs/series/redis. */
+    /* `missed` holds only other members, so a small cluster needs no more than all of those. */
     const int64_t enough =
         time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
     if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
@@ -593,6 +607,7 @@ static void narrow_by_last_line(const struct member *leader, const struct diagno
     }
 
     const int64_t last_line_us = activity_last_us(leader, failed_by_us);
+    /* If it was still writing at failed_by_us, its log does not show when it stopped. */
     if (last_line_us < failed_by_us)
         onset->at.from_us = time_max(onset->at.from_us, time_minus(last_line_us, LAST_LINES_US));
 }
@@ -617,6 +632,7 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
                                   struct onset *onset, const struct entry *won,
                                   const struct entry *restart) {
     const int64_t restart_us = restart != NULL ? restart->at.from_us : TIME_NEVER;
+    /* Look for signs of life after its last lines, but do not skip its restart. */
     const int64_t failed_us = time_min(onset->at.to_us + LAST_LINES_US, restart_us);
     const int64_t won_us = won != NULL ? won->at.to_us : TIME_NEVER;
     const struct aftermath after = contact_aftermath(analysis, contact->leader, failed_us, won);
@@ -639,6 +655,8 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
      * Case: Kubernetes leases, tests/logs/cases/kubernetes-66150. */
     const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
     const bool back_late = how.back.to_us > won_us + 10 * election_us;
+
+    /* A silent leader has a `line` if another member, not its own log, shows that it is back. */
     if ((how.ending == ENDING_SILENT && (back_late || how.line != NULL)) ||
         (how.ending == ENDING_FROZEN && back_late)) {
         how.ending = ENDING_REPLACED;
