@@ -188,7 +188,8 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
     if (leads_alone(analysis))
         return too_few;
 
-    /* Otherwise the logs of a whole cluster rule it out. */
+    /* Otherwise the logs of a whole cluster, three members or more, rule it out.  The log of a
+     * leader that died need not go on. */
     int witnesses = 0; /* members whose logs reach into the gap */
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
@@ -197,6 +198,8 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
                      (dead || member->logs.to_us > gap->from.to_us);
     }
 
+    /* A gap that lasts until the logs end is sure, too, if a majority says that it has no
+     * leader. */
     return (witnesses < analysis->members || witnesses < 3) && (after != NULL || too_few);
 }
 
@@ -232,7 +235,8 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
         gap.length.least_us =
             time_min(gap.length.most_us, time_max(gap.length.least_us, before->noticed_us));
 
-    /* What a dead leader had set up, such as an address, may have kept working.
+    /* What a dead leader had set up, such as an address, may have kept working.  Only a tenure
+     * that was ended by its own `quit` line has taken that down.
      * Case: keepalived, tests/logs/cases/keepalived-1955. */
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
@@ -285,6 +289,8 @@ static void add_opening_gap(struct analyzer *self) {
 
     for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
          entry++) {
+        /* After a start it is normal to have no leader yet, and a line after `until` is too
+         * late.  Otherwise the gap begins with the first sign of an election. */
         if (entry_means(entry, MEANS(START)) || entry->at.to_us > until.from_us)
             return;
         if (!entry_means(entry, MEANS_CAMPAIGN | MEANS(HANDED)))
@@ -308,6 +314,7 @@ static bool have_met(const struct analysis *analysis, const struct overlap *over
     for (; entry < entries_end(analysis) && entry->at.from_us <= overlap->until.to_us; entry++) {
         const bool theirs =
             entry->member == overlap->older->member || entry->member == overlap->newer->member;
+        /* One line has both meanings if its writer hears a rival while it leads. */
         if (theirs && entry_means(entry, MEANS(RIVAL)) && entry_means(entry, MEANS(LEADS)))
             return true;
     }
@@ -365,9 +372,12 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
     if (!certain && !possible && !have_met(analysis, &overlap))
         return;
 
-    /* With a majority needed, at most one of them could act. */
+    /* With a majority needed, at most one of them could act.  Without, both may have, unless the
+     * older one could certainly no longer act and only its claim lasted into the newer tenure. */
     overlap.can_have_acted = leads_alone(analysis) && (older->until.to_us > newer->from.from_us ||
                                                        older->claimed.from_us < newer->from.to_us);
+    /* A proof needs a certain length, a logged end and both leaders' own lines.  If the length
+     * assumes that the clocks agree, they must also have heard each other. */
     overlap.proven = overlap.can_have_acted && certain && end_is_logged && !older->hearsay &&
                      !newer->hearsay && (!overlap.length.assumed || have_met(analysis, &overlap));
     self->no_memory |= !list_add(&analysis->overlaps, overlap);
@@ -388,6 +398,8 @@ struct follower {
 /* A start without a shutdown before it means that the member died.  Adds that absence. */
 static void on_start(struct analyzer *self, const struct follower *follower,
                      const struct entry *start) {
+    /* Without an earlier line this is its first start.  After a shutdown it did not die, and
+     * after a mere start it had no role yet. */
     if (follower->last == NULL || follower->stops || entry_means(follower->last, MEANS(START)))
         return;
 
@@ -471,6 +483,7 @@ static void on_own_line(struct analyzer *self, struct follower *follower, const 
         end_campaign(self, follower, entry->at.from_us);
     }
 
+    /* A shutdown is remembered until the next start. */
     if (entry_means(entry, MEANS(START) | MEANS(STOP) | MEANS(STOPPING)))
         follower->stops = !entry_means(entry, MEANS(START));
     if (!entry_means(entry, MEANS_ROLE | MEANS(START)))

@@ -107,6 +107,7 @@ static enum likeness match_score(const struct resolver *self, const struct alias
      * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     if (alias->name == name || strcasecmp(alias->name, name) == 0)
         return alias->of_file ? SAME_FILE_NAME : SAME_NAME;
+    /* A file name is matched by its host part only while the member has no better name. */
     if (alias->of_file && set_has(self->named, alias->member))
         return UNLIKE;
 
@@ -159,6 +160,7 @@ static bool add_alias(struct resolver *self, const char *name, uint8_t member, b
     for (int i = 0; i < self->alias_count; i++) {
         if (self->alias[i].member != member || !text_equal(self->alias[i].name, name))
             continue;
+        /* The member has this name already, but now it is known from more than a file name. */
         self->alias[i].of_file = false;
         return false;
     }
@@ -215,6 +217,8 @@ static const struct fact *first_me(const struct log_info *log, const struct log_
 
 /* Do the writers of two logs give themselves different names in the same kind of line? */
 static bool writers_differ(const struct log_info *one, const struct log_info *other) {
+    /* Only so many entries are tried, for each may search all of the other log.  Names are
+     * interned, so equal names are the same pointer. */
     enum { LINES_MAX = 200 };
     for (size_t i = 0; i < one->count && i < LINES_MAX; i++) {
         const struct fact *own = one->entries[i].fact;
@@ -244,6 +248,8 @@ static const char *writer_name(const struct resolver *self, size_t index) {
     }
 
     const struct fact *me = first_me(info, NULL);
+    /* Does this log share its file with the one before or after it, which another member wrote?
+     * The first log never `resumes`, so info - 1 exists. */
     const bool joined =
         (log->resumes && writers_differ(info, info - 1)) ||
         (index + 1 < facts->log_count && log[1].resumes && writers_differ(info, info + 1));
@@ -341,6 +347,7 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
             has_role |= entry_means(entry, MEANS_ROLE);
     }
 
+    /* The whole log is a watcher's if it has a watcher's lines, and no other line states a role. */
     info->watcher = watches && !has_role;
     info->member = mixed ? NODE_NONE : member;
     (void)add_alias(self, log->source, info->member, info->watcher);
@@ -358,6 +365,7 @@ static void assign_log(struct resolver *self, size_t index, bool only_log) {
          * Case: Redis with Sentinel, tests/logs/cases/redis-7145. */
         if (campaigns && votes)
             (void)add_name(self, entry->fact->who, member, true);
+        /* `campaigns` holds from a watcher's candidacy until the next message that it sends. */
         campaigns =
             !votes && (campaigns || (entry->watcher && entry_means(entry, MEANS(CANDIDATE))));
     }
@@ -400,6 +408,8 @@ static void join_names(struct resolver *self) {
                 continue;
             const uint8_t who = find_member(self, entry->fact->who),
                           as = find_member(self, entry->fact->as);
+            /* The known name tells whose the unknown one is.  If neither is known, add_name()
+             * does nothing, and a later round may place them. */
             if (who == NODE_NONE)
                 changed |= add_name(self, entry->fact->who, as, entry->watcher);
             else if (as == NODE_NONE)
@@ -411,6 +421,7 @@ static void join_names(struct resolver *self) {
 /* `naming` calls the leader by an unknown name.  Returns the member without a name of its own that
  * claims to lead in that term, or at about that time; or NODE_NONE. */
 static uint8_t leader_by_time(const struct resolver *self, const struct entry *naming) {
+    /* A rival may have won long ago, so for it a line that says "still leads" counts, too. */
     const uint32_t claims = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
     int64_t nearest_us = NAMED_NEAR_US;
     uint8_t found = NODE_NONE;
@@ -418,8 +429,10 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
          entry < entries_end(self->analysis); entry++) {
         if (!entry_means(entry, claims) || entry->member == NODE_NONE)
             continue;
+        /* The name is not that of a member which has a name already, nor of the writer. */
         if (set_has(self->named, entry->member) || entry_is_of(naming, entry->member))
             continue;
+        /* Skip a claim in another election of the same log.  Groups are interned. */
         if (entry->fact->group != naming->fact->group && entry->fact->group[0] != '\0')
             continue;
         if (entry->term != FACT_NO_TERM && entry->term == naming->term)
@@ -479,6 +492,8 @@ static void guess_names(struct resolver *self, enum guess guess) {
         const bool peer = fact->rule->sends[0] != '\0' || fact->rule->receives[0] != '\0' ||
                           (entry_means(entry, MEANS(HEARS)) && entry->term != FACT_NO_TERM) ||
                           (entry_means(entry, MEANS(MISSED)) && fact->long_us >= 0);
+        /* NEW_PEER takes the peers that a member, not a watcher, mentions; all other guesses
+         * take the names of leaders. */
         if (guess == NEW_PEER ? !peer || entry->watcher : !leads)
             continue;
         if (guess < NEW_LEADER && ++tries > TRIES_MAX)
@@ -514,6 +529,7 @@ static void resolve_entries(struct resolver *self) {
             continue;
 
         entry->who = find_member(self, entry->fact->who);
+        /* In a line about a received vote, {as} is the candidate that it is for. */
         if (entry->fact->rule->receives[0] != '\0' && entry->fact->as[0] != '\0')
             voted[entry->member] = entry->fact->as;
 
@@ -552,6 +568,7 @@ static void resolve_entries(struct resolver *self) {
         if (entry_means(entry, MEANS(LEADER)) && entry->term == FACT_NO_TERM && candidacy != NULL &&
             candidacy->fact->group == entry->fact->group)
             entry->term = candidacy->term;
+        /* A win or a restart uses up the candidacy. */
         if (entry_means(entry, MEANS(LEADER) | MEANS(START)))
             candidacies[entry->member] = NULL;
         if (!entry->watcher)

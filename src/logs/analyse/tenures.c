@@ -154,6 +154,7 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
         if (entry_means(entry, MEANS(COPIES))) {
             /* For this meaning the rule's delay counts forward, from the line to the copying. */
             const struct span delay = timing_delay(analysis, &entry->fact->rule->delay);
+            /* The first copy is a lower bound only if no missing log can hide an earlier one. */
             if (set_is_empty(joined) && all_logs_cover(analysis, entry->at.from_us))
                 ready->from_us = time_max(ready->from_us, entry->at.from_us + delay.from_us);
 
@@ -165,7 +166,8 @@ static void find_ready(const struct analysis *analysis, struct tenure *tenure) {
         }
     }
 
-    /* The members that copied from it have no log here: allow them one election timeout.
+    /* In a system whose rules know COPIES lines, the members that copied from it may have no log
+     * here: allow them one election timeout.
      * Case: MongoDB, tests/logs/series/mongodb "only A". */
     if (rules_have_meaning(analysis->system, MEANS(COPIES)) &&
         !all_logs_cover(analysis, tenure->from.to_us))
@@ -297,6 +299,7 @@ static enum ending explain_quit(struct tracker *self) {
             return ending == ENDING_STOPPED ? ending : ENDING_RESIGNED;
         }
 
+        /* Only the leader's own lines give a reason, and a stop or a resignation stands. */
         if (!own || ending != ENDING_GAVE_WAY)
             continue;
 
@@ -359,6 +362,7 @@ static void check_missing_heartbeats(struct tracker *self, const struct entry *p
     if (pause_us < interval_us * 3 / 2 || pause_us > self->analysis->timeout.to_us + interval_us)
         return;
 
+    /* Did it write anything in between?  Lines within BREAK_US of a heartbeat belong to that. */
     const int64_t next_line_us = activity_next_us(self->leader, previous->last_us + BREAK_US);
     if (next_line_us < entry->at.from_us - BREAK_US)
         return;
@@ -376,6 +380,8 @@ static void on_contact_regained(struct tracker *self, const struct contact *lost
 
     /* This may have been no failure at all, so it must not count as a measure of the timeout. */
     const struct span measured_timeout = self->analyzer->measured_timeout;
+    /* No report of its own and no win dates the failure.  For the diagnosis, `back` is the line
+     * that shows that the failure is over, and the NULL says that there was no restart. */
     struct onset onset = failure_onset(self->analyzer, lost, NULL, NULL, back->at.to_us);
     const enum ending ending = failure_diagnose(analysis, lost, &onset, back, NULL).ending;
     self->analyzer->measured_timeout = measured_timeout;
@@ -419,6 +425,8 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
          * Case: ZooKeeper, tests/logs/series/zookeeper-2 "C jumps -90 s". */
         const struct contact before = *contact;
         contact_update(contact, analysis, entry);
+        /* The others had lost it and hear it again.  A leader with heartbeats is judged by those
+         * instead, above. */
         if (leads_on && contact->heartbeat == NULL && contact_suspicions(&before) >= quorum_loss &&
             contact_suspicions(contact) < quorum_loss)
             on_contact_regained(self, &before, entry);
@@ -460,6 +468,8 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     struct tenure *tenure = &self->tenure;
     const struct entry *step_down = step_down_line(tenure);
     const int64_t quit_us = tenure->quit != NULL ? tenure->quit->at.to_us : TIME_NEVER;
+    /* When it was last seen running.  If only a restart ends its claim, the lines just before
+     * that one belong to the new process. */
     const int64_t last_alive_us =
         step_down != NULL ? quit_us : activity_last_us(self->leader, quit_us - BREAK_US);
 
@@ -501,6 +511,7 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     const int64_t learns_us = time_plus(how.back.to_us, step_down != NULL ? LEARNS_WITHIN_US : 0);
     const bool resumes =
         (did_not_run || (cause_unknown && step_down != NULL)) && learns_us <= last_alive_us;
+    /* The line that ends the claim belongs only to the claim's last tenure. */
     if (resumes)
         tenure->quit = NULL;
 
@@ -604,6 +615,9 @@ static void reset_contact(struct tracker *self, const struct entry *won, int64_t
      * Case: etcd, tests/logs/cases/etcd-9668. */
     const int64_t acted_us =
         tenure->from.from_us - (led_from_the_start(tenure) ? STALE_NAME_US : 0);
+    /* A leader known by hearsay is `unlogged` if it has no lines near end_us that could show it
+     * stepping down.  `won_before` says that the successor won some time before the line `won`.
+     * Both are for dating and diagnosing the failure (failure.c). */
     const bool has_own_lines = activity_next_us(self->leader, end_us - STALE_NAME_US) != TIME_NEVER;
     self->contact =
         (struct contact){ .leader = tenure->member,
@@ -619,6 +633,7 @@ static bool stepped_down_in_time(const struct tracker *self, const struct entry 
                                  const struct entry *won) {
     if (step_down == NULL)
         return false;
+    /* Entries are sorted by time in one array, so their addresses give their order. */
     if (won == NULL || step_down <= won)
         return true;
 
@@ -634,6 +649,7 @@ static bool stepped_down_in_time(const struct tracker *self, const struct entry 
 static bool track_to_successor(struct tracker *self) {
     const struct analysis *analysis = self->analysis;
     struct tenure *tenure = &self->tenure;
+    /* No log covers the end of the claim, so nothing can be said of a failure. */
     if (self->claim->unknown_us != TIME_NEVER) {
         finish_open(self);
         return true;
@@ -670,7 +686,8 @@ static bool track_to_successor(struct tracker *self) {
         return true;
     }
 
-    /* Stepping down in time is no orderly end if the majority had lost it before.
+    /* Stepping down in time is no orderly end if the majority had lost it before.  That does not
+     * hinder a leader that acts alone, and is expected of one that was stopping.
      * Case: etcd, tests/transcripts/logs_special.txt
      * "A leader that is silent while it is missed". */
     if (in_time && own_report == NULL &&
@@ -711,7 +728,9 @@ static void track_claim(struct analyzer *analyzer, const struct claims *claims,
     else
         find_ready(analysis, &self.tenure);
 
-    /* Try each later winner as its successor: a leader that acts alone can outlast several. */
+    /* Try each later winner as its successor: a leader that acts alone can outlast several.  One
+     * that led from the start may be revealed only after its successor's win, so for it all
+     * claims are tried.  A win before `unread` has been passed already. */
     const struct claim *end = claims->list.data + claims->list.count;
     for (const struct claim *other = from_the_start ? claims->list.data : claim + 1; other < end;
          other++) {
@@ -748,6 +767,7 @@ static int by_beginning(const void *left, const void *right) {
  * that span becomes empty and is ignored. */
 void tenures_find(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
+    /* claims_find() returns the claims of all members, whose list is freed below. */
     const struct claims claims = claims_find(analyzer);
     analyzer->measured_timeout = analysis->timeout;
     track_claims(analyzer, &claims);

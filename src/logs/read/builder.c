@@ -135,6 +135,7 @@ static bool thin_out(struct segment *self) {
 
         for (size_t i = 1; i < self->spans.count; i++) {
             const struct span pause = { spans[kept].to_us, spans[i].from_us };
+            /* This stops within `times`, whose last is no earlier than the end of the last span. */
             while (*next < pause.from_us - NEAR_US)
                 next++;
             const bool is_far = *next > pause.to_us + NEAR_US;
@@ -185,10 +186,13 @@ static bool add_span(struct segment *self, struct span at) {
             at.to_us = spans[end].to_us;
     }
 
+    /* Replace the spans [first, end) by `at`.  If it touches none, that inserts it. */
     if (end < count)
         memmove(spans + first + 1, spans + end, (count - end) * sizeof *spans);
     spans[first] = at;
     self->spans.count = first + 1 + count - end;
+    /* Thin out only beyond `spans_max`, and only if there are well more spans than pauses that
+     * are kept anyway. */
     return self->spans.count <= self->spans_max ||
            self->spans.count <= 2 * (size_t)FAR_PAUSES_MAX || thin_out(self);
 }
@@ -227,8 +231,10 @@ static enum belief belief_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
     if ((means & MEANS(LEADS)) != 0)
         return BELIEVES_ITSELF;
+    /* LOST: it no longer follows its leader.  PROBES: it asks for pre-votes. */
     if ((means & (MEANS(LOST) | MEANS(PROBES))) != 0)
         return BELIEVES_NOBODY;
+    /* FOLLOWS and NAMES say that `who` leads, and FOLLOWER that the writer does not. */
     if ((means & (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(FOLLOWER))) == 0)
         return BELIEVES_NOTHING;
 
@@ -239,6 +245,8 @@ static enum belief belief_of(const struct fact *fact) {
  * for nothing. */
 static uint32_t contact_of(const struct fact *fact) {
     const uint32_t means = fact->rule->means;
+    /* To hear a member act as a leader (RIVAL), or to follow it, is to hear it.  MISSED is
+     * silence, and GONE a closed connection. */
     if ((means & (MEANS(HEARS) | MEANS(RIVAL) | MEANS(FOLLOWS))) != 0)
         return MEANS(HEARS);
     return means & (MEANS(MISSED) | MEANS(GONE));
@@ -251,6 +259,7 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
     /* An event ends every series of its system. */
     if (!folds(newer->rule))
         return true;
+    /* A `group` is one of several elections in a log; they do not affect each other. */
     if (differ(newer->group, older->group))
         return false;
     /* A setting has got a new value. */
@@ -279,6 +288,7 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
  * first line of a series stays a separate fact, and no pause can hide between the first two. */
 static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const struct fact *newer) {
     const int64_t gap_us = newer->at.from_us - older->last_us;
+    /* The count is full, or the line is out of order. */
     if (older->times == UINT32_MAX || newer->at.to_us < older->last_us)
         return false;
     if (rule_only_declares(older->rule))
@@ -294,6 +304,8 @@ static bool keeps_pace(const struct fact *older, int64_t gap_before_us, const st
      * Case: etcd, tests/logs/series/etcd-prevote-five. */
     if (width_us > slack_us && width_us < US_PER_S)
         slack_us = US_PER_S;
+    /* A negative pace is none yet.  Only the line that establishes a pace must not be early;
+     * later ones may be, since that hides no pause. */
     return pace_us >= 0 && gap_us <= PACE_MAX_US && gap_us <= pace_us + slack_us &&
            (older->times > 1 || gap_us >= pace_us - slack_us);
 }
@@ -333,6 +345,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct pool 
     if (folded)
         return true;
 
+    /* A fact that is older than the one before it makes builder_take() sort the segment. */
     self->late |= fold.fact > 0 && fact->at.to_us < self->facts.data[fold.fact - 1].at.from_us;
     if (!list_add(&self->facts, *fact))
         return false;
@@ -379,7 +392,8 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
     if (later->spans[0].from_us >= end_us)
         return;
 
-    /* Periodic lines prove no overlap: they also recur after a clock has gone back.
+    /* Periodic lines prove no overlap: they also recur after a clock has gone back.  An echo
+     * does, but it refers only to the log just before in the array.
      * Case: any system, tests/unit/logs_files.c
      * "lines_that_come_twice_count_once_and_are_not_a_jump". */
     bool repeats = later->echoes && later == earlier + 1;
@@ -387,6 +401,7 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
         const struct fact *fact = &later->facts[i];
         if (folds(fact->rule))
             continue;
+        /* An event that `earlier` lacks, though it covers that time, disproves the overlap. */
         if (has_line(earlier, fact, &from))
             repeats = true;
         else if (fact->at.to_us < end_us - OVERLAP_EDGE_US)
@@ -405,6 +420,8 @@ void builder_cut_overlap(const struct log *earlier, struct log *later) {
             if (fact.last_us <= end_us)
                 continue;
 
+            /* The repetitions are taken as evenly spaced.  `left` counts the whole steps back
+             * from the last one that stay after end_us. */
             const int64_t pace_us = (fact.last_us - fact.at.from_us) / (fact.times - 1);
             const int64_t left = pace_us > 0 ? (fact.last_us - end_us - 1) / pace_us : 0;
             const int64_t first_us = fact.last_us - left * pace_us;
@@ -458,6 +475,7 @@ static bool is_coarse(struct span span) {
  * time.  Lines that are merely late are few, and then the stamps return in one step. */
 static bool jumps(const struct builder *self, size_t index) {
     const struct span first = self->lines.data[index].at;
+    /* No jump without an earlier stamp, for a small step back, or with no segment to spare. */
     if (!self->settled || first.to_us >= self->last.from_us - JUMP_US ||
         self->segments.count == SEGMENTS_MAX)
         return false;
@@ -544,6 +562,8 @@ static bool narrow(struct builder *self, size_t from, size_t to, size_t end,
         struct queued_line *line = &lines[i];
         const bool vague = needs_neighbours(line);
         if (vague) {
+            /* A coarse stamp is bounded by the next precise one, and a missing stamp by any.
+             * Both indexes only move forward, so the search is linear in all. */
             size_t *next = line->stamped ? &fine : &stamped;
             *next = next_stamped(self, *next > i ? *next : i + 1, end, line->stamped);
             line->at = narrowed(line, before, *next < end ? &lines[*next].at : NULL);
@@ -612,8 +632,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
     if (has_time) {
-        /* Some tools export the newest line first.
-         * Case: any system, tests/unit/logs_files.c "shuffled_lines_are_sorted_into_few_logs". */
+        /* It is decided once for the input, and a single step back is only a late line. */
         if (!direction->decided)
             direction->newest_first = direction->back > 1 && direction->back > direction->forward;
         direction->decided = true;
@@ -642,6 +661,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
             self->settled = true;
         }
 
+        /* Lines after a jump are on another clock, so the look-ahead ends there. */
         if (!narrow(self, from, to, to < count ? to : self->lines.count, continues ? &last : NULL))
             qsort(lines + from, to - from, sizeof *lines, by_order);
         for (; from < to; from++) {
@@ -677,6 +697,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
  * queue when it is full.  Returns false if memory runs out. */
 bool builder_add(struct builder *self, struct slice text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts) {
+    /* A line with neither a time nor a fact tells nothing. */
     if (at == NULL && facts == 0)
         return true;
 
@@ -689,6 +710,8 @@ bool builder_add(struct builder *self, struct slice text, const struct span *at,
         line.stamped = true;
         self->newest = *at;
         self->stamped = true;
+        /* The hash serves to recognise a repeated line (`echoes`).  With a coarse stamp, two
+         * different lines could look the same. */
         if (!is_coarse(*at))
             line.hash = XXH3_64bits_withSeed(text.data, text.length, (uint64_t)at->from_us);
     }
@@ -773,6 +796,8 @@ void builder_take(struct builder *self, size_t index, const struct direction *di
     struct segment *segment =
         &self->segments.data[direction->newest_first ? self->segments.count - 1 - index : index];
     out->resumes = index > 0;
+    /* An echo was noted against the segment read before, which in a reversed log is the later
+     * one. */
     out->echoes = segment->echoes && !direction->newest_first;
     out->newest_first = direction->newest_first;
     out->facts = segment->facts.data;

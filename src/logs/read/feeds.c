@@ -103,6 +103,8 @@ static const char *operand(const struct command_words *words, int at, const char
 /* Returns NAME of a command `PROGRAM ... logs [OPTIONS] NAME`, where PROGRAM is in the list
  * `programs`: the pod or container whose log is shown.  Returns NULL for any other command. */
 static const char *logs_operand(const struct command_words *words, const char *programs) {
+    /* -c, -n and these long options take a value.  If find() fails, it returns words->count,
+     * after which operand() finds nothing. */
     return operand(words, find(words, find(words, 0, programs), " logs "), "cn",
                    " container context namespace since since-time tail until ");
 }
@@ -154,6 +156,8 @@ void feeds_name(struct feeds *self) {
         if (feed->kind == FEED_COMMAND)
             name_command(feed);
         else
+            /* lines_input_name() returns the path, "stdin" for "-", or a name such as "pipe2"
+             * for /dev/fd/63, which it makes from the number and writes to `pipe`. */
             set_name(feed, lines_input_name(feed->path, i + 1, &pipe));
 
         all_same &= text_equal(feed->name, self->feed[0].name);
@@ -256,6 +260,8 @@ static enum err start_command(struct feed *self, const struct feed_shell *shell,
     if (line.cut)
         return err_describe(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
 
+    /* In a session of its own it cannot open /dev/tty, so ssh or sudo cannot prompt on our
+     * screen.  process_start() runs the line in a shell, and sets `process.out`. */
     self->process.no_terminal = true;
     const enum err err = shell->open(info);
     return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.data, info) : err;
@@ -305,6 +311,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
 
 void feeds_close(struct feeds *self) {
     for (int i = 0; i < self->count; i++) {
+        /* sys_close() ignores -1, and leaves -1.  process_close() kills the process, if any. */
         sys_close(&self->feed[i].process.out);
         process_close(&self->feed[i].process);
     }
@@ -347,6 +354,8 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
     do {
         for (int i = 0; i < self->count; i++)
             fds[i] = (struct pollfd){ self->feed[i].process.out, POLLIN, 0 };
+        /* poll() ignores the -1 of a closed feed.  If a signal interrupts it, nothing is ready,
+         * and the next call reads on. */
         (void)sys_poll(fds, (unsigned)self->count, self->behind ? REFILL_NS : 0);
         self->behind = false;
 
@@ -382,6 +391,8 @@ void feeds_describe_end(const struct feed *self, struct text *out) {
         { "terminal is required", "let sudo run it without a password" },
     };
     struct text words = text_local(FEED_TAIL_BYTES + 1);
+    /* `status` is how the process ended; it stays 0 for a pipe.  `words` becomes the last line
+     * that is not blank. */
     const bool failed = self->process.status != 0;
     process_log_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);

@@ -56,6 +56,8 @@ static ssize_t read_some(int fd, char *buffer, size_t bytes) {
  * come before those of the descriptor. */
 static enum err fill(struct source *self, size_t least, struct err_info *info) {
     struct slice *head = &self->head;
+    /* `unused` begins at the start of `in` whenever something is read: callers ask for more than
+     * one byte only before any is consumed. */
     if (self->unused.length == 0)
         self->unused.data = self->in;
 
@@ -100,12 +102,15 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
 
         for (size_t i = 0; i < length; i++) {
             const unsigned char c = (unsigned char)bytes.data[i];
+            /* A run of NULs counts once.  ESC (colours) and \a to \r are normal in text. */
             if (c == '\0')
                 odd += i > 0 && bytes.data[i - 1] != '\0';
             else
                 odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
 
+        /* A tar header has "ustar" at this offset.  Text may have a few odd bytes: two, and one
+         * in 128. */
         if (bytes.length > TAR_MAGIC_AT + 5 &&
             memcmp(bytes.data + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
             input->refusal = "is a tar archive: unpack it and name the folder";
@@ -125,6 +130,7 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
     ZSTD_DCtx *context = ZSTD_createDCtx();
     enum err err = context != NULL ? ERR_NONE : ERR_NO_MEMORY;
     size_t wanted = 1; /* 0 at the end of a frame */
+    /* If the output buffer was `full` within a frame, zstd may hold more even without new input. */
     for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
         ZSTD_inBuffer in = { self->unused.data, self->unused.length, 0 };
         ZSTD_outBuffer out = { self->out, sizeof self->out, 0 };
@@ -144,6 +150,7 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
     }
 
     ZSTD_freeDCtx(context);
+    /* After an error code, or in the middle of a frame, `wanted` is not 0. */
     self->broken = wanted != 0;
     return err == ERR_NO_MEMORY ? logs_no_memory(info) : err;
 }
@@ -190,6 +197,7 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
         if (poll(&wait, 1, -1) < 0 && errno != EINTR) {
             err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
+            /* There is output, or the program has closed its end or failed. */
             const ssize_t got = read_some(fd, self->out, sizeof self->out);
             if (got <= 0)
                 break;
@@ -206,6 +214,8 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
             use(self, (size_t)sent);
 
         err = fill(self, 1, info);
+        /* At the end of the source, or if the program takes no more, signal the end of its input
+         * and only read on. */
         sending = !refused && self->unused.length > 0;
         if (!sending)
             (void)shutdown(fd, SHUT_WR);
@@ -281,8 +291,6 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (is_file) {
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
          * serves to guess the year of stamps that have none.
-         * No test case needs this. */
-        /* Some archives date their files to 1970: believe only the years 2001 to 2191.
          * Case: keepalived, tests/transcripts/logs_special.txt "A file that is dated 1970". */
         const bool is_believable =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
@@ -301,13 +309,15 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     free(source);
 
     if (err != ERR_NONE) {
+        /* An input that has `ended` takes no more bytes.  Its unfinished lines are not parsed. */
         input->ended = true;
         return err;
     }
 
     if (broken && !begun)
         input->refusal = "is a damaged archive";
-    /* Count the damage once: in the unfinished last line if there is one, else by itself. */
+    /* Count the damage once: in the unfinished last line (`partial`) if there is one, which
+     * log_input_end() then parses as cut off; else by itself. */
     if (broken && input->partial.count > 0)
         input->partial_is_cut = true;
     else if (broken)
@@ -338,6 +348,8 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 /* Records a path that is no log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
+    /* The NULL leaves it to the path to name the input.  An input that has `ended` takes no
+     * bytes. */
     struct log_input *input = log_input_open(self, path, NULL);
     if (input == NULL)
         return logs_no_memory(info);
@@ -407,6 +419,7 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
 
     const size_t before = self->inputs.count;
     const enum err err = read_folder(self, path, 0, info);
+    /* Each file that is read or skipped adds an input.  If none did, record the folder itself. */
     if (err != ERR_NONE || self->inputs.count > before)
         return err;
 

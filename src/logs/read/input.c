@@ -113,6 +113,8 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
  * line->rest.  Returns false if memory runs out. */
 static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
+    /* Tail's header names the file of the lines that follow.  Neither it nor a tool's remark is
+     * a line of the log, and `tail_file` is NULL only if memory ran out. */
     if (line->kind == LINE_TAIL_HEADER)
         self->tail_file = pool_name(&reader->pool, line->part);
     if (line->kind != LINE_MESSAGE)
@@ -122,7 +124,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (origin == NULL)
         return false;
 
-    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us. */
+    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us.
+     * timestamp_resolve() updates `dates`, and returns false if the stamps give no time. */
     struct span at;
     int64_t moved_us = 0;
     const bool stamped =
@@ -133,6 +136,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 
     self->lines++;
     self->unstamped += !stamped;
+    /* `first_us` is the time of the input's first stamped line; until then there is no sample. */
     if (stamped && self->samples.count == 0)
         self->first_us = at.from_us;
 
@@ -148,6 +152,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
             return false;
     }
 
+    /* Each matcher_next() returns the text of another match, or NULL; matcher_fact() makes a
+     * fact of the last one. */
     matcher_begin(reader->matcher, line->text);
     const struct slice *match = matcher_next(reader->matcher);
 
@@ -252,13 +258,16 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
                                struct fragment *out) {
     enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
     static const char stream[] = "\",\"stream\":\"std";
-    /* A short row can only be a fragment if it completes a line that has begun. */
+    /* A short row can only be a fragment if it completes a line that has begun.  START_BYTES is
+     * the length of `{"log":"`. */
     const bool awaited = self->split[0].bytes.count + self->split[1].bytes.count > 0;
     if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
         memcmp(row.data, "{\"log\":\"", START_BYTES) != 0)
         return false;
 
     const char *text = row.data + START_BYTES;
+    /* The last byte is left out, so that one follows "std": the `e` of stderr or the `o` of
+     * stdout. */
     const char *end = slice_find(slice_between(text, row.data + row.length - 1), slice_of(stream));
     if (end == NULL)
         return false;
@@ -299,6 +308,8 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
     if (is_first)
         line->line_no = self->line_no;
 
+    /* Copy the fragment's text; of the first also what precedes it, and of the last what
+     * follows.  One byte beyond LOG_LINE_BYTES lets parse_row() see that the line is too long. */
     const struct slice ending = fragment.is_last ? row : fragment.text;
     for (const char *at = is_first ? row.data : fragment.text.data;
          at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
@@ -373,6 +384,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
  * queues. */
 enum err log_input_end(struct log_input *self, struct err_info *info) {
     bool good = self->partial.count == 0 || take_partial(self);
+    /* A split line whose last fragment never came is cut off. */
     good = good && take_joined(self, &self->split[0], true) &&
            take_joined(self, &self->split[1], true);
     self->ended = true;
@@ -421,6 +433,8 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
 
     struct log_line read;
     line_read(self->buffers, loaded, &read);
+    /* No earlier line tells of year or zone, and none has to move by moved_us.  Afterwards
+     * `dates` says whether the stamp had a zone, a year (`dated`) and a day. */
     struct date_state dates = { .written_us = now_us() };
     int64_t moved_us;
     out->stamped = read.stamp_count > 0 &&
@@ -435,6 +449,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return logs_no_memory(info);
 
     matcher_begin(self->matcher, read.text);
+    /* out->facts has space for LOG_FITS_MAX; further matches are left out. */
     while (out->fact_count < LOG_FITS_MAX) {
         const struct slice *match = matcher_next(self->matcher);
         if (match == NULL)

@@ -52,7 +52,9 @@ static inline size_t copy_plain(const char *at, char *to) {
 #if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
         bytes = __builtin_bswap64(bytes);
 #endif
-        /* The lowest bit set is in the first quote, backslash or NUL. */
+        /* The lowest bit set is in the first quote, backslash or NUL.  The XOR makes the wanted
+         * byte 0, subtracting 1 from 0 sets its top bit, and ~bytes leaves out the bytes that
+         * are not ASCII. */
         const uint64_t ones = UINT64_C(0x0101010101010101);
         const uint64_t quotes = bytes ^ ones * '"', slashes = bytes ^ ones * '\\';
         const uint64_t special =
@@ -73,6 +75,7 @@ static char *unescape(struct json_line_parser *self, char *to) {
     enum { CODE_BYTES = 6 };
     const char *at = self->at;
     if (!is_code(at)) {
+        /* A letter is one of b, f, n, r and t; any other character stands for itself. */
         self->at += at[1] != '\0' ? 2 : 1;
         *to = is_lower(at[1]) || at[1] == '\0' ? ' ' : at[1];
         return to + 1;
@@ -81,6 +84,8 @@ static char *unescape(struct json_line_parser *self, char *to) {
     /* A code from D800 on begins a UTF-16 surrogate pair, whose halves are decoded together. */
     const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
     const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
+    /* json_string() decodes a whole JSON string, so put quotes around the escape.  It appends
+     * UTF-8 to `meant`, which writes at `to`. */
     char string[2 * CODE_BYTES + 3] = "\"";
     memcpy(string + 1, at, length);
     string[length + 1] = '"';
@@ -128,6 +133,7 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
 /* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
  * that leaves space for a whole line.  Returns false if it is truncated or malformed. */
 static bool read_list(struct json_line_parser *self, struct slice key, int depth) {
+    /* Keep a copy of the key, cut if need be: an item that is an object overwrites it. */
     char name[64];
     if (key.length > sizeof name)
         key.length = sizeof name;
@@ -136,6 +142,7 @@ static bool read_list(struct json_line_parser *self, struct slice key, int depth
         return true;
 
     do {
+        /* `pairs` holds two lines.  The 2 bytes are the blank and the `=` of a pair. */
         if (self->to + sizeof name + 2 > self->buffers->pairs + LOG_LINE_BYTES)
             return false;
         memcpy(self->to + 1, name, key.length);
@@ -169,6 +176,7 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
             *to++ = *self->at++;
     }
 
+    /* A value at the very end of the line may be incomplete, for at least a `}` must follow. */
     if (to == NULL || *self->at == '\0')
         return false;
 
@@ -212,6 +220,8 @@ static bool read_message(struct json_line_parser *self) {
  * Returns false if it is truncated or malformed. */
 static bool read_top_value(struct json_line_parser *self, struct slice key) {
     struct record *out = self->out;
+    /* Docker's "log" and journald's "MESSAGE" hold another program's line.  Only the first field
+     * that can be the message is taken as such. */
     const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
     self->at = skip_blanks(self->at);
     if (out->message.data == NULL &&
@@ -245,6 +255,8 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
      */
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
+    /* timestamp_read() parses a date and time, and timestamp_read_epoch() a number since 1970.
+     * Both return the end of the stamp, or NULL if there is none. */
     out->stamped = equals != NULL && (timestamp_read(equals + 1, &out->stamp) != NULL ||
                                       timestamp_read_epoch(equals + 1, &out->stamp) != NULL);
     if (out->stamped)
@@ -358,6 +370,8 @@ static bool is_level(struct slice word) {
     if (word.length > sizeof lower)
         return false;
 
+    /* Setting bit 0x20 makes a letter lower case.  In a list for slice_among(), a blank follows
+     * each word. */
     for (size_t i = 0; i < word.length; i++)
         lower[i] = (char)(word.data[i] | 0x20);
     return slice_among((struct slice){ lower, word.length },
@@ -414,12 +428,14 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     const char *end = skip_path(at), *bar = skip_blanks(end);
     if (end == at)
         return at;
+    /* docker compose's prefix, unless the word is a level, as in "INFO | text". */
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') &&
         !is_level(slice_between(at, end))) {
         out->source = slice_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
 
+    /* grep's prefix, unless it is only a number, such as a line number or an hour. */
     if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end)))
         return at;
 
@@ -434,8 +450,10 @@ static bool leads_to_stamp(struct slice start) {
     const char last = start.data[start.length - 1];
     if (last == '"' || last == '\'')
         start.length--;
+    /* After a lone quote or an opening bracket, or syslog's priority, `<34>`. */
     if (start.length == 0 || last == '[' || last == '(' || last == '>')
         return true;
+    /* After a number and a colon, such as the line number from `grep -n`. */
     if (last == ':')
         return skip_digits(start.data) == start.data + start.length - 1;
     if (start.data[start.length - 1] == '=')
@@ -456,6 +474,7 @@ static struct slice name_in(struct slice word) {
     if (skip_name(word.data) != word.data + word.length || is_level(word))
         return (struct slice){ 0 };
 
+    /* An address begins with a digit and has at least two dots. */
     const bool is_address =
         is_digit(*word.data) && memchr(word.data, '.', word.length) != NULL &&
         memchr(word.data, '.', word.length) != memrchr(word.data, '.', word.length);
@@ -478,6 +497,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
                           struct found_stamp *out) {
     const char *at = word;
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
+        /* A stamp begins with a digit or a capital, as "Mar  5" does. */
         if (!is_digit(*at) && !is_upper(*at))
             continue;
         /* Within a word a stamp needs a known lead-in; the `t` is that of "raft2024/03/05". */
@@ -487,6 +507,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
 
         out->start = at;
         out->end = timestamp_read(at, stamp);
+        /* STAMP_CLOCK is a time of day alone.  One byte, such as `[`, may precede it. */
         if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
             return true;
     }
@@ -501,7 +522,8 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
                        struct found_stamp *out) {
     out->name = (struct slice){ 0 };
     out->start = at;
-    /* Seconds since 1970 count only with a fraction, since a whole number may be anything. */
+    /* Seconds since 1970 count only with a fraction, since a whole number may be anything.  They
+     * look like 1709622489.25 or 1.7096e+09.  `grain_us` is the value of a stamp's last digit. */
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
         out->end = timestamp_read_epoch(at, stamp);
         if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S)
@@ -561,6 +583,8 @@ static void pass_syslog(struct parser *self, const struct stamp *stamp) {
         return;
 
     const char *tag = host_end + 1, *end = skip_path(tag);
+    /* STAMP_SYSLOG is a stamp in syslog's own style.  After it, a word with a dot is the
+     * facility and level, and the tag follows. */
     if (*end == ' ' && stamp->form == STAMP_SYSLOG &&
         memchr(tag, '.', (size_t)(end - tag)) != NULL) {
         tag = end + 1;
@@ -570,6 +594,8 @@ static void pass_syslog(struct parser *self, const struct stamp *stamp) {
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
     if (has_pid)
         end = skip_digits(end + 1) + 1;
+    /* After a stamp in any other style, only a PID tells the header from a message.  A level in
+     * the place of the host shows that it is none. */
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
         (!has_pid && stamp->form != STAMP_SYSLOG) || is_level(slice_between(host, host_end)))
         return;
@@ -627,6 +653,8 @@ static struct slice take_word(const char **at) {
  * continues in the message and returns true. */
 static bool pass_rfc5424(struct parser *self) {
     const struct slice before = self->before;
+    /* `before` must be at least "<0>1 ".  A line is unwrapped only once, for there is one
+     * buffer. */
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
         !text_starts(skip_digits(before.data + 1), ">1 "))
         return false;
@@ -659,7 +687,10 @@ static bool pass_stamp(struct parser *self) {
     if (out->stamp_count == STAMPS_MAX)
         return false;
 
-    /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on. */
+    /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on.
+     * A wrapper's is in syslog's style, or has a zone and microseconds, as a container runtime's
+     * has.  After any other, a further stamp must have a digit in its first two bytes, or be
+     * etcd's "raft2024/03/05". */
     if (out->stamp_count > 0 && !self->unwrapped && self->at == self->after_stamp &&
         stamp[-1].form != STAMP_SYSLOG && !(stamp[-1].zoned && stamp[-1].grain_us == 1)) {
         const char *next = skip_blanks(self->at);
@@ -677,6 +708,7 @@ static bool pass_stamp(struct parser *self) {
     self->at = found.end;
     self->after_stamp = found.end;
     const char *at = found.end;
+    /* " stdout F" has 9 bytes; F marks a full line, and P a part of one. */
     if (at[0] == ' ' && at[1] == 's' &&
         (text_starts(at, " stdout ") || text_starts(at, " stderr ")) &&
         (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9])) {
@@ -714,9 +746,12 @@ static bool read_record(struct parser *self, const char *start) {
         next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
 
     out->damaged |= truncated;
+    /* The caller parses `rest` next.  It must lie in the `line` buffer, since `wrapped` is
+     * reused. */
     if (next != NULL && !self->unwrapped) {
         out->rest = slice_between(next, self->end);
         if (truncated) {
+            /* Parse again without the next record, which was taken for a part of this one. */
             char *cut = self->buffers->line + (next - self->buffers->line);
             *cut = '\0';
             record_read(start, &self->buffers->record, &record);
@@ -726,6 +761,7 @@ static bool read_record(struct parser *self, const char *start) {
 
     if (record.stamped && out->stamp_count < STAMPS_MAX)
         out->stamps[out->stamp_count++] = record.stamp;
+    /* `plain`, the line as it was written, is empty for JSON, which is not quoted as it is. */
     out->plain = (struct slice){ 0 };
     if (record.wraps && !self->unwrapped) {
         unwrap(self, &record);
@@ -735,6 +771,9 @@ static bool read_record(struct parser *self, const char *start) {
     /* The text begins with what stands between the last stamp and the record, such as syslog's
      * host and tag.  If nothing precedes the pairs, they lose their first blank. */
     const char *sender = skip_blanks(self->after_stamp);
+    /* The text begins with what stands between the last stamp and the record, such as syslog's
+     * host and tag.  If nothing precedes the pairs, they lose their first blank.  The `text`
+     * buffer holds four lines: half a line of this, one of message, and two of pairs. */
     char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
                    LOG_LINE_BYTES / 2);
     to = put(to, record.message, SIZE_MAX);
@@ -757,6 +796,7 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     out->rest = (struct slice){ 0 };
     out->stamp_count = 0;
     out->damaged = false;
+    /* `bar` is the offset of the `|` in the text; SIZE_MAX means none. */
     out->bar = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;
@@ -800,6 +840,7 @@ void line_read(struct line_buffers *buffers, struct slice line, struct log_line 
     record.end = NULL;
     if (tab != NULL && record_at(tab) == tab + 1)
         record_read(tab + 1, &buffers->record, &record);
+    /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
         to = put(to, message, SIZE_MAX);
     else
@@ -823,6 +864,8 @@ const char *line_splice(const struct log_line *self) {
     if (at == NULL || own.form == STAMP_CLOCK)
         return NULL;
 
+    /* Search for the first bytes of the line's own stamp: "2024-" or "Mar ".  The search begins
+     * after that stamp, so looking four bytes back is safe. */
     const struct slice prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
     for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
         if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
@@ -849,6 +892,7 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     }
 
     const char *text = self->text.data, *end = text + self->text.length;
+    /* Begin with the message, after the `|`; or with the match, if that would not fit otherwise. */
     const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
     if (match.data + match.length - from > TEXT_BYTES && match.data > from) {
         from = match.data;

@@ -6,6 +6,9 @@
 
 enum { FIRST_ROWS = 16 };
 
+/* Doubles the capacity of a list.  `pointer` is the address of its `data`, which may point to
+ * any type and is therefore copied with memcpy().  Returns false, and changes nothing, if memory
+ * runs out. */
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
     const size_t wider = *capacity < FIRST_ROWS ? FIRST_ROWS : 2 * *capacity;
     void *rows;
@@ -19,6 +22,8 @@ bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
     return true;
 }
 
+/* Gives a shallow copy of a list its own array; the old one stays with the original.  `pointer`
+ * is the address of the copy's `data`.  If memory runs out, empties the copy and returns false. */
 bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes) {
     void *theirs, *ours = *count > 0 ? malloc(*count * row_bytes) : NULL;
     const bool good = ours != NULL || *count == 0;
@@ -33,6 +38,8 @@ bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes
     return good;
 }
 
+/* Returns the number of rows whose time is before t_us.  The time is an int64_t at `offset` in
+ * each row, and the rows must be sorted by it. */
 size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
                          int64_t t_us) {
     size_t low = 0, high = count;

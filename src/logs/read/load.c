@@ -20,10 +20,12 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     struct lines lines;
     char *text = malloc(RULES_BYTES_MAX);
     size_t length = 0;
+    /* The number limits the length of one line.  lines_close() is due even if this fails. */
     enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
     if (text == NULL)
         err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
+    /* lines_next() gives a line with its line break, and 0 bytes at the end of the file. */
     for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
         const char *line;
         err = lines_next(&lines, &line, &bytes, info);
@@ -34,6 +36,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     }
 
     if (err == ERR_NONE)
+        /* log_reader_rules() copies the text, so it can be freed below. */
         err = log_reader_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);
@@ -52,6 +55,7 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     enum err err = ERR_NONE;
+    /* `log_rules` is the table of the built-in files of rules; a row without a name ends it. */
     for (const struct builtin *row = log_rules; err == ERR_NONE && row->name != NULL; row++)
         err = log_reader_rules(reader, row->name, row->bytes, row->length, info);
 
@@ -66,6 +70,7 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
 
     for (int i = 0; err == ERR_NONE && i < count; i++)
         err = log_files_read(reader, paths[i], info);
+    /* log_reader_check() fails with ERR_TRACE if none of the inputs was a log. */
     if (err == ERR_NONE && count > 0)
         err = log_reader_check(reader, info);
     if (err != ERR_NONE)

@@ -67,6 +67,8 @@ enum err matcher_add_rules(struct matcher *matcher, const char *path, const char
     if (file == NULL)
         return logs_no_memory(info);
 
+    /* rules_read() copies path and text.  rules_free() frees `file` itself too, and is due even
+     * after an error. */
     const enum err err = rules_read(file, slice_of(path), (struct slice){ text, length }, info);
     if (err != ERR_NONE) {
         rules_free(file);
@@ -99,7 +101,8 @@ bool matcher_compile(struct matcher *self) {
             const struct compiled_rule rule = { &file->rules.data[i], &file->patterns.data[i] };
             struct slice literals[CHOICES_MAX];
 
-            /* A line can match only if it contains one of these pieces of plain text. */
+            /* A line can match only if it contains one of these pieces of plain text.  The
+             * prefilter knows a rule by the index that it is about to get in `rules`. */
             for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
                 if (!prefilter_add(&self->prefilter, literals[count], (uint32_t)self->rules.count))
                     return false;
@@ -134,6 +137,8 @@ const struct slice *matcher_next(struct matcher *self) {
             return whole;
     }
 
+    /* The candidates come in ascending order, so those of one system are adjacent, and one
+     * `decided` is enough. */
     for (size_t number; prefilter_next(&self->prefilter, &number);) {
         self->matched = &self->rules.data[number];
         const struct log_rule *rule = self->matched->rule;
@@ -157,6 +162,9 @@ const struct slice *matcher_next(struct matcher *self) {
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     const struct match *match = &self->match;
     const struct slice *field = match->field;
+    /* A field that the pattern lacks is empty, and its name "".  pattern_number() returns its
+     * last argument if the field is absent or too large, so the term is {term}, else {hex}, else
+     * none.  pattern_duration_us() returns -1 for none. */
     *out = (struct fact){
         .rule = self->matched->rule,
         .me = pool_name(pool, field[PATTERN_ME]),
@@ -175,6 +183,7 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
     const struct slice ip = field[PATTERN_IP], port = field[PATTERN_PORT];
     const char **name = field[PATTERN_WHO].length == 0 ? &out->who : &out->as;
     if (ip.length > 0 && (field[PATTERN_WHO].length == 0 || field[PATTERN_AS].length == 0)) {
+        /* A field has at most PATTERN_FIELD_BYTES_MAX bytes.  The colon counts only with a port. */
         char both[2 * PATTERN_FIELD_BYTES_MAX + 1];
         memcpy(both, ip.data, ip.length);
         both[ip.length] = ':';
@@ -185,6 +194,7 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
             pool_name(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
 
+    /* pool_name() returns NULL if memory runs out. */
     return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
            out->key != NULL;
 }
