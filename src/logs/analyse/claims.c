@@ -279,7 +279,10 @@ static void on_own_line(struct claim_finder *self, const struct entry *entry) {
     else if (entry_means(entry, MEANS(LEADS)))
         on_still_leads(self, entry);
 
-    /* LOST alone says that the writer knows no leader, so it is none itself; if it names itself,
+    /* A member that steps down before it has logged any other role must have led.
+     * Case: etcd, tests/logs/cases/etcd-13352.
+     *
+     * LOST alone says that the writer knows no leader, so it is none itself; if it names itself,
      * it was the one.  With GONE it tells only of a connection to another member. */
     const bool has_no_leader = entry_means(entry, MEANS(LOST)) && !entry_means(entry, MEANS(GONE));
     const bool steps_down = (has_no_leader && entry->who == entry->member) ||

@@ -577,7 +577,9 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     if (contact_own_watcher_suspects(contact))
         return log_goes_on ? until_running(ENDING_FROZEN, after) : vanished;
 
-    /* `missed` holds only other members, so a small cluster needs no more than all of those. */
+    /* That watcher misses the other members instead, so it is the network.  `missed` holds only
+     * other members, so a small cluster needs no more than all of those.
+     * Case: Redis with Sentinel, tests/logs/series/redis. */
     const int64_t enough =
         time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
     if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
