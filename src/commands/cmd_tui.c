@@ -46,6 +46,7 @@ static int refuse_logs_as_scenario(const struct options *options) {
     struct stat about;
     const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
                         strstr(name, ".log") != NULL || options->operand_count > 1;
+    /* A name with .ring is a scenario, and the dashboard can take several of those. */
     if (!is_log || strstr(name, ".ring") != NULL)
         return EXIT_HOLDS;
 
@@ -84,6 +85,7 @@ static int run_demo(const struct options *options) {
 
     /* the demo names the five nodes of the built-in election, and knows which one leads */
     char *scenario = options->settings.nodes == 5 ? demo : other_ring;
+    /* Programs and real systems get a scenario that does not depend on which node leads. */
     if (settings_run_program(&options->settings))
         scenario = programs;
     struct options run = *options;

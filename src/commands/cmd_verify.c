@@ -51,6 +51,7 @@ struct verifier {
 /* Appends "FILE:LINE:1: violated at MOMENT" for the logged event that caused a violation. */
 static void add_logged_violation(const struct logs_header *logs, const struct event *cause,
                                  struct text *out) {
+    /* An event that no single line of a log states has no file. */
     if (cause->logged.file[0] != '\0')
         text_addf(out, "%s:%u:1: ", cause->logged.file, cause->log_line);
     text_add(out, "violated at ");
@@ -122,6 +123,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
                 monitor->expected |= UINT32_C(1) << next.property;
         }
 
+        /* A recorded violation can be `event` only at the very start.  It is not fed either. */
         if (event.kind != EVENT_VIOLATION)
             monitor_event(monitor, &event);
         /* This checks the deadlines that have passed by then. */
@@ -161,6 +163,7 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
         MESSAGE_KINDS(X)
 #undef X
     };
+    /* Logs, and a trace that is cut short, have no verdict to compare with. */
     for (size_t i = 0; self->source.has_verdict && i < COUNT_OF(counts); i++) {
         if (counts[i].stated == counts[i].counted)
             continue;
@@ -182,6 +185,7 @@ static enum err judge_source(struct verifier *self, const struct options *option
     monitor_init(&self->monitor, &self->source.header, &self->sink);
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
     enum err err = judge_events(self, info);
+    /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     /* The trace's own verdict counts its own violations as events, so do not count ours. */
     self->outcome.verdict.events = self->events;
@@ -201,6 +205,7 @@ static enum err refuse_trace_with_logs(const struct options *options, struct err
     if (count == 1)
         return ERR_NONE;
 
+    /* Find the first trace.  Without one all operands are logs, and the second loop is skipped. */
     while (trace < count && !trace_or_logs_is_trace(options->operands[trace]))
         trace++;
     for (int i = 0; trace < count && i < count; i++) {
@@ -214,7 +219,8 @@ static enum err refuse_trace_with_logs(const struct options *options, struct err
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
             continue;
 
-        /* Load it only to see whether it is a log. */
+        /* Load this one path only to see whether it is a log.  The message of an error is not
+         * needed, and closing a reader that is NULL is allowed. */
         const enum err err =
             logs_load(&reader, options_text(options, "rules"), &path, 1, &(struct err_info){ "" });
         log_reader_close(reader);
@@ -241,9 +247,11 @@ static int verify_main(const struct options *options) {
     enum err err = refuse_trace_with_logs(options, &info);
     const struct trace_source_options source_options = options_trace_source(options);
     if (err == ERR_NONE)
+        /* This opens the first trace, or reads all the logs. */
         err = trace_source_take(&self.source, &source_options, &info);
 
     const bool traces = self.source.of_trace; /* each trace gets a verdict, all logs get one */
+    /* A trace that cannot be opened is reported below like any other, and the rest are judged. */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces))
         return setup_fail(err, &info);
 
@@ -262,7 +270,10 @@ static int verify_main(const struct options *options) {
         self.outcome.name = self.outcome.source;
         if (err == ERR_NONE)
             err = judge_source(&self, options, &info);
+        /* This does nothing for ERR_NONE; an error is printed and goes into the verdict's exit
+         * code. */
         outcome_error(&self.outcome, err, &info);
+        /* A violation outranks a signal, which outranks errors and an inconclusive run. */
         code = exit_code_worse(code, self.outcome.verdict.exit);
         report_outcome(&report, &self.outcome);
     }

@@ -62,12 +62,14 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
     if (why->rule >= 0)
         writer_put(out, "rule_number", why->rule);
 
-    /* The text has the lines in their order, the JSON has a list for each kind. */
+    /* The text has the lines in their order, the JSON has a list for each kind.  A line's own
+     * label replaces that of its kind. */
     for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++)
         writer_text(out, "  %-8s %s\n",
                     line->label != NULL ? line->label : why_kind_info[line->kind].label,
                     line->text);
 
+    /* WHY_IS_RULE is the first kind that a line after the headline can have. */
     for (enum why_kind kind = WHY_IS_RULE; kind < WHY_IS_COUNT; kind++) {
         writer_begin(out, why_kind_info[kind].name, '[');
         for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
@@ -92,6 +94,7 @@ static void put_event(struct writer *out, const char *key, size_t number) {
     writer_begin(out, key, '{');
     writer_show(out, "seq", event.seq, "#%s  ");
     writer_put(out, "event", event_name(event.kind));
+    /* An event about the whole cluster has no node. */
     if (event.node < NODES_MAX)
         writer_put(out, "node", name_of(event.node));
 
@@ -112,6 +115,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     /* A moment beyond the end of the trace becomes that end, with a note on stderr. */
     if (end == history->count)
         at_us = trace_source_until(header, view->state->now_us, at_us, "why", stderr);
+    /* The answers about all nodes are a JSON list; that about one is a bare object. */
     if (only == NODE_NONE)
         writer_begin(out, NULL, '[');
 
@@ -126,7 +130,8 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
-        /* Search backwards for the node's last event that is not routine; `end` means none. */
+        /* Search the events before `end`, from there backwards (`false`), for the node's last
+         * one that is not routine.  The result is `end` if there is none. */
         const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
 
         if (last != end) {
@@ -209,6 +214,8 @@ static int why_main(const struct options *options) {
     if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
 
+    /* An error of opening or reading is kept in input->err.  trace_input_close() prints it and
+     * returns its exit code.  A trace that is only cut short has not failed. */
     struct trace_input *input = trace_input_open(options);
     while (trace_input_keep_next(input))
         continue;

@@ -48,6 +48,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     const char *words[OPTION_WORDS_MAX];
     char prefix[300];
     snprintf(prefix, sizeof prefix, "%.*s", (int)value_at, typed);
+    /* These are the option's fixed words; one that takes a number or free text has none. */
     for (int i = 0, count = option_row_words(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
@@ -73,6 +74,7 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", subcommands[i]->name, subcommands[i]->summary);
     if (is_first && typed[0] == '\0')
         return COMPLETE_NOTHING; /* these are enough for one screen */
+    /* operand_word() gives the ith of a command's fixed operands, and false after the last. */
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++)
         offer(typed, "", word, help);
     if (strstr(syntax, "SCENARIO") != NULL)
@@ -101,6 +103,7 @@ enum completion completion_answer(const char *line) {
         const char *word = strsep(&rest, " ");
         if (*word == '\0' && rest != NULL)
             continue; /* two blanks */
+        /* `previous` is still two words before `word` here. */
         in_program |= command->takes_program && text_equal(previous, "--");
         previous = typed;
         typed = word;
@@ -111,12 +114,14 @@ enum completion completion_answer(const char *line) {
 
     if (in_program)
         return COMPLETE_FILES;
+    /* The first word behind `--` is an example program, a real system, or any command. */
     if (command->takes_program && text_equal(previous, "--")) {
         offer_builtins(typed, gallery, gallery_count - GALLERY_HIDDEN);
         offer_builtins(typed, systems, system_count);
         return typed[0] != '\0' ? COMPLETE_COMMANDS : COMPLETE_FILES;
     }
 
+    /* The value of an option is either the next word or follows after "=". */
     const struct option_row *row = option_with_value(command, previous);
     if (row != NULL)
         return offer_values(row, typed, 0);
@@ -124,6 +129,7 @@ enum completion completion_answer(const char *line) {
     row = strchr(typed, '=') != NULL ? option_with_value(command, typed) : NULL;
     if (row != NULL)
         return offer_values(row, typed, strcspn(typed, "=") + 1);
+    /* `count` includes the program's name, so 2 means the first word after it. */
     if (typed[0] != '-')
         return offer_operands(command, typed, count == 2);
 

@@ -89,7 +89,8 @@ static void put_overview(struct manual *out) {
 /* Prints a command's --help to stdout, or the overview if `command` is NULL.  Terms such as DUR
  * are explained only if the command uses them. */
 void help_print(const struct subcommand *command) {
-    /* `width` is that of the first column of a row. */
+    /* `width` is that of the first column of a row.  `begun` says that text has come before, so
+     * that a heading or paragraph is set off by a blank line. */
     struct manual out = { .out = stdout, .width = command != NULL ? 28 : 24, .begun = true };
     const struct option_row *rows[OPTIONS_MAX];
     bool has_durations = false;
@@ -148,6 +149,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
 /* Writes the whole reference as Markdown: commands, scenarios, keys and exit codes. */
 void help_reference(struct manual *out) {
     out->markdown = true;
+    /* The first heading is printed here, so what follows is set off by a blank line. */
     out->begun = true;
 
     fputs("# COMMANDS\n", out->out);

@@ -104,6 +104,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (event->role == ROLE_LEADER)
         return;
+    /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
     if (!subject_info[self->header->subject].reports_roles) {
         if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
@@ -128,6 +129,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
  * writes fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
     const enum event_kind kind = event->kind;
+    /* Without its trailing zeros, the number of a write that is printed is 1, 2 or 3. */
     uint32_t count = event->write_number;
     while (count > 3 && count % 10 == 0)
         count /= 10;
@@ -159,6 +161,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     case EVENT_PRE_VOTE:
         self->leads[node] = false;
         self->follows[node] = NODE_NONE;
+        /* A start or a stop is described below.  Repeated pre-votes are told only if verbose. */
         if (event->kind != EVENT_PRE_VOTE)
             break;
         if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
@@ -166,6 +169,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = true;
         return;
     case EVENT_ROLE:
+        /* A polled member has the role "unknown" if it does not answer, and "starting" while it
+         * comes up, which is not news. */
         if (is_polled && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
         else if (!is_polled || !text_equal(event->role_name, "starting"))
@@ -173,6 +178,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->leads[node] &= event->role == ROLE_LEADER;
         if (event->role == ROLE_CANDIDATE)
             self->follows[node] = NODE_NONE;
+        /* A candidacy in the built-in election is tracked from its pre-vote instead. */
         if (reports_roles)
             self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
@@ -217,6 +223,7 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     if (logged_weight(event) == WEIGHT_NONE)
         return;
 
+    /* dated_us is a moment of the day whose date was printed last. */
     if (!logs_same_day(logs, self->dated_us, event->t_us)) {
         logs_add_date(logs, event->t_us, &date);
         print(self->out, "%s\n", date.data);
@@ -224,7 +231,9 @@ static void narrate_logged(struct narrator *self, const struct event *event) {
     }
 
     names_fit(&names, self->header, NAME_BYTES);
+    /* `false` asks for the full sentence, not the brief one. */
     logged_describe(self->header, &names, event, false, &words);
+    /* Other events, such as violations, come from no line and are printed without a time. */
     if (event->kind == EVENT_LOG) {
         logged_add_time(logs, event, &time);
         if (event->logged.file[0] != '\0')

@@ -142,6 +142,8 @@ struct trace_source_options options_trace_source(const struct options *self) {
             .group = options_text(self, "group"),
             .timeout_us = options_us(self, "timeout", 0),
         },
+        /* The command's name is for messages.  `several_traces`: it opens further traces itself,
+         * so a second one is no error.  `could_follow`: --follow may be suggested for a pipe. */
         .command = self->command,
         .several_traces = text_equal(self->command, "verify"),
         .could_follow = text_equal(self->command, "replay"),

@@ -29,6 +29,8 @@ void outcome_fail(struct outcome *self, const char *text, const struct story *in
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return;
+    /* setup_fail() prints the error and returns its exit code.  An earlier violation outranks
+     * it. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
     outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
 }
@@ -48,8 +50,8 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     /* Why no program seems to lead, or a real system's last warning; else it stays empty. */
     (void)monitor_hint(monitor, &hint);
 
-    /* A bit for each enum property.  Writes are not ready if a real system never finished
-     * starting. */
+    /* A bit for each enum property, and the bit PROPERTY_COUNT for `--judge all`.  Writes are
+     * not ready if a real system never finished starting. */
     uint64_t required = options_word_bits(options, "judge", 0);
     if (self->header.has_clients || !writes_ready(&self->writes))
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */

@@ -93,7 +93,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     int word = 0;
     char *end;
 
-    /* If the row has fixed words, the text must be one of them. */
+    /* If the row has fixed words, the text must be one of them, and `word` becomes its index.
+     * option_row_word() is NULL after the last, and so at once for a row without any. */
     while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
         if (option_row_word(row, ++word) == NULL)
             return false;
@@ -111,6 +112,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         value->word_bits |= UINT64_C(1) << word;
         return true;
     case TAKES_PROPERTIES:
+        /* The row's words are "all" and the names of properties, so the text was checked above.
+         * The bit is the enum property, not the index of the word; "all" gives PROPERTY_COUNT. */
         value->word_bits |= UINT64_C(1) << property_by_name(text);
         return true;
     case TAKES_NUMBER:
@@ -135,6 +138,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
         const double speed = strtod(text, &end);
+        /* From a hundredth of real time to ten times it: the range of the dashboard's speeds.
+         * The negation also refuses NaN. */
         if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0))
             return false;
         value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
@@ -157,6 +162,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     if (count > 0) {
         option_row_join_words(row, &expected);
     } else if (row->type == TAKES_DURATION || row->type == TAKES_MOMENT) {
+        /* 1000000s is STATEMENT_DURATION_MAX_US. */
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
         if (row->type == TAKES_MOMENT && strchr(text, ':') != NULL)
             text_add(&expected, "; of logs also 22:03:11 or 2026-12-23T22:03:11");
@@ -170,6 +176,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
         text_addf(&expected, "%s: %s", row->argument, row->help);
     }
 
+    /* did_you_mean() returns a hint with the nearest of the words, or "" if none is close. */
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
                         expected.data, did_you_mean(text, words, count));
 }
@@ -180,6 +187,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
+    /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
     if (row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES)
         value.word_bits = options_word_bits(self, row->name, 0);
 
@@ -191,6 +199,7 @@ static enum err take_option(struct options *self, const struct option_row *row, 
         return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
     }
 
+    /* All values of this type go to one list, whatever the option's name. */
     if (row->type == TAKES_TEXTS) {
         if (self->repeated_count == OPTIONS_REPEATED_MAX)
             return err_describe(info, ERR_USAGE, "--%s: at most %d of them", row->name,
@@ -264,6 +273,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
             return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
         if (bad && subcommand_option(command, typed.data) != NULL)
             return err_describe(info, ERR_USAGE, "`%s` takes no value", typed.data);
+        /* A single letter is too short to guess from, so it is compared with no names. */
         if (bad)
             return err_describe(
                 info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
@@ -293,6 +303,8 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     if (dashes >= *argc)
         return ERR_NONE;
 
+    /* self->program keeps the words.  The setting gets them as one line, whose buffer has one
+     * byte more than a setting holds, so that a line that is too long is not cut to fit. */
     self->program = argv + dashes + 1;
     for (int i = dashes + 1; i < *argc; i++) {
         if (i > dashes + 1)
@@ -317,6 +329,8 @@ static enum err check_program(const struct options *self, const struct subcomman
     const uint64_t judged = options_word_bits(self, "judge", 0);
     if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
         return err_describe(info, ERR_USAGE, "--judge W1 is about real systems");
+    /* `judged` has a bit for each enum property.  A real system runs in real time only, so it
+     * suits neither such a command nor --speed; programs_refuse_system() says so. */
     if (!subject_info[subject].can_be_simulated &&
         (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);
@@ -342,6 +356,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
     const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
+    /* Without "..." a command takes one operand, or none if its syntax is empty. */
     const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
     struct stat input;
 
@@ -372,7 +387,8 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     *self = (struct options){ .command = command->name, .command_given = named != NULL };
     settings_init(&self->settings);
 
-    /* One of our own lines, pasted with its VERSION_COMMENT: zsh's prompt has no comments. */
+    /* The commands that we print end in a comment with the version: "# ringleader VERSION".  If
+     * one is pasted into zsh, whose prompt has no comments, these three words reach us. */
     if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
         argc -= 3;
     /* Skip a word if the command was named, so that getopt takes that for argv[0]. */

@@ -49,6 +49,7 @@ static const char *main_reason(const struct outcome *self) {
         return self->failure[0].text;
     if (self->verdict.exit == EXIT_INCONCLUSIVE)
         return "not everything could be judged";
+    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
     if (self->verdict.exit <= EXIT_SIGNAL_BASE)
         return "failed";
 
@@ -74,6 +75,7 @@ static void put_failures(const struct report *self, const struct outcome *outcom
     for (int i = 0; i < count; i++) {
         const struct story *story = &outcome->failure[i].incident;
         put_line(self, outcome->failure[i].text);
+        /* The next failure is in the same incident.  A story without steps is no incident. */
         if (i + 1 < count && outcome->failure[i + 1].incident.count > 0 &&
             outcome->failure[i + 1].incident.began_us == story->began_us)
             continue;
@@ -81,6 +83,7 @@ static void put_failures(const struct report *self, const struct outcome *outcom
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
             text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).data);
+            /* `false` asks for the step's full sentence, not the brief one. */
             story_step_describe(&story->step[k], false, &line);
             put_line(self, line.data);
         }
@@ -97,6 +100,7 @@ static void put_failures(const struct report *self, const struct outcome *outcom
 static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
     struct text range = text_local(64);
     duration_range_describe(logs->longest, &range);
+    /* least_us and most_us bound the length; `assumed`: only if the members' clocks agree. */
     if (logs->longest.most_us == 0)
         writer_text(out, "no outage is logged");
     else
@@ -183,6 +187,7 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
     const struct trace_verdict *verdict = &outcome->verdict;
     const bool logs = header->subject == SUBJECT_LOGS;
     struct writer *out = &self->out;
+    /* After an error or a signal the text has only this line; the JSON keeps its usual form. */
     if (verdict_word(outcome) == NULL && !out->json) {
         writer_text(out, "ERROR %s: %s\n", outcome->name, main_reason(outcome));
         return;
@@ -195,6 +200,7 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
     writer_put(out, "file", outcome->source);
     writer_put(out, "exit", verdict->exit);
     if (outcome->cut_short)
+        /* With NULL for its format this is written only to the JSON. */
         writer_bool(out, "complete", false, NULL);
 
     writer_put(out, "engine", logs ? "logs" : engine_name(header->engine));
@@ -220,6 +226,7 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
         writer_text(out, "%" PRIu64 " of %" PRIu64 " expectations met", verdict->expectations_met,
                     verdict->expectations_met + verdict->expectations_failed);
 
+    /* In these formats the first %s is the number, and the second the "s" of a plural. */
     writer_show(out, "violations", verdict->violations, ", %s violation%s");
     writer_show(out, "elections", verdict->elections, ", %s election%s");
     writer_show(out, "events", verdict->events, ", %s event%s");
@@ -303,6 +310,7 @@ static void put_junit(struct report *self, const struct outcome *outcome) {
 
 /* Starts a report on `total` runs in the format of --format, and writes its head. */
 void report_begin(struct report *self, FILE *out, const struct options *options, int total) {
+    /* The words of --format are in the order of enum report_format. */
     *self = (struct report){ .out = { .out = out, .json = options_json(options) },
                              .format = (enum report_format)options_word_index(options, "format",
                                                                               REPORT_TEXT),
@@ -331,12 +339,14 @@ void report_outcome(struct report *self, const struct outcome *outcome) {
     else
         self->failed++;
 
+    /* The summary names each property that any run left unjudged, with the latest reason. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (outcome->unjudged.why[i] != UNJUDGED_NOT)
             self->unjudged.why[i] = outcome->unjudged.why[i];
     }
 
     fflush(self->out.out);
+    /* Remember why a write failed, if one did, for the message at exit. */
     output_note(self->out.out);
 }
 
@@ -354,6 +364,7 @@ void report_end(struct report *self) {
         if (out->json)
             fputc('\n', out->out);
 
+        /* This closes the list "runs" of report_begin(), and the last writer_end() its object. */
         writer_end(out);
         writer_show(out, "passed", self->passed, "%s passed, ");
         writer_show(out, "failed", self->failed, "%s failed");

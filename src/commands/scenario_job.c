@@ -80,6 +80,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         text_format(failure, sizeof failure,
                     "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
                     event->t_us / US_PER_MS, event->detail, event->cause_seq + 1);
+        /* These two are for `grade`, which reports a violation of N1 in preference to others,
+         * and tells a failed expectation from a violation. */
         outcome->violated_first |= outcome->failure_count == 0;
         if (event->property == PROPERTY_N1 && outcome->misbehaviour[0] == '\0')
             text_copy(outcome->misbehaviour, sizeof outcome->misbehaviour, failure);
@@ -88,6 +90,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     }
 
     outcome_fail(outcome, failure, &self->story);
+    /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
     if (self->failed_us == 0)
         self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
@@ -126,6 +129,7 @@ static void write_look(const struct options *options, const struct scenario_job 
     text_add(out, "ringleader replay ");
     text_add_shell_word(out, trace);
     text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
+    /* `cut` says that the text did not fit into its buffer. */
     if (out->cut)
         out->data[0] = '\0';
 }
@@ -143,7 +147,9 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
 
     while (!session->ended) {
         if (ferror(narrator->out))
+            /* This stops the nodes; 0 says that no signal is the cause. */
             session_end(session, 0);
+        /* `true` makes it wait.  Any answer but ENGINE_EVENT leaves `event` without meaning. */
         const enum engine_answer answer = session_next(session, true, &event);
 
         /* The player carries out the scenario, and hands out the lines of text it has passed. */
@@ -173,7 +179,8 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
                                  .header = job->header };
     story_init(&collector.story);
 
-    /* The engine is opened first, so that an earlier trace survives if that fails. */
+    /* The engine is opened first, so that an earlier trace survives if that fails.  An error
+     * stays in session.err and session.info.  The session closes the trace file. */
     if (session_open(&session, &opening) == ERR_NONE && job->trace[0] != '\0') {
         FILE *trace =
             output_open(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &session.info);
@@ -188,7 +195,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
         return;
     }
 
-    /* The speed is in thousandths of real time. */
+    /* The speed is in thousandths of real time.  TIME_NEVER and 0 plan no later change of it. */
     if (options_has(options, "speed"))
         engine_speed(&session.engine, (uint32_t)options_speed_permille(options, "speed", 1000),
                      TIME_NEVER, 0);
@@ -196,6 +203,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     session.monitor.strict_liveness = options_has(options, "strict-liveness");
     session.to = &collector.sink;
     narrate_to_end(&session, job, narrator);
+    /* Its result is session.err, which is recorded last, after the verdict has been taken. */
     (void)session_close(&session);
 
     outcome_end(outcome, &session.monitor, session.now_us, options);
@@ -222,6 +230,7 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
     if (!setup_header(&options->settings, scenario, job->source, &job->header, wrong))
         return diagnostics_print(wrong);
     if (options_has(options, "trace"))
+        /* A % in the file's name is replaced by the name of the scenario. */
         output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
     /* An exercise is a scenario in steps, counted from 1; 0 plays all of it. */
     if (step == 0)

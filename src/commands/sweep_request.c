@@ -16,6 +16,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
     const struct option_range seeds =
         options_range(options, "seeds", (struct option_range){ 1, 1000 });
+    /* --shard I/N runs the Ith of N parts of the seeds. */
     const struct option_part shard = options_part(options, "shard", (struct option_part){ 1, 1 });
 
     const struct settings *settings = &options->settings;
@@ -49,7 +50,8 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         if (plan->timers.hop_us == 0)
             plan->timers.hop_us = 5 * US_PER_MS;
 
-        /* Ten elections of a program whose timeout is two or three seconds. */
+        /* recover_us is how soon a leader must be back after the faults.  The default allows ten
+         * elections of a program whose timeout is two or three seconds. */
         if (self->programs.recover_us == 0)
             self->programs.recover_us = 30 * US_PER_S;
     }

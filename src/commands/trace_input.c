@@ -48,6 +48,7 @@ bool trace_input_keep_next(struct trace_input *self) {
         return false;
 
     history_add(history, &self->event);
+    /* `first` is the oldest event still kept.  Without a limit it rises only for lack of memory. */
     if (history->first > 0)
         self->err = ERR_NO_MEMORY; /* it has dropped events */
     return true;

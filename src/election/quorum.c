@@ -30,7 +30,8 @@ bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set memb
  * does not reach.  It tries with and without the first of `others`. */
 static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
-    /* Not even all of them would be enough.  QUORUM_ACTIVE counts within `entitled`. */
+    /* Not even all of them would be enough.  QUORUM_ACTIVE counts within `entitled`, and ignores
+     * the number of nodes, here 0. */
     if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others)))
         return false;
     if (set_is_empty(others))
@@ -38,6 +39,7 @@ static bool can_become_quorum(struct node_set entitled, const struct node_set bl
 
     const uint8_t first = set_first(others);
     const struct node_set rest = set_without(others, first);
+    /* Of the rest, keep those that `first` reaches and that reach it. */
     struct node_set mutual = set_minus(rest, blocked[first]);
 
     for (uint8_t other = 0; other < NODES_MAX; other++) {

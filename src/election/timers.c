@@ -45,7 +45,8 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
     timers.ring_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
 
-    /* A lease outlasts one lost heartbeat, and a promise on a fast clock a lease on a slow one. */
+    /* A lease outlasts one lost heartbeat, and a promise on a fast clock a lease on a slow one.
+     * H and E must cover a round of the ring; twice R leaves a margin. */
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * timers.ring_us, 100 * US_PER_MS);
     if (timers.lease_us == 0)
@@ -55,6 +56,7 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
 
     if (timers.pre_vote_interval_us == 0)
         timers.pre_vote_interval_us = 2 * timers.ring_us;
+    /* These two cannot be chosen, like R above. */
     timers.stagger_us = 2 * US_PER_MS;
     timers.leader_write_us = timers.heartbeat_us;
     return timers;
@@ -143,6 +145,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
             continue;
         }
 
+        /* Ticks are the model checker's steps of time.  They are shown to one decimal. */
         const int64_t tenths = value->us * 10 / tick_us;
         text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
     }

@@ -89,6 +89,7 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
     timers.ring_us = nodes * timers.hop_us + unreachable * timeout;
     const int64_t ring = scale(timers.ring_us, fast, exact);
     const int64_t slack = unreachable < nodes - 1 && timers.hop_us == 0 ? tick : 0;
+    /* `slack` is the extra tick that makes H longer than R, as explained above. */
     const int64_t heartbeat = scale(timers.ring_us + slack, fast, exact);
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * tick, heartbeat);
@@ -99,7 +100,8 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
 
     timers.leader_write_us = timers.heartbeat_us;
 
-    /* The hold-off, L/(1-rho), must be a whole number; so must L/2 when that rule is broken. */
+    /* The hold-off, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the length
+     * of a promise when that rule is broken. */
     if (config->drift)
         timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
     if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE))
@@ -117,6 +119,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
 
+    /* With five units to a tick, a clock that is off by a fifth gains or loses a whole unit. */
     const int64_t tick = self->drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
@@ -145,6 +148,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
                    timers_hold(timers, INEQUALITY_PROMISE_COVERS_LEASE);
     /* A revived node's wait to join the active list, and the hold-off, are packed as well. */
     longest_us = time_max(longest_us, time_max(timers_join_us(timers), timers_hold_off_us(timers)));
+    /* False means that the timers, or the ticks that a message travels, are too large to pack. */
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
@@ -194,6 +198,7 @@ static uint64_t take_digit(uint64_t *number, uint64_t radix) {
 void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
     const struct local_states choices = count_choices(config);
     uint64_t choice = take_digit(index, choices.all);
+    /* *elect is a node that has just started, at time 0; choice 0 leaves it so. */
     if (choice == 1)
         elect->pre_vote_us = 0;
     if (choice < 2)

@@ -82,11 +82,15 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     const struct explore_state *self = moves->state;
     const struct flight *flight = &self->flight[at];
     const struct message *message = &flight->message;
+    /* This is true of direct messages, too; but no node waits for those, so the test below
+     * fails. */
     const bool needs_ack = message->kind != MESSAGE_HOPACK;
     const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
 
-    /* an acknowledgement that is taken at once is never in flight, so its fate is chosen here */
+    /* An acknowledgement that is taken at once is never in flight, so its fate is chosen here.
+     * reduce_ack_ends_wait() says that it would be, and would end the sender's wait.  Over a cut
+     * link it is lost anyway. */
     if (needs_ack && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
         if (loses)
@@ -157,12 +161,14 @@ static void add_faults(struct moves *moves, bool due) {
             add(moves, MOVE_RESIGN, i, 0);
         if (left[BOUND_STALLS] > 0)
             add(moves, MOVE_STALL, i, 0);
+        /* Only a leader writes, so only it can stall between testing its lease and writing. */
         if (left[BOUND_STALLS] > 0 && leads)
             add(moves, MOVE_STALL_MID_WRITE, i, 0);
     }
 
     if (cut)
         add(moves, MOVE_HEAL, 0, 0);
+    /* A partition begins only while no link is cut; one move heals all links. */
     if (!cut && left[BOUND_PARTITIONS] > 0) {
         /* every group with node 0, except the whole ring */
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
@@ -286,6 +292,8 @@ static void log_drop(const struct move_context *context, const struct flight *fl
     if (!context->log->complete)
         return;
     make_event_drop(next_event(context), context->state->now_us, &flight->message,
+                    /* The drop is an event of the receiver, which is why flight->to is given
+                     * twice. */
                     (struct envelope){ flight->id, flight->to }, flight->to, why);
 }
 
@@ -315,6 +323,7 @@ static void drop_flights(const struct move_context *context, uint8_t from, uint8
                          enum drop_reason why) {
     for (int i = 0; i < context->state->flight_count; i++) {
         const struct flight *flight = &context->state->flight[i];
+        /* For a cut link this includes the messages that are held back. */
         const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
         if (flight->to != to || !hit)
             continue;
@@ -443,7 +452,8 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
             continue;
         }
 
-        /* Storing needs no work here: a kill leaves elect.hard_state as it is. */
+        /* The judges of safety need only these effects.  Storing needs no work here: a kill
+         * leaves elect.hard_state as it is. */
         const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                             effect->kind == EFFECT_RELEASE;
@@ -517,6 +527,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
     const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+    /* Every fault here ends a held write, except the stall that begins one. */
     const bool held_write = node->holds_write;
     node->holds_write = context->kind == MOVE_STALL_MID_WRITE;
 
@@ -540,6 +551,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
             update_list(context);
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
+        /* `true` says that this is not the node's first life. */
         make_event_start(next_event(context), state->now_us, &node->elect, &node->clock, true);
         if (listed)
             active_revived(&state->active, at, state->now_us);
@@ -556,6 +568,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         if (held_write)
             finish_leader_write(context, write);
     } else {
+        /* What is left are the two kinds of stall. */
         node->write_term = node->holds_write ? begin_leader_write(context, at, 2).term : 0;
         if (context->log->complete)
             make_event(next_event(context), state->now_us, EVENT_STALL, at);
@@ -702,6 +715,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         remove_flight(self, move.a);
         break;
     case MOVE_DOUBLE: {
+        /* The copy goes right behind the original, on the same link. */
         struct flight copy = self->flight[move.a];
         copy.id = ++self->last_id;
         insert_flight(self, move.a + 1, &copy);
@@ -759,6 +773,8 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
 
 /* Copies a state without the unused ends of its arrays: this is done once for every move. */
 void explore_copy(struct explore_state *to, const struct explore_state *from) {
+    /* This relies on the layout: flight[] and node[] are the last members of a state, `elect` is
+     * the last of a node, and waiting[] the last of that. */
     memcpy(to, from,
            offsetof(struct explore_state, flight) + from->flight_count * sizeof from->flight[0]);
     for (int i = 0; i < from->config->elect.nodes; i++) {
