@@ -425,8 +425,7 @@ static void track_until(struct tracker *self, const struct entry *end, int64_t e
          * Case: ZooKeeper, tests/logs/series/zookeeper-2 "C jumps -90 s". */
         const struct contact before = *contact;
         contact_update(contact, analysis, entry);
-        /* The others had lost it and hear it again.  A leader with heartbeats is judged by those
-         * instead, above. */
+        /* A leader with heartbeats is judged by those instead, above. */
         if (leads_on && contact->heartbeat == NULL && contact_suspicions(&before) >= quorum_loss &&
             contact_suspicions(contact) < quorum_loss)
             on_contact_regained(self, &before, entry);

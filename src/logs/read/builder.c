@@ -632,7 +632,9 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     /* A full queue without any stamp is dropped. */
     const bool has_time = self->settled || next_stamped(self, 0, count, false) < count;
     if (has_time) {
-        /* It is decided once for the input, and a single step back is only a late line. */
+        /* Some tools export the newest line first.  That is decided once for the input, and a
+         * single step back is only a late line.
+         * Case: any system, tests/unit/logs_files.c "shuffled_lines_are_sorted_into_few_logs". */
         if (!direction->decided)
             direction->newest_first = direction->back > 1 && direction->back > direction->forward;
         direction->decided = true;

@@ -771,9 +771,7 @@ static bool read_record(struct parser *self, const char *start) {
     /* The text begins with what stands between the last stamp and the record, such as syslog's
      * host and tag.  If nothing precedes the pairs, they lose their first blank. */
     const char *sender = skip_blanks(self->after_stamp);
-    /* The text begins with what stands between the last stamp and the record, such as syslog's
-     * host and tag.  If nothing precedes the pairs, they lose their first blank.  The `text`
-     * buffer holds four lines: half a line of this, one of message, and two of pairs. */
+    /* The `text` buffer holds four lines: enough for this, the message and two of pairs. */
     char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
                    LOG_LINE_BYTES / 2);
     to = put(to, record.message, SIZE_MAX);
