@@ -12,6 +12,8 @@ static bool is_leap(int year) {
 /* Returns the days from 1970-01-01 to the date: those of the whole years with their leap days,
  * of the whole months, and of its own month. */
 int64_t calendar_days(struct date date) {
+    /* Counted from 0001-01-01.  before[] has the days before each month in a year without a leap
+     * day; months and days count from 1. */
     enum { DAYS_BEFORE_1970 = 719162 };
     static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334 };
     const int64_t years = date.year - 1;
@@ -28,12 +30,14 @@ int64_t calendar_time_of_day(int64_t us) {
 /* Returns the date of a time, but none before the year 1. */
 struct date calendar_date(int64_t us) {
     enum { DAYS_OF_400_YEARS = 146097 };
+    /* Division rounds towards zero, but a time before 1970 must be rounded down. */
     const int64_t days = us / US_PER_DAY - (us % US_PER_DAY < 0);
     struct date date = { 1, 1, 1 };
     if (days < calendar_days(date))
         return date;
 
-    /* Guess a year that is surely not too early; then count the year and the month down. */
+    /* Guess a year that is surely not too early; then count the year and the month down.  Of the
+     * 2, one is because years count from 1, and one allows for uneven leap days. */
     date.year = (int)((days - calendar_days(date)) * 400 / DAYS_OF_400_YEARS) + 2;
     while (calendar_days(date) > days)
         date.year--;

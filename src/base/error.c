@@ -26,6 +26,7 @@ enum exit_code err_exit_code(enum err err) {
 /* Ranks an exit code: a violated property matters most, then an end by a signal, a system error,
  * bad usage, an incomplete result, and last success. */
 static int severity(int code) {
+    /* The codes 0 (success) to 4 index this table.  Any other is 128 plus a signal's number. */
     static const int of[] = {
         [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
     };

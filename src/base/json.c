@@ -82,6 +82,7 @@ static bool check_string(struct scan *scan) {
         }
 
         const bool ascii = (unsigned char)*scan->at < 0x80; /* nearly all: saves a call */
+        /* text_character() returns the bytes of the character, or 0 if it is not UTF-8. */
         const size_t bytes = ascii ? 1 : text_character(scan->at, (size_t)(scan->end - scan->at));
         if (bytes == 0 || (unsigned char)*scan->at < 0x20) {
             /* If the text ends within a character, blame its end: it was cut short. */
@@ -265,6 +266,8 @@ bool json_next(const char **at, struct json_member *out) {
     if (*next == '}' || *next == ']')
         return false;
 
+    /* Skip the opening bracket or the comma.  A closing bracket here means that there are no
+     * members. */
     next = after_blanks(next + 1);
     if (*next == '}' || *next == ']')
         return false;
@@ -284,6 +287,7 @@ bool json_next(const char **at, struct json_member *out) {
 /* Returns the value of the object's first member of this name, or NULL. */
 const char *json_find(const char *object, const char *name) {
     struct json_member member;
+    /* The members of a list have no name, so nothing is found in one. */
     while (json_next(&object, &member) && member.name != NULL) {
         if (json_string_is(member.name, name))
             return member.value;
@@ -342,11 +346,14 @@ void json_string(const char *string, struct text *out) {
 /* Does the JSON string equal `word`?  It is decoded only if the comparison meets an escape. */
 bool json_string_is(const char *string, const char *word) {
     size_t same = 0;
+    /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
+     * so the plain comparison stops there. */
     while (string[same + 1] == word[same] && word[same] != '"' && word[same] != '\\')
         same++;
     if (string[same + 1] != '\\')
         return string[same + 1] == '"' && word[same] == '\0';
 
+    /* A string with escapes that decodes to more than 255 bytes equals no word. */
     struct text decoded = text_local(256); /* seldom needed */
     json_string(string, &decoded);
     return !decoded.cut && text_equal(decoded.data, word);

@@ -65,6 +65,7 @@ static bool wants(const struct reader *self, enum want kind) {
 static bool note_wanted(struct reader *self, enum want kind, const char *words) {
     if (self->failed || (kind != WANT_WORD && wants(self, kind)))
         return false;
+    /* The callers' grammar, not the input, decides how many choices there are at one word. */
     REQUIRE(self->wanted_count < READER_WANTED_MAX);
     self->wanted[self->wanted_count++] = (struct wanted){ kind, words };
     return false;
@@ -111,6 +112,7 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
         text_add(out, "one of ");
 
     for (int i = 0; i < count; i++) {
+        /* Before each item but the first comes a comma, or " or " before the last. */
         text_add_separator(out, i, count, " or ");
         const struct wanted *it = &self->wanted[i];
         text_addf(out, it->kind == WANT_WORD && count <= 2 ? "`%s`" : "%s", it->words);
@@ -187,6 +189,7 @@ bool reader_fail(struct reader *self) {
     if (wants(self, WANT_NODE))
         check_names(self);
     int64_t number;
+    /* A bare number where a duration is wanted lacks its unit. */
     if (wants(self, WANT_DURATION) &&
         text_parse_int(self->text + self->at, self->end - self->at, &number))
         return reader_failf(self, "%s %s", word.data,
@@ -212,6 +215,7 @@ static bool advance(struct reader *self) {
     size_t end = at;
     while (end < self->length && !is_blank(text[end]) && text[end] != '|' && text[end] != '>')
         end++;
+    /* The word is empty only at `|` or `>`, which is then a word itself, as is `>=`. */
     if (end == at && at < self->length)
         end += text[at] == '>' && at + 1 < self->length && text[at + 1] == '=' ? 2 : 1;
 
@@ -243,15 +247,18 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
         const uint32_t code = text_code(text + self->at, bytes > 0 ? bytes : 1);
         if (bytes == 0)
             (void)reader_failf(self, "not UTF-8: byte 0x%02x", (unsigned char)text[self->at]);
+        /* These are the control characters of ASCII except the tab, and those of Latin-1. */
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
             (void)reader_failf(self, "a control character: \\u%04x", code);
         else
             self->at += bytes;
     }
 
+    /* After a failure, only the part before the bad character is left. */
     length = self->at;
 
-    /* `#` begins a comment, except within a quotation */
+    /* `#` begins a comment, except within a quotation.  A quote that is never closed begins
+     * none. */
     size_t end = 0;
     for (; end < length && text[end] != '#'; end++) {
         const size_t closing = text[end] == '"' ? closing_quote(text, length, end) : length;
@@ -332,6 +339,7 @@ bool reader_node(struct reader *self, uint8_t *out) {
         return reader_failf(self, "`%c` is named twice", name);
 
     self->named = set_with(self->named, node);
+    /* The caller may empty `named` for another list on the same line; the first column stays. */
     if (self->column[node] == 0) {
         const uint32_t column = reader_column(self);
         self->column[node] = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
@@ -352,6 +360,7 @@ static bool read_duration(struct reader *self, size_t skip, bool counted, const 
         (!counted && duration.unit != DURATION_US))
         return note_wanted(self, WANT_DURATION, what);
 
+    /* Errors point at the number, behind what is skipped. */
     self->at += skip;
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
@@ -379,6 +388,7 @@ bool reader_counted(struct reader *self, struct duration *out) {
 /* Reads a point in time.  *relative says whether it began with a plus sign. */
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts(self, "+");
+    /* A plus sign is the one byte to skip. */
     return read_duration(self, *relative, true, "a time such as 2s, +200ms or +2P", out);
 }
 
@@ -439,6 +449,7 @@ bool reader_text(struct reader *self, char *out, size_t bytes) {
         out[i] = text[i] == '\t' ? ' ' : text[i];
 
     out[length] = '\0';
+    /* Make the rest of the line the current word, so that advance() consumes it. */
     self->end = self->length;
     return advance(self);
 }

@@ -11,6 +11,7 @@ void (*require_on_failure)(const char *text);
 void require_failed(const char *kind, const char *expr, const char *file, int line) {
     char text[256];
     (void)snprintf(text, sizeof text, "%s:%d: %s failed: %s", file, line, kind, expr);
+    /* The hook is the program's last chance to clean up and to show the message. */
     if (require_on_failure != NULL)
         require_on_failure(text);
     __builtin_trap();

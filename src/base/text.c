@@ -56,6 +56,8 @@ void text_add_char(struct text *self, char c) {
         return;
     }
 
+    /* The first byte that does not fit is in the middle of a character: take back that
+     * character's earlier continuation bytes, and then its lead byte. */
     if (!self->cut && text_is_continuation(c)) {
         while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
             self->length--;
@@ -107,6 +109,8 @@ bool text_is_hidden(uint32_t code) {
 /* Returns the first code point of the string, its length in *bytes, and whether it is hidden.  A
  * byte that is not UTF-8 counts as a hidden U+FFFD. */
 static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
+    /* No length is needed: the string's NUL is no continuation byte, so nothing beyond it is
+     * read. */
     *bytes = text_character(string, SIZE_MAX);
     const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
     *hidden = *bytes == 0 || text_is_hidden(code);
@@ -132,6 +136,7 @@ size_t text_add_visible(struct text *self, const char *string) {
     }
 
     if (code > 0xffff) { /* as UTF-16, which is how JSON has it */
+        /* The high surrogate is 0xd800 + ((code - 0x10000) >> 10), which comes to this. */
         text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
         code = 0xdc00 | (code & 0x3ffu);
     }
@@ -156,6 +161,7 @@ void text_add_shell_word(struct text *self, const char *word) {
     for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
         (void)next_code(word + at, &bytes, &escapes);
     const bool quotes = escapes || needs_quotes(word);
+    /* A lone "-" stays as it is, since it stands for stdin or stdout. */
     if (word[0] == '-' && word[1] != '\0')
         text_add(self, "./"); /* or it is an option */
     if (quotes)
@@ -164,6 +170,7 @@ void text_add_shell_word(struct text *self, const char *word) {
     for (size_t bytes; *word != '\0'; word += bytes) {
         bool hidden;
         (void)next_code(word, &bytes, &hidden);
+        /* Within '...' a quote cannot be escaped: close the quotes, add \' and open them again. */
         if (*word == '\'')
             text_add(self, escapes ? "\\'" : "'\\''");
         else if (*word == '\\' && escapes)
@@ -206,6 +213,7 @@ static int next_columns(const char *string, size_t *bytes) {
     if (hidden)
         return code > 0xffff ? 12 : 6;
 
+    /* wcwidth() returns -1 for a character that the locale does not know as printable. */
     const int columns = wcwidth((wchar_t)code);
     return columns < 0 ? 1 : columns;
 }
@@ -242,6 +250,7 @@ static void add_string(struct text *self, const char *spec, const char *string) 
 
     char *end;
     const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
+    /* Without a precision, this counts down from -1 and so never reaches 0. */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
 
     int blanks = abs(width);
@@ -438,6 +447,7 @@ struct short_text short_counted(struct duration duration) {
     if (duration.unit == DURATION_US)
         return short_duration(duration.amount);
     return short_format("%s%s", short_decimal(duration.amount, 1000).data,
+                        /* The amount of a timer is in thousandths. */
                         units[duration.unit].name);
 }
 
@@ -455,6 +465,7 @@ struct short_text short_format(const char *format, ...) {
 /* Returns a time for people, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" if there is
  * none. */
 struct short_text short_time(int64_t us) {
+    /* These two are the lowest and the highest time, and stand for "no time". */
     if (us == TIME_PAST || us == TIME_NEVER)
         return short_format("-");
 
@@ -484,6 +495,8 @@ size_t text_character(const char *string, size_t length) {
         return 1;
 
     const size_t size = at[0] < 0xE0 ? 2 : at[0] < 0xF0 ? 3 : 4;
+    /* Bytes below 0xC2 continue a character or begin an overlong one; those above 0xF4 begin one
+     * beyond U+10FFFF. */
     if (at[0] < 0xC2 || at[0] > 0xF4 || size > length)
         return 0;
 
@@ -595,6 +608,7 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
     }
 
     *out = whole * scale + fraction;
+    /* There must be a digit: neither "" nor "." is a number. */
     return length > (point ? 1 : 0);
 }
 
@@ -608,6 +622,8 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
     for (size_t i = 0; i < COUNT_OF(units); i++) {
         const size_t suffix = strlen(units[i].name);
         int64_t amount;
+        /* If "s" is tried on "5ms", the rest is no number, so the order of the units does not
+         * matter. */
         if (length > suffix && memcmp(string + length - suffix, units[i].name, suffix) == 0 &&
             parse_scaled(string, length - suffix, units[i].scale, &amount)) {
             *out = (struct duration){ amount, units[i].unit };
@@ -632,6 +648,7 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     if (length > 0 && string[length - 1] == '%')
         length--;
     int64_t value;
+    /* One percent is 10000 parts in a million. */
     if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE)
         return false;
 
@@ -653,6 +670,8 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
         row[0] = i;
 
         for (size_t j = 1; j <= b_length; j++) {
+            /* Before it is overwritten, row[j] is the distance from the first i - 1 bytes of `a`
+             * to the first j of `b`, and `diagonal` that to the first j - 1. */
             const size_t change = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
             const size_t shorter = row[j] < row[j - 1] ? row[j] : row[j - 1];
             diagonal = row[j];

@@ -74,6 +74,8 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
             return cache_fail(self, ERR_NO_MEMORY, NULL);
 
         *index = (struct index){ entry, larger - 1, old.count };
+        /* index_entry() returns the entry with a key, or the free one where it belongs.  Free
+         * entries have the key 0, which no caller uses, so copying them changes nothing. */
         for (uint32_t i = 0; i < size; i++)
             *index_entry(index, old.entry[i].key) = old.entry[i];
         free(old.entry);
@@ -124,6 +126,8 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
         text_add_char(out, type == JSON_OBJECT ? '{' : '[');
 
         for (uint64_t i = 0; json_next(&value, &member); i++) {
+            /* A member is hashed with its name or, in a list, where the order matters, its
+             * position. */
             uint64_t pair[2] = { i, 0 };
             if (i > 0)
                 text_add_char(out, ',');
@@ -141,11 +145,15 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     }
 
     const bool string = type == JSON_STRING;
+    /* program_peer_name() is what the programs call a node.  Any string that equals such a name,
+     * also a key, is taken to mean that node. */
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
         if (json_string_is(value, program_peer_name(self->header, node).data))
             text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
 
+    /* Unless it was renamed above, the value is copied as it is.  json_length() needs something
+     * to follow a number or literal, which here may be the whole text. */
     if (out->length == start) { /* a number may be the whole text, and end with its NUL */
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
     }
@@ -156,6 +164,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 /* Returns the number of a JSON value, and keeps a copy if the value is new. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
     struct text text = text_in(self->line, sizeof self->line);
+    /* Values with equal fingerprints are taken to be equal; their texts are not compared. */
     const uint64_t key = copy_json(self, json, rename, &text);
     const uint32_t known = index_find(&self->value_index, key);
     if (known != 0)
@@ -187,6 +196,7 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool a
     if (with != 0 || !alone || self->err != ERR_NONE)
         return with;
 
+    /* Keep the order: a lower value is inserted into the rest, and the highest put on top again. */
     if (old.highest > value) {
         with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
     } else {
@@ -263,7 +273,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
         const bool subsets = end - first <= SUBSETS_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
         /* Of a short run any subset may have left (`some` is its mask), of a long one any prefix
-         * (`some` is its length). */
+         * (`some` is its length).  The first run leaves out "none", and the last "all": those
+         * are the two crashes that are moves of their own. */
         for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
             const uint64_t left = subsets ? some : (UINT64_C(1) << some) - 1;
             struct outcome_of_step crash = { .done = ((UINT64_C(1) << first) - 1) | left << first };
@@ -281,6 +292,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
             if (!in_order)
                 continue;
 
+            /* What the node reports is in the answer's last line, so a crash leaves it as
+             * before. */
             crash.local = dead_local(self, before->node, before->reported, stored);
             outcome[count++] = crash;
         }
@@ -322,6 +335,8 @@ static void parse_answer(struct cache *self, struct step *step) {
 
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
         struct parsed_line parsed;
+        /* program_parse() returns false for a line that breaks the protocol, but always sets
+         * parsed.kind.  The NULL asks for no explanation; the replay will give one. */
         if (!program_parse(self->header, line, length, &parsed, NULL))
             step->wrong = true;
         if (parsed.kind == PARSED_UNKNOWN)
@@ -362,6 +377,10 @@ static void parse_answer(struct cache *self, struct step *step) {
         }
     }
 
+    /* `follows` is another node that this answer newly names as leader.  `leads` is the role
+     * after the answer, and `claims` that this very answer says so.  model.c judges by these and
+     * by `term_falls`.  A term is TERM_NONE if the program reports none, and "named" if it is a
+     * pair of a number and a node; has_terms and named_terms tell the search which kinds occur. */
     const bool follows = (reports & REPORTS_FOLLOW) != 0 && after.reported.leader != after.node;
     step->follows = follows ? after.reported.leader : NODE_NONE;
     step->leads = reported_leads(&after.reported);
@@ -381,11 +400,14 @@ static void parse_answer(struct cache *self, struct step *step) {
 static void write_input(struct cache *self, const struct local *local, uint32_t input,
                         bool with_memory) {
     struct text line = text_in(self->line, sizeof self->line);
+    /* The later time and seed are arbitrary.  Value 0 is NULL, which means no memory or, for
+     * `init`, nothing stored. */
     const struct line_head head = { .from = input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
                                     .to = local->node,
                                     .now_ms = self->later ? 1000000000 : 0,
                                     .seed = self->later ? 1000003 : 0,
                                     .memory = with_memory ? self->value[local->memory] : NULL };
+    /* This writes the line up to its body; the body and a closing brace follow. */
     program_begin_line(self->header, &head, &line);
 
     if (input < INPUT_WAKE) {
@@ -399,6 +421,7 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
 
     text_add_char(&line, '}');
     REQUIRE(!line.cut);
+    /* This fails only if the line cannot be queued.  A program's end shows in its answer. */
     if (!process_write_line(&self->process[local->node], line.data, line.length))
         cache_fail(self, ERR_NO_MEMORY, NULL);
 }
@@ -423,6 +446,7 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
+    /* `used` says that the process has been sent something, and so is not fresh. */
     if (exited || (init && self->used[local->node]))
         replace_process(self, process);
     if (self->err != ERR_NONE)
@@ -435,10 +459,13 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     }
 
     write_input(self, local, step->input, with_memory);
+    /* answer_read() replaces the answer by the program's next one, and returns how that ended.
+     * The timeout for an `init` allows for the program's start. */
     step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
     /* Output that is left after the `state` breaks the protocol. */
     if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
         step->end = ANSWER_EXTRA;
+    /* The program has exited: keep the words for how, which the counterexample will show. */
     if (step->end == ANSWER_ENDED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
@@ -459,6 +486,7 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     const uint32_t known = cache_lookup(self, local, input);
     if (known != 0 || self->err != ERR_NONE)
         return known;
+    /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
     if ((self->steps & (self->steps + 1)) == 0) { /* the next number is a power of two */
         struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
         if (larger == NULL)
@@ -526,11 +554,15 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
         return true;
     }
 
+    /* The effect is the local state after the whole answer, its number of outputs, and its
+     * messages. */
     bool same = again.outcome[0].local == step->outcome[0].local &&
                 again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
     for (int i = 0; same && i < step->sends; i++)
         same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
 
+    /* gap->answer[0] is the cached line and [1] the new one.  answer_difference() returns the
+     * offset at which answer_next() finds it, unless that answer has ended before. */
     for (int i = 0; i < 2 && !same && gap != NULL; i++) {
         const struct step *one = i == 0 ? step : &again;
         struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
@@ -551,6 +583,7 @@ bool cache_depends_on_time(struct cache *self) {
     bool same = true;
     self->later = true;
     for (uint32_t i = 1; i <= self->steps && same; i++) {
+        /* A wrong answer is no standard to compare with, and an `init` would take a new process. */
         if (self->step[i].wrong || self->step[i].input >= INPUT_INIT)
             continue;
         same = repeats(self, i, true, NULL);
@@ -568,6 +601,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
         text_add(&out, input == INPUT_WAKE ? "\"wake\"" : "\"resign\"");
     } else {
         struct json_member member;
+        /* The low 16 bits of a message are the number of its body. */
         for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
             if (json_string_is(member.name, "type"))
                 json_quote(member.value, &out);
@@ -604,7 +638,9 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
               local->memory != 0 ? self->value[local->memory] : "");
     describe_input(self, step->input, text_in(gap->input, sizeof gap->input));
 
-    /* What is missing was learned in the latest step from which the difference still shows. */
+    /* What is missing was learned in the latest step from which the difference still shows.  So
+     * begin ever earlier, with memory for the first step only, and look at the last answer
+     * alone.  An `init` ends this, since it starts a new process. */
     for (size_t first = last; first-- > given && self->step[steps[first]].input < INPUT_INIT;) {
         bool same = true;
         for (size_t i = first; i <= last; i++)
@@ -654,7 +690,10 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
 
     for (uint32_t i = 1; i <= self->steps; i++) {
         while (tour->pending[i]) {
-            /* a pending step from here, or a detour to one, or else a jump */
+            /* Take a pending step from here, or a detour to one, or else jump to step i.
+             * The tour is never empty: the caller has begun it with the node's `init`.  A detour
+             * is followed by a pending step, so the tour grows by at most twice the number of
+             * steps. */
             const uint16_t here = local_after(self, tour->step[tour->count - 1]);
             uint32_t step = first_pending(tour, here);
 
@@ -689,6 +728,7 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
  * counterexample) and then a tour of all its steps.  Returns false if an answer differs from the
  * cached one; *gap then says how. */
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
+    /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
     const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
     /* One allocation holds all four arrays of the tour. */
     struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
@@ -706,6 +746,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struc
 
         for (size_t i = 0; i < length; i++) {
             const struct step *step = &self->step[path[i]];
+            /* Step 0 marks a move without an answer, such as a loss or a plain crash. */
             if (path[i] == 0 || step->wrong || self->local[step->local].node != node)
                 continue;
             tour.step[tour.count++] = path[i];

@@ -49,7 +49,8 @@ static enum err search_election(struct check *self, struct err_info *info) {
             "check: --liveness: nothing is promised with quorum none; use active or majority");
     }
 
-    /* Derive the timers that were not given, in the model's units of time. */
+    /* Derive the timers that were not given, in the model's units of time.  That fails if one
+     * exceeds 250 units; a tick is one unit, or five with drifting clocks. */
     if (!explore_configure(config, EXPLORE_UNIT_US)) {
         return err_describe(info, ERR_USAGE,
                             "check: these times are too long: a hop takes at most %d ticks, "
@@ -75,6 +76,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
                             explore_starts(config), self->request.limits.states_max);
     }
 
+    /* A violation or a limit is in *result; false means only that memory ran out. */
     if (!explore_run(config, &self->request.limits, result))
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
 
@@ -84,9 +86,10 @@ static enum err search_election(struct check *self, struct err_info *info) {
 
     /* The search is complete if no limit ended it, every message fitted into its state, and no
      * move was left out for its high term, unless --terms asked for that. */
-    /* without --terms, no move was meant to be left out */
+    /* `overflows` and `beyond_terms` count those messages and moves. */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.overflows == 0 &&
                      (self->stats.beyond_terms == 0 || self->request.bounds_terms);
+    /* If L1 was not judged, either the search ended early or --liveness was not given. */
     const enum unjudged_reason why = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
     if (check_is_asked(self, PROPERTY_L1) && !result->liveness.judged)
         self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : why;
@@ -104,6 +107,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
+    /* The NULLs say that there is no scenario, and so no file to name in messages. */
     if (!setup_header(&settings, NULL, NULL, &check->header, &diagnostics))
         return err_describe(info, ERR_USAGE, "%s", diagnostics.first.text);
 
@@ -120,6 +124,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     if (err != ERR_NONE)
         return err;
 
+    /* The run may have derived the bound on terms, which the report shows. */
     self->config = check->config;
     self->stats = check->stats;
     self->unjudged = check->unjudged;
@@ -144,6 +149,8 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     *self = (struct check){ .request = *request, .config = request->config };
 
     const int64_t began_us = clock_now_us();
+    /* This returns whether progress is to be shown.  Its second argument allows that even if
+     * stderr is no terminal. */
     if (progress_begin(self, out != NULL && !request->quiet))
         self->request.limits.progress = progress_show;
     /* From here on, Ctrl-C or the time limit only interrupts the search, which still reports. */
@@ -154,6 +161,7 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     enum err err = request->programs ? search_programs(self, info) : search_election(self, info);
     self->searched = err == ERR_NONE;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
+    /* The length before shrinking, for the line that says how much shorter the path has become. */
     self->steps_found = self->election.path.length;
     /* `walked`: a random walk has found the violation, so there may be a shorter path. */
     self->walked = self->election.path.walked || self->program.walked;

@@ -64,11 +64,13 @@ struct path_writer {
 static void describe_event(const struct event *event, bool last, struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
+    /* Faults are in the step's heading, and the violation is printed at the end. */
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
     case EVENT_LEADER_WRITE:
         return;
     case EVENT_DELIVER: /* if anything follows, that says the rest */
+        /* A heartbeat that was sent straight to another node, and after which nothing happens. */
         if (!last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
         text_addf(out, "%s does not answer", node_name(event->node));
@@ -94,10 +96,12 @@ static void describe_event(const struct event *event, bool last, struct text *ou
                   event->role == ROLE_LEADER ? "leads" : "asks for votes", event->term);
         return;
     case EVENT_WRITE:
+        /* Only a write that the shared store has refused is news. */
         if (event->accepted)
             return;
         break;
     case EVENT_DROP:
+        /* A lost message is a step of its own, whose heading says so. */
         if (event->message == MESSAGE_HOPACK || event->reason == DROP_LOSS)
             return;
         break;
@@ -172,6 +176,7 @@ static void take_step(void *context, const struct explore_step *step) {
         print_step(self, step, first);
 
     path->violation.t_us = step->now_us;
+    /* `calm` marks the step after which no more faults happen. */
     if (!step->calm || !property_is_liveness(path->violation.property))
         return;
 
@@ -210,6 +215,7 @@ static void print_shrinking(const struct check *check, FILE *out) {
 
     if (path->race)
         text_add(&changes, ", the first rounds of the race of terms");
+    /* Each change begins with a comma; the first one's becomes a colon. */
     if (changes.length > 0)
         changes.data[0] = ':';
     print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
@@ -261,6 +267,8 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     monitor_init(&self->monitor, header, &self->judged);
     self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
     trace_file_begin(&self->trace, header, trace);
+    /* This calls take_step() for each step, and the monitor passes the events on to
+     * take_judged_event(), which sets self->found. */
     explore_replay(path, take_step, self);
 
     const bool verified = self->found || liveness;
@@ -291,10 +299,13 @@ static void print_program_event(struct path_writer *self, const struct event *ev
         self->lines = 0;
     }
 
+    /* Leases play no part without clocks, and a start is told by its command or by step 0's
+     * heading. */
     if (kind == EVENT_LEASE || kind == EVENT_START)
         return;
     if (kind == EVENT_STOP && self->lines <= 1)
         return; /* the line before has said it */
+    /* That all begin as followers goes without saying. */
     if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER)
         return;
 
@@ -328,7 +339,7 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
 
     /* Let the time pass for which the judges still wait, as when two nodes have just begun to
      * lead.  TIME_PAST says that they wait for nothing. */
-    /* let the time pass for which the judges still wait */
+    /* monitor_open_us() returns until when they wait, and monitor_time() checks their deadlines. */
     const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
     if (open_us != TIME_PAST)
         monitor_time(&self->monitor, open_us + 1);
@@ -362,6 +373,8 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
     self.text = check->request.quiet ? NULL : out;
 
     const char *path = check->request.trace;
+    /* output_open() takes "-" for stdout, and returns NULL with the reason in *info if it may
+     * not or cannot write the file.  The steps are printed all the same. */
     FILE *trace =
         path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
     enum err err = check->request.programs ? write_programs(&self, out, trace, info)
@@ -376,6 +389,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
     print(out, "VIOLATED: %s\n", check->detail);
     if (check->request.programs && check->broken == PROPERTY_L1)
         fputs("stuck for ever: no order of messages and wakes leads to a leader\n", out);
+    /* Say how to get a trace, or how to open it, unless it has failed or gone to stdout. */
     if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
         struct text file = text_local(1 << 15);
         text_add_shell_word(&file, path != NULL ? path : "FILE");

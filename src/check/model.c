@@ -111,6 +111,7 @@ static uint16_t whole_budget(const struct explorer *self) {
 /* Returns how many faults of all kinds have happened on the path to a state. */
 int model_faults(const struct explorer *self, const uint16_t *state) {
     int faults = 0;
+    /* No count is above its bound, so the subtraction never borrows from the next four bits. */
     for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
         faults += used & BOUND_MAX;
     return faults;
@@ -170,6 +171,7 @@ uint64_t model_overflow(const struct explorer *self, const uint16_t *before, str
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
     if (before != NULL)
         memcpy(state, before, (size_t)self->length * sizeof *state);
+    /* The delivered message makes space first; a duplicated one stays on its link. */
     if (action.kind == ACTION_DELIVER)
         take_first(self, state, &action);
     return send_all(self, state, &action);
@@ -221,6 +223,7 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
         /* Message sets allow more than real links, so a leader there proves nothing. */
         if (!self->led && !self->check->sets)
             self->led = true;
+        /* LED is 0, so `& SET` and `me` need no shift.  Leaders without terms cannot violate S1. */
         const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
         state[at] = (uint16_t)((state[at] & ~(me << MAY_HAVE_LED | me << FOLLOWED)) | me);
         if (second && is_judged(self, PROPERTY_S1))
@@ -270,7 +273,8 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
             /* It is no violation yet while the followed node may still learn that it has won: a
              * message is in flight or may have been lost, or a timer runs.  If it has just gone
              * on to a later term, a message must be able to explain that. */
-            /* no violation if a message may have made it go on, or may still come */
+            /* `before` is NULL only at the start, where `term` is TERM_NONE and so nothing is
+             * settled. */
             bool excused = has_news(self, settled ? before : state);
             if (settled)
                 excused |= action->kind != ACTION_WAKE;
@@ -310,6 +314,8 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     if (action->broken != PROPERTY_COUNT)
         sort = VIOLATION;
 
+    /* The sort is in the high bits, so it counts first.  The rank is never 0, which means no
+     * move. */
     const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
     if (rank > self->rank)
         self->rank = rank;
@@ -337,6 +343,7 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     }
 
+    /* The one move that was looked for has been found already. */
     if (out->next == NULL && self->found == NULL)
         return;
     /* With message sets, a move that changes nothing is left out, and too many moves are a
@@ -373,6 +380,7 @@ static void end_move(struct expander *self, const struct action *action) {
 
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
+    /* The first match stays; only a random walk goes on drawing. */
     if (self->scope.rng == NULL)
         self->found = NULL;
 }
@@ -426,6 +434,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
 
     const struct step *step = &explorer->cache.step[action.step];
     if (step->wrong || (step->term_falls && is_judged(explorer, PROPERTY_S3))) {
+        /* A calm search does not follow a wrong answer, and does not report it either. */
         if (calm && step->wrong)
             return;
         action.broken = step->wrong ? PROPERTY_N1 : PROPERTY_S3;
@@ -468,7 +477,10 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         if (lost != 0)
             self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 
+        /* A node that crashes midway has not reported its new term. */
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
+        /* A leader that a calm search meets within the user's bound on terms shows that nodes
+         * can lead. */
         if (calm && step->claims &&
             !is_beyond(explorer, term, explorer->check->config.highest_term))
             explorer->led = true;
@@ -574,6 +586,8 @@ void model_start_sets(struct explorer *self) {
             uint16_t *stale = self->stale[from * self->nodes + send.to];
             if (step->input == INPUT_INIT + 1)
                 *link = cache_set_with(cache, *link, send.body, true);
+            /* The message is stale in every higher term.  One without a term (TERM_NONE, the
+             * highest number) never is. */
             for (uint32_t term = EXPLORE_TERMS_MAX; term > term_number(step->term); term--)
                 stale[term] = cache_set_with(cache, stale[term], send.body, true);
         }
@@ -608,6 +622,8 @@ static bool add_missing(struct expander *self) {
 
             for (uint8_t from = 0; from < explorer->nodes; from++) {
                 const uint16_t *stale = explorer->stale[from * explorer->nodes + to];
+                /* A node that reports no term (TERM_NONE, the highest number) has no stale
+                 * messages. */
                 uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
                 for (; set != 0; set = sets[set].rest)
                     add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
@@ -665,11 +681,14 @@ static void expand_all(struct expander *self) {
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    /* With none.next NULL, end_move() adds no successors, but fills `found`, and then sets that
+     * pointer to NULL unless it draws. */
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { *scope, at->state, next, &none, .alone = true, .found = at + 1 };
     self.broken = broken;
     self.fingerprint = fingerprint;
     expand_all(&self);
+    /* Callers ask only for moves that the search has made, so there must be one. */
     ENSURE(self.found == NULL || scope->rng != NULL || scope->explorer->cache.err != ERR_NONE);
     return self.rank > 0;
 }
@@ -681,6 +700,8 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
                    bool *lost) {
     const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    /* With none.next NULL, end_move() writes the first move to `found`, and sets that pointer to
+     * NULL. */
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
     self.broken = ANY_MOVE;
@@ -705,6 +726,8 @@ bool model_start(struct explorer *self, struct transition *out) {
     self->budget = self->nodes;
     self->full = self->nodes + 1;
     self->terms = self->nodes + 2;
+    /* The terms from 0 to the highest, and one entry for no term.  The state ends where the
+     * links of one more sender would begin. */
     self->links = self->terms + (config->highest_term + 1) * self->names + 1;
     self->length = link_at(self, self->nodes, 0);
 
@@ -720,6 +743,7 @@ bool model_start(struct explorer *self, struct transition *out) {
         const struct step *step = &cache->step[action->step];
         if (step->wrong)
             action->broken = PROPERTY_N1;
+        /* If terms turn out to have names, the caller starts again with a layout that has them. */
         if (step->wrong || (cache->named_terms && self->names == 1))
             return false;
 
@@ -787,6 +811,7 @@ void model_symmetry_open(struct explorer *self) {
         struct permutation p = { .to = { 0 } };
         size_t digits = tuple;
 
+        /* Read `tuple` as a number in base `nodes`: each digit is a node's new place. */
         for (int node = nodes - 1; node >= 0; node--, digits /= (size_t)nodes) {
             p.to[node] = (uint8_t)(digits % (size_t)nodes);
             p.from[p.to[node]] = (uint8_t)node;
@@ -794,6 +819,7 @@ void model_symmetry_open(struct explorer *self) {
                 p.set[set] |= (set >> node & 1) << p.to[node];
         }
 
+        /* Link i goes from node i / nodes to node i % nodes. */
         for (int i = 0; i < nodes * nodes; i++)
             p.link[i] = link_at(self, p.to[i / nodes], p.to[i % nodes]);
         /* A tuple has no repetition if it maps the set of all nodes to itself. */
@@ -873,6 +899,8 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
             continue;
 
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
+        /* Its twin is the first message of outcome k to the renamed receiver that is not matched
+         * yet. */
         const struct send *twin = other->send, *end = twin + other->sends;
         while (twin < end && (twin->to != to || (unmatched >> twin->bit & 1) == 0))
             twin++;
@@ -897,6 +925,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
         input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
     }
 
+    /* The renamed input may never occur in a run, so it is asked speculatively (`true`): a wrong
+     * answer to it disproves symmetry, but is not blamed on the program. */
     const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, local, input, true) : 0;
     if (image == 0)
         return false;
@@ -909,6 +939,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     if (other->leads != step->leads || other->claims != step->claims)
         return false;
 
+    /* The outcomes are in the order of the answer's lines, which renaming may change. */
     for (uint32_t i = 0; i < step->outcomes; i++) {
         uint32_t k = 0;
         while (k < other->outcomes && !is_image(self, p, step, i, other, k))
@@ -927,6 +958,7 @@ bool model_symmetry_holds(struct explorer *self) {
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
         if (self->cache.step[++symmetry->checked].wrong)
             continue;
+        /* Permutation 0 is the identity. */
         for (int p = 1; p < symmetry->count && !symmetry->broken; p++)
             symmetry->broken = !is_symmetric_step(self, p, symmetry->checked);
     }
@@ -944,6 +976,7 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
 
     out[self->budget] = state[self->budget];
     out[self->full] = state[self->full];
+    /* Rename the three sets of nodes in each term's entry. */
     for (int i = self->terms; i < links; i++) {
         const unsigned sets = state[i];
         out[i] = set[sets & SET];
@@ -1034,6 +1067,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     expand_all(&self);
     if (!alone)
         return self.unknown ? EXPAND_ALONE : EXPANDED;
+    /* While alone, `unknown` means that message sets grew too much or met a wrong answer, or
+     * that the cache has an error already.  program_check_run() then tries again without sets. */
     if (self.unknown)
         cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 

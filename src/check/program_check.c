@@ -84,6 +84,7 @@ enum {
 /* Appends a copy of the last move to the path, and returns it; or NULL if there is no memory. */
 static struct transition *extend_path(struct explorer *self) {
     struct transition *path =
+        /* The path holds the start state, the steps so far, and the new one. */
         cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
     if (path == NULL)
         return NULL;
@@ -101,6 +102,7 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
                       uint8_t broken) {
     struct explorer *self = scope.explorer;
     struct search_path states;
+    /* This gives the number of steps, and the fingerprint after each in an array for us to free. */
     if (!search_path(search, state, &states))
         cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
     const uint32_t steps = states.length + (broken != PROPERTY_COUNT);
@@ -115,6 +117,8 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         for (uint32_t i = 0; i < states.length; i++)
             (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
 
+        /* model_symmetry_choose() returns the renaming that makes the path's last state the one
+         * that the search has kept; model_symmetry_apply() does the same to the others. */
         const int permutation = model_symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
@@ -177,6 +181,7 @@ static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, 
     }
 
     pthread_mutex_lock(&self->lock);
+    /* buffer_reserve() makes space at quiet.end.  The state is kept with empty links. */
     const bool reserved = buffer_reserve(&self->quiet, quiet_bytes(self));
     if (reserved) {
         struct quiet_state *quiet = (struct quiet_state *)(self->quiet.data + self->quiet.end);
@@ -225,6 +230,7 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
 static void walk_wake(struct walk *self, int node) {
     const int nodes = self->explorer->nodes;
     bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
+    /* A round tries each link once, and so counts as nodes * nodes arrivals. */
     for (int i = 0; i < ARRIVALS_MAX && moved; i += nodes * nodes) {
         moved = false;
         for (int link = 0; link < nodes * nodes; link++)
@@ -247,6 +253,8 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
  * link full, since that one might have made a leader. */
 static bool leads_soon(struct explorer *self, const uint16_t *state) {
     struct walk walk = { .explorer = self };
+    /* The first `nodes` attempts each wake one node, and the others all in turn.  How often is
+     * not critical: a state that fails here is searched in full. */
     for (int attempt = 0; attempt < 2 * self->nodes && !walk.led; attempt++) {
         walk_begin(&walk, state);
         for (int i = 0; i < 2 * self->nodes; i++)
@@ -262,6 +270,8 @@ static bool leads_soon(struct explorer *self, const uint16_t *state) {
 static bool never_leads(struct explorer *self, const uint16_t *state, struct search_limits limits) {
     struct scope calm = { .explorer = self, .start = state, .calm = true, .terms = SUSPECT_TERMS };
     for (int node = 0; node < self->nodes; node++) {
+        /* term_number() drops the node's name that a term may have; TERM_NONE (no term) stays as
+         * it is. */
         const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
         if (term != TERM_NONE && term + SUSPECT_TERMS > calm.terms)
             calm.terms = term + SUSPECT_TERMS;
@@ -302,12 +312,15 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         const struct quiet_state *quiet =
             (const struct quiet_state *)(self->quiet.data + i * stride);
         const uint16_t *state = quiet->state;
+        /* The local states come first in a state.  model_faults() counts the faults on the way
+         * to it. */
         const uint64_t key = search_fingerprint(state, (size_t)self->nodes * sizeof *state);
         if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
             continue;
 
+        /* `tried` serves as a set: any number but 0 says that the key is in it. */
         (void)cache_index_add(cache, &tried, key, 1);
         if (limits->interrupted != NULL && limits->interrupted())
             *limit = LIMIT_INTERRUPT;
@@ -390,6 +403,8 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->broken = PROPERTY_COUNT;
     check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     check->symmetric = symmetric;
+    /* model_symmetry_holds() asks the programs for each step that is new in the cache with the
+     * nodes renamed.  So it is called again after the search, which adds steps. */
     if (symmetric && !model_symmetry_holds(self))
         return false;
 
@@ -453,6 +468,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     struct transition path[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
     struct rng rng;
     struct scope scope = { .explorer = self, .rng = &rng };
+    /* The seed only has to be the same in every run, and differ between passes. */
     rng_init(&rng, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
 
@@ -462,8 +478,9 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
 
         /* One move in `pace` (3 to 18) is meant to be a fault, and one a wake: model_find()
          * draws a move, and prefers a fault if `wanted` is 0 and a wake if it is 1. */
-        /* One move in `pace` is meant to be a fault, and one a wake. */
+        /* The nested draw makes a low pace, and so many faults, the most likely. */
         const uint32_t pace = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
+        /* The bound on terms rises from 1 to the highest as the steps are used up. */
         if (!scope.guided)
             scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
 
@@ -487,6 +504,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
         return false;
 
     (void)search_states(self, limits, SHRINK, GUIDED);
+    /* The guided search is only a means of shortening, so its counts and limit are not reported. */
     check->stats = seen;
     check->stats.limit = LIMIT_NONE;
     check->walked = true;
@@ -519,6 +537,8 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     if (self->cache.err != ERR_NONE)
         return true;
 
+    /* Without a suspicion, a whole search proves all, unless it had too many states to try for
+     * L1. */
     const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
     if (found.broken == PROPERTY_COUNT)
         return decided || found.stats.limit == LIMIT_INTERRUPT;
@@ -527,13 +547,18 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     check->sets = false;
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
+    /* If only L1 is in doubt, try the states near the start first.  With UINT64_MAX, the limit
+     * in `near` counts as the user's, so that L1 is judged. */
     if (safe)
         search_reduced(self, near, UINT64_MAX);
     if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    /* These limits were our own, and are not to be reported as the user's. */
     if (check->stats.limit == LIMIT_STATES)
         check->stats.limit = LIMIT_NONE;
 
+    /* A violation of safety on real links ends the check.  A stuck state does so only if safety
+     * is known to hold, since a violation of safety is to be reported first. */
     return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }
 
@@ -551,21 +576,27 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
         search_reduced(self, alone, scale * first);
+        /* Only a pass that has stopped at its number of states leaves something to do. */
         if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
         if (check->broken != PROPERTY_COUNT)
             break; /* its level may have one with fewer faults */
         const struct search_stats seen = check->stats;
+        /* The walks get about as much work as the pass, and more with more nodes; the factor is
+         * not critical. */
         const uint64_t steps = scale * first * (uint64_t)(self->nodes - 1) / 2;
         if (search_at_random(self, alone, steps, seen))
             return;
 
         (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
+        /* Without terms, sets only grow.  sets_fail says that an earlier run with them ended in
+         * an error. */
         more = self->cache.has_terms && !check->sets_fail; /* without terms, sets only grow */
         if (more && self->led && search_sets(self, limits, scale, &more))
             return;
 
         check->sets = false;
+        /* Sets will not decide it, so take longer walks before the exhaustive search. */
         if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen))
             return;
     }
@@ -584,6 +615,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
         if (first == 0 || cache->step[first].wrong)
             return (uint8_t)highest; /* reported later */
         local[node] = cache->step[first].outcome[0].local;
+        /* A node that hands over no `memory` cannot be explored; explore() reports that. */
         if (cache->local[local[node]].memory == 0)
             return (uint8_t)highest;
     }
@@ -619,6 +651,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     /* An earlier try may have set these. */
     check->sets = false;
     check->walked = false;
+    /* model_start() returns false after an error, if the start violates a property, or if terms
+     * turn out to have names; then `broken` is PROPERTY_COUNT, and run() tries again. */
     if (!model_start(self, self->path)) {
         check->broken = (enum property)self->path->action.broken;
         return;
@@ -695,6 +729,7 @@ static void summarize(struct explorer *self) {
     }
 
     check->answers = cache->steps;
+    /* For the report: the lowest term in which any node leads.  TERM_NONE is above all terms. */
     check->first_term = TERM_NONE;
     for (uint32_t i = 1; i <= cache->steps; i++) {
         const uint32_t term = term_number(cache->step[i].term);
@@ -816,6 +851,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
     const char *line;
     int bit = 0; /* of the next message or store */
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+        /* After a crash midway, the lines behind the last output that happened were never
+         * written. */
         if (action.outcome > 0 && done >> bit == 0)
             break;
 
@@ -827,6 +864,7 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
 
+    /* The `false` says that there is no process to kill: the host has started none. */
     if (action.outcome > 0)
         host_kill(host, action.node, false);
     if (step->end == ANSWER_WHOLE)
@@ -834,6 +872,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 
     /* the host needs the process, for what it wrote to stderr */
     struct host_node *node = &host->node[action.node];
+    /* `asked` is the type of the line that awaits an answer, for the error's text.  The host has
+     * sent no `init` itself, so it is empty after one. */
     if (node->asked[0] == '\0')
         text_copy(node->asked, sizeof node->asked, "init");
     node->process = self->cache.process[action.node];
@@ -878,12 +918,15 @@ static void replay_action(struct host *host, struct action action) {
     /* The list has the node's incoming messages by due time.  Those with id 0 are the host's own
      * error replies. */
     const struct sim_flight *oldest = sim->first[action.node];
+    /* The model has made this move, so such a message is in the list. */
     while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
         oldest = oldest->next;
     const uint64_t id = oldest->frame.id;
     if (action.kind == ACTION_LOSE)
         ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
     else
+        /* For a duplicate, sim_copy() makes a second message, which arrives while the first
+         * stays. */
         ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
 }
 
@@ -918,6 +961,7 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     }
 
     for (uint32_t i = 0; i <= check->steps; i++) {
+        /* path[0] is the start, which was replayed above.  A move with step 0 has no answer. */
         const struct action action = self->path[i].action;
         ring->now_us = i * PROGRAM_CHECK_STEP_US;
         if (i > 0)
@@ -941,6 +985,7 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     ring->now_us += STUCK_US + 1;
     if (stuck)
         ring_note(ring, end);
+    /* The 0 is how long to wait for programs to end. */
     host_close(host, 0);
     free(host);
     return true;
