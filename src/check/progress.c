@@ -56,13 +56,18 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     if (progress.check->searched) {
         text_add(out, "; shortening");
     } else if (now->judged > 0) {
+        /* The pass for liveness has begun.  Adding 1 keeps its share below 100 %. */
         text_addf(out, "; L1 %" PRIu64 "%%", 100 * now->judged / (now->states + 1));
     } else if (shrunk > 0) {
+        /* Both by_levels and 1 / shrunk say how many times `seconds` it takes to get one state
+         * off the queue: if each costs `depth` more expansions, or at the recent rate of
+         * shrinking.  The lower estimate counts. */
         const double by_levels = (double)now->depth / (double)(now->expanded - then->expanded);
         const double left = seconds * queue * (by_levels < 1 / shrunk ? by_levels : 1 / shrunk);
         text_addf(out, "; %s to %s left", roughly(left / 4).data, roughly(left * 4 + 1).data);
     } else {
         text_add(out, wide ? "; still growing" : "; growing");
+        /* Memory gets a forecast only if its use grows and no --time may end the search first. */
         if (!wide || now->bytes <= then->bytes || progress.check->request.time_limit_us > 0)
             return;
 
@@ -78,7 +83,8 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
 void progress_show(const struct search_stats *stats) {
     const struct explore_result *result = &progress.check->election;
     const int64_t now_us = clock_now_us();
-    /* Random walks run beside a large search, and may find a violation before it. */
+    /* Random walks run beside a large search, and may find a violation before it.  Their path
+     * (`walked`) need not be the shortest, so the search goes on. */
     if (result->violated && result->path.walked && !progress.told) {
         const enum property broken = result->path.violation.property;
         print(stderr, "%sa random walk violates %s (%s); looking for a shorter path\n",
@@ -103,6 +109,7 @@ void progress_show(const struct search_stats *stats) {
         return;
     progress.shown_us = now_us;
 
+    /* A file has no width, and gets the longest form of the line. */
     int columns = INT16_MAX;
 #ifdef TIOCGWINSZ
     struct winsize size;

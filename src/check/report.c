@@ -47,6 +47,7 @@ enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 
 /* Names the limit that has stopped the search.  An interrupt without a signal is the time limit. */
 static const char *limit_name(const struct check *self) {
+    /* In the order of enum search_limit.  signals_pending() is the signal that came, or 0. */
     static const char *const names[] = { "none", "states", "memory", "interrupted" };
     const bool timed = self->stats.limit == LIMIT_INTERRUPT && signals_pending() == 0;
     return timed ? "time" : names[self->stats.limit];
@@ -84,7 +85,8 @@ static void json_of_election(const struct check *self, struct writer *out) {
     if (self->fails)
         writer_put(out, "steps", path->length);
 
-    /* steps_found is the length of the counterexample before shrinking. */
+    /* steps_found is the length of the counterexample before shrinking, which tries fewer nodes
+     * and faults.  path->config has those that the final path needs. */
     if (path->length == self->steps_found)
         return;
     writer_begin(out, "shrunk", '{');
@@ -107,6 +109,9 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     writer_put(out, "full", self->stats.overflows);
     writer_put(out, "led", check->led);
 
+    /* A gap: after one input, answer[0] came from a node that was given this memory, and
+     * answer[1] from one that had reached it by itself.  `missing` is the earlier input whose
+     * effect the memory lacks, or "" if that is unknown. */
     if (check->forgets) {
         writer_put(out, "detail", "`memory` leaves out something that changes an answer");
         writer_put(out, "node", node_name(gap->node));
@@ -147,6 +152,8 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_put(out, "property",
                self->broken != PROPERTY_COUNT ? property_name(self->broken) : NULL);
 
+    /* The longest wait for a leader, and what L1 allows.  Only the built-in election has these
+     * figures; the first is null if its liveness was not judged. */
     if (liveness->judged) {
         writer_put(out, "recovery_ticks_max", liveness->ticks_max);
         writer_put(out, "recovery_ticks_bound", liveness->bound_ticks);
@@ -162,6 +169,8 @@ static void report_json(const struct check *self, struct writer *out) {
             writer_put(out, bound_names[i], config->bound[i]);
     }
 
+    /* --terms is the highest term for programs, which always have one, and for the built-in
+     * election how far the nodes' terms may be apart. */
     if (programs || self->request.bounds_terms)
         writer_put(out, "terms", programs ? config->highest_term : config->term_spread);
     if (!programs)
@@ -175,6 +184,8 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_end(out);
     writer_begin(out, "reduction", '[');
 
+    /* `reductions` has a bit for each one of the built-in election.  The two after the loop are
+     * those of programs: interchangeable nodes, and links taken as sets of messages. */
     for (int i = 0; i < REDUCTION_COUNT && !programs; i++) {
         if ((config->reductions >> i & 1) != 0)
             writer_put(out, NULL, reduction_names[i]);
@@ -191,6 +202,7 @@ static void report_json(const struct check *self, struct writer *out) {
         json_of_programs(self, out);
     else
         json_of_election(self, out);
+    /* A random walk found the violation, so there may be a shorter path to it. */
     if (self->walked)
         writer_put(out, "random_walk", self->walked);
 
@@ -213,6 +225,7 @@ static void print_setup(const struct check *self, FILE *out) {
     }
 
     for (int i = 0; i < BOUND_COUNT; i++) {
+        /* For programs, kills, losses and duplicates are named even if none is allowed. */
         const bool always = self->request.programs && is_program_bound(i) && i != BOUND_RESIGNS;
         if (config->bound[i] > 0 || always)
             print(out, ", %s %d", bound_names[i], config->bound[i]);
@@ -251,6 +264,8 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
                 ? property == PROPERTY_S1 || property == PROPERTY_S3 || property == PROPERTY_S6
                 : (property_info[property].runs & FOR_CHECK) != 0 &&
                       property_applies(property, SUBJECT_BUILTIN, self->config.elect.policy);
+        /* Liveness has its own lines below.  check_is_asked() is false for a property that
+         * --property leaves out. */
         if (!judged || property_is_liveness(property) || !check_is_asked(self, property))
             continue;
         if (self->unjudged.why[property] == UNJUDGED_NOT)
@@ -261,6 +276,7 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     const bool verified = self->request.programs && self->stats.limit != LIMIT_INTERRUPT;
     print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
 
+    /* This is L1 for programs; `liveness` is only filled in for the built-in election. */
     if (self->program.led && check_is_asked(self, PROPERTY_L1) &&
         self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {
         fputs("L1: a leader can come from every state, once the faults are over\n", out);
@@ -296,6 +312,7 @@ static void print_caveats(const struct check *self, FILE *out) {
           states * states / 0x1p65);
     if (self->request.programs) {
         const bool symmetric = self->program.symmetric, sets = self->program.sets;
+        /* Without message sets, links keep their order, and duplicate only within the bound. */
         const char *twice = config->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
         if (symmetric)
             fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
@@ -343,6 +360,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     const struct search_stats *stats = &self->stats;
     FILE *out = writer->out;
     if (stats->limit != LIMIT_NONE) {
+        /* The advice is about the limits on states and memory, not about time or a signal. */
         const bool advise = self->request.programs && stats->limit != LIMIT_INTERRUPT;
         print(out,
               "NOT complete: stopped by a limit (%s); every path of up to %" PRIu32
@@ -350,6 +368,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               limit_name(self), stats->depth, plural(stats->depth));
         if (advise)
             fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
+        /* Add "; not judged: ..." with the reasons, if there is any such property. */
         if (self->request.programs || self->config.liveness)
             writer_unjudged(writer, NULL, &self->unjudged);
 
@@ -359,11 +378,14 @@ static void print_verdict(const struct check *self, struct writer *writer) {
                   out);
         }
     } else if (!self->complete) {
+        /* The search ran to its end, but had to leave out some moves. */
         print(out,
               "NOT complete: %" PRIu64 " moves led to a term too far ahead, %" PRIu64
               " found no room for a message",
               stats->beyond_terms, stats->overflows);
     } else if (self->fails) {
+        /* No property is broken, so the failure is that no program ever leads.  `wake` is the
+         * input that tells a program that its timer has expired. */
         print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
               self->detail);
         if (stats->beyond_terms > 0)
@@ -425,6 +447,7 @@ static void report_text(const struct check *self, struct writer *writer) {
         print_caveats(self, out);
         print_verdict(self, writer);
     } else if (!self->request.programs) {
+        /* A counterexample of the built-in election; one of programs needs no more words. */
         print_caveats(self, out);
     }
 }

@@ -74,6 +74,7 @@ static void read_search(struct check_request *self, const struct options *option
     else
         self->config.term_spread = number(options, "terms", EXPLORE_TERMS_MAX);
 
+/* BOUNDS() applies X to each kind of fault, with its option's name and its default count. */
 #define X(symbol, name, count, help)                                                               \
     self->config.bound[BOUND_##symbol] = number(options, name, count);
     BOUNDS(X)
@@ -83,6 +84,7 @@ static void read_search(struct check_request *self, const struct options *option
     if (programs)
         self->config.bound[BOUND_DUPLICATES] = number(options, "duplicates", 1);
 
+    /* Without --property all bits of `properties` are set, but L1 has to be asked for. */
     self->config.liveness =
         options_has(options, "liveness") ||
         (options_has(options, "property") && (self->config.properties >> PROPERTY_L1 & 1) != 0);
@@ -96,6 +98,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
         " nodes resigns kills losses terms duplicates channel property states "
         "memory time jobs trace format force quiet no-reduction judge whole-answers ";
 
+    /* `value` lists only the options that the user gave. */
     for (int i = 0; i < options->value_count; i++) {
         if (strstr(allowed, text_temp(" %s ", options->value[i].name)) != NULL)
             continue;

@@ -140,6 +140,7 @@ static int play(const struct options *options, const struct scenario *scenario,
         return setup_fail(session.err, &session.info);
 
     while (!session.ended) {
+        /* `true`: wait.  The session marks itself as ended after its last event or an error. */
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
         /* A node begins to lead with its first lease. */
@@ -176,6 +177,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     figure[ELECTIONS] = (int64_t)state->elections;
     /* The shared resource refuses a write with an old term. */
     figure[REFUSED] = (int64_t)state->refused;
+    /* The longest time since the start (0) in which the clients could not write. */
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
     figure[LOST_WRITES] = (int64_t)state->writes.lost;
 
@@ -216,6 +218,7 @@ static void print_medians(const struct comparison *self, const struct variant *w
         for (int i = 0; i < count; i++)
             values[i] = world->runs[i].figure[figure];
         qsort(values, (size_t)count, sizeof values[0], by_value);
+        /* Of an even number of runs the lower median is taken, so that it is a measured value. */
         const int64_t median = values[(count - 1) / 2];
         /* A figure is a duration if its key says so. */
         if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
@@ -286,6 +289,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     put_csv_field(out, self->world[0].header.scenario);
     put_csv_field(out, world->label);
     writer_put(out, "world", world->label);
+    /* Like writer_show(), but the JSON gets a string: not every reader keeps 64 bits. */
     writer_seed(out, "seed", run->seed, "%s");
 
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
@@ -299,6 +303,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
             continue;
 
         writer_text(out, ",");
+        /* A NULL value and format give null in the JSON and an empty field in the CSV. */
         if (run->figure[i] == TIME_NEVER)
             writer_string(out, figures[i].key, NULL, NULL);
         else
@@ -311,6 +316,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
 
 /* Writes all runs of all worlds, as CSV with a line of headings or as one JSON object. */
 static void put_runs(struct writer *out, const struct comparison *self) {
+    /* The headings must agree with the columns that put_run() writes. */
     writer_text(out, "scenario,world,seed");
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
         if (i == UNABLE)
@@ -390,11 +396,13 @@ static int make_header(const struct options *options, const struct scenario *sce
     settings_override(&all, &world->settings);
     /* `given` has a bit for each setting that was stated and is not just a default. */
     const uint32_t given = all.given | scenario->header.given;
+    /* systems_meant() says whether the nodes' command stands for a real system. */
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;
     if ((given & SETTING_BIT(SEED)) == 0)
         all.seed = 1;
 
+    /* Mark the two defaults as stated, because only stated settings override the scenario's. */
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
     (void)setup_header(&all, scenario, options->operands[0], &world->header, &wrong);
     if (diagnostics_print(&wrong) == EXIT_HOLDS)
@@ -411,6 +419,7 @@ static int compare_main(const struct options *options) {
     if (read_worlds(&self, options) != EXIT_HOLDS)
         return EXIT_USAGE;
 
+    /* NULL means an error, which is in `wrong`.  Otherwise the scenario is ours to free. */
     struct scenario *scenario = setup_load(options->operands[0], &wrong);
     int code = diagnostics_print(&wrong);
     if (scenario == NULL)

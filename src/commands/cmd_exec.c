@@ -26,11 +26,14 @@ static int exec_main(const struct options *options) {
     const uint8_t node = (uint8_t)((name[0] & ~32) - 'A'); /* ~32 makes a letter upper case */
     struct err_info info;
     int status = 0;
+    /* What is not a letter gives a number beyond the nodes, so an empty name is refused before
+     * name[1] is read. */
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
         return setup_refuse(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
 
-    /* Without --run, 0 stands for the only ringleader process that runs a system. */
+    /* This waits for the command, and sets `status` as a shell would report it.  Without --run,
+     * 0 stands for the only ringleader process that runs a system. */
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
                                      options->operands + 1, &status, &info);
 

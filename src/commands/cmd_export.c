@@ -74,6 +74,7 @@ static struct window {
 
 /* Records in `input` the usage error that --from lies after the end of the trace. */
 static void refuse_late_window(void) {
+    /* The trace has been read to its end, so this is the time of its last event. */
     const int64_t last_us = input->source.t_us;
     struct text end = text_local(64);
     trace_source_add_time(header, last_us, &end);
@@ -181,12 +182,14 @@ static void track_incidents(struct chart *self, const struct event *event) {
     const struct story *story = &history_newest(&input->history)->story;
     const bool was_over = self->current.over;
     const bool is_new = story->count > 0 && story->step[0].first != self->current.step[0].first;
+    /* A new incident has begun before the open one had settled. */
     if (!was_over && is_new)
         end_incident(self);
     if (!was_over || !story->over)
         self->current = *story;
 
     self->failed |= is_failure(event);
+    /* The open incident has settled with this event. */
     if (!was_over && !is_new && story->over)
         end_incident(self);
     if (was_over && story->over && self->failed)
@@ -202,7 +205,8 @@ static void add_label(struct text *out, const char *words) {
         const bool plain =
             c >= 0x80 || (c >= '0' && c <= '9') || ((c | 32) >= 'a' && (c | 32) <= 'z');
 
-        /* `wrap:` at the beginning of a text is a directive */
+        /* `wrap:` at the beginning of a text is a directive, so a colon stays only before a
+         * blank, and not after a p. */
         const bool colon = c == ':' && at[1] == ' ' && (at == words || (at[-1] | 32) != 'p');
         if (plain || colon || strchr(" .,()|/+-=!?'", c) != NULL)
             text_add_char(out, (char)c);
@@ -264,6 +268,7 @@ static void add_note_time(int64_t t_us, struct text *out) {
         text_add_char(out, ' ');
     }
 
+    /* 0 is the number of decimals of the second. */
     logs_add_time(&header->logs, t_us, 0, out);
 }
 
@@ -272,6 +277,7 @@ static void add_note_time(int64_t t_us, struct text *out) {
 static void draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
     struct text line = text_local(LINE_BYTES);
     int first = 0, last = header->elect.nodes - 1;
+    /* The participants stand in the order of the ring.  Narrow the span from both ends. */
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first]))
         first++;
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last]))
@@ -300,6 +306,7 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
             break;
 
         struct text words = text_local(120);
+        /* `false` asks for the full sentence, not the brief one. */
         story_step_describe(step, false, &words);
         /* STORY_FREE, that the promises of votes have run out, is about all nodes. */
         draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.data);
@@ -320,8 +327,10 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
             return true;
     } else if (event->message != MESSAGE_HEARTBEAT ||
                !state_leads(state, event->origin, event->t_us)) {
+        /* Of the built-in election all is news but acknowledgements and a leader's heartbeats. */
         return event->message != MESSAGE_HOPACK;
     } else if (!lost && state_acknowledged(state, event->to, event->t_us) != event->origin) {
+        /* The receiver learns of this leader only now. */
         return true;
     }
 
@@ -349,8 +358,10 @@ static const char *later_drop(size_t number, const struct event *event) {
  * is news.  The arrow of a lost message ends in a cross, and that of a pre-vote is dotted. */
 static void draw_message(struct chart *self, size_t number, const struct event *event) {
     static struct moment moment; /* large */
+    /* The cluster as it was just before this event; the view lives in `moment`. */
     const struct view *view = history_view(&input->history, &moment, number);
     const struct state *state = view->state;
+    /* A message that arrived and had no effect is drawn at its delivery, with a remark. */
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event))
         return;
@@ -367,6 +378,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
         add_message(event, &words);
     }
 
+    /* term_describe() adds ", term 3", or nothing if the message has no term. */
     if (names_messages)
         term_describe(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
@@ -396,6 +408,7 @@ static void draw_run_event(struct chart *self, size_t number, const struct event
 static void draw_logged_event(struct chart *self, size_t number, const struct event *event) {
     (void)number;
     const bool is_line = event->kind == EVENT_LOG;
+    /* An event that is about no member has a `node` beyond them, and likewise `from`. */
     const bool of_member = event->node < header->elect.nodes;
     /* `caused`: the line is about a message, named in `topic`, that `from` logged sending. */
     if (is_line && event->logged.caused && of_member && event->from < header->elect.nodes) {
@@ -407,6 +420,7 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
         return;
 
     struct text note = text_local(EVENT_TEXT_BYTES + 40);
+    /* `false` asks for the full sentence, not the brief one. */
     logged_describe(header, &names, event, false, &note);
     /* `inferred`: no line says so, but it follows from this one. */
     if (is_line && event->logged.inferred)
@@ -480,7 +494,8 @@ static void add_exact_time(int64_t t_us, struct text *out) {
         return;
     }
 
-    /* The date and time are local to the logs; 6 is the number of decimals. */
+    /* The date and time are local to the logs; `true` includes the year, and 6 is the number of
+     * decimals. */
     calendar_add_date(out, logs_local_us(&header->logs, t_us), true);
     text_add_char(out, 'T');
     logs_add_time(&header->logs, t_us, 6, out);
@@ -505,6 +520,7 @@ static void end_full_chart(struct chart *self, int64_t rest_us) {
  * of the most interesting incident, if there is one. */
 static void draw_events(struct chart *self) {
     const struct story *story = &self->best;
+    /* Begin with the first event at or after from_us. */
     size_t number = window.from_us > 0 ? history_until(&input->history, window.from_us - 1) : 0;
     if (!window.given && story->count > 0) {
         keep_notes(self, story);
@@ -522,6 +538,7 @@ static void draw_events(struct chart *self) {
         chart_style()->draw_event(self, number, event);
     }
 
+    /* history_get() has left in input->event the event that no longer fitted. */
     if (self->full)
         end_full_chart(self, input->event.t_us);
     else
@@ -640,6 +657,7 @@ static void put_run_origin(struct writer *out) {
 static void put_logs_origin(struct writer *out) {
     const struct logs_header *logs = &header->logs;
     struct text began = text_local(64);
+    /* Time 0 is the moment at which the logs begin. */
     logs_add_moment(logs, 0, &began);
     writer_put(out, "logs_of", logs->system);
     writer_put(out, "began", began.data);
@@ -694,6 +712,7 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     if (status == STATUS_LAPSED)
         status = STATUS_LEADER;
 
+    /* A stalled program cannot report that it is, so that status wins over its own word. */
     text_addf(&out[0], "%s",
               status == STATUS_STALLED || reported[0] == '\0' ? status_in_json(status) : reported);
     if (status == STATUS_LEADER || status == STATUS_CANDIDATE)
@@ -728,6 +747,7 @@ static void name_logs_slices(const struct timeline *self, int track, struct text
     const struct view *view = &self->view;
     if (track == 0) {
         struct situation situation;
+        /* Of the three lines in `says`, only the first names the slice. */
         why_logs_situation(view, &names, self->now_us, &situation);
         text_add(&out[0], situation.says[0]);
         return;
@@ -784,6 +804,7 @@ static void pass_time(struct timeline *self, int64_t until_us) {
     }
 
     while (self->begun) {
+        /* The next instant at which time alone changes the state, or TIME_NEVER. */
         const int64_t next_us = state_next_change(&self->state, self->now_us);
         if (next_us >= until_us)
             break;
@@ -822,6 +843,8 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
  * out, as is the membership unless the quorum depends on it. */
 static void put_run_instant(struct timeline *self, const struct event *event) {
     const struct elect_config *elect = &header->elect;
+    /* NULL unless the event is about a message that was on its way until now.  A drop without a
+     * flight ends no arrow, and is treated like any other event. */
     const struct state_flight *flight = state_flight(&self->state, event->id);
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
     struct text name = text_local(SLICE_NAME_BYTES);
@@ -849,6 +872,7 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
             return;
         if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE)
             return;
+        /* The event's sentence, without the checks that rules broken by --break skip. */
         event_describe_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.data, NULL);
     }
@@ -876,6 +900,7 @@ static void put_logged_instant(struct timeline *self, const struct event *event)
         return;
 
     struct text name = text_local(SLICE_NAME_BYTES);
+    /* `false` asks for the full sentence, not the brief one. */
     logged_describe(header, &names, event, false, &name);
     begin_instant(self, event, event->node, name.data, NULL);
     if (event->kind == EVENT_LOG)
@@ -923,6 +948,7 @@ static void export_perfetto(void) {
             /* The state is still that before the event, so it has the flight of a delivery. */
             self.style->put_instant(&self, event);
 
+        /* The view has to see each event before the state does. */
         view_event(&self.view, event);
         state_event(&self.state, event);
         output_note(stdout);
@@ -946,6 +972,7 @@ static void export_perfetto(void) {
 static enum err read_window(const struct options *options, struct err_info *info) {
     window = (struct window){ 0, TIME_NEVER,
                               options_has(options, "from") || options_has(options, "to") };
+    /* options_moment() leaves the default as it is if the option was not given. */
     enum err err = options_moment(options, "from", header, &window.from_us, info);
     if (err == ERR_NONE)
         err = options_moment(options, "to", header, &window.to_us, info);

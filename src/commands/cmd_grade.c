@@ -217,6 +217,8 @@ static const struct options *begin_line(const struct grading *self, const char *
     }
     argv[count] = NULL;
 
+    /* The words are our own, so they must parse.  The user's settings, above all the program,
+     * are then laid over them. */
     ENSURE(options_parse(&options, count, argv, &info) == ERR_NONE);
     settings_override(&options.settings, &self->options->settings);
 
@@ -232,6 +234,7 @@ static const struct options *begin_line(const struct grading *self, const char *
         text_add_shell_word(&command, operand);
     }
 
+    /* This ends the line with " -- PROGRAM". */
     settings_print_program(&self->options->settings, &command);
     return &options;
 }
@@ -247,6 +250,7 @@ static void end_line(struct grading *self, const struct finding *found) {
     } else if (programs_launcher.timed_out || signals_interrupt()) {
         self->exit = EXIT_INCONCLUSIVE;
         self->too_slow = signals_interrupt();
+        /* A node's silence is reported as a violation of N1; keep the line that shows it. */
         if (!self->too_slow && found->broken == PROPERTY_N1)
             self->silent = *found;
     }
@@ -264,6 +268,7 @@ static bool try_run(struct grading *self, const char *words, const struct scenar
 
     const int code = scenario_job_run_silently(options, scenario, source, &outcome);
     out->holds = code == EXIT_HOLDS;
+    /* These two errors say nothing about the program, so they end the grading. */
     if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT)
         self->exit = code;
 
@@ -286,6 +291,8 @@ static void try_failover(struct grading *self, struct finding *out) {
     static struct scenario scenario; /* large */
     struct statement_error error;
     const char *text = text_temp("%s\n%s\n%s\n", lines[0], lines[1], lines[2]);
+    /* It returns the number of errors, and stores at most 1.  "stdin" is the scenario's name, as
+     * it would be for the piped command that is shown. */
     ENSURE(scenario_parse(text, strlen(text), "stdin", &scenario, &error, 1) == 0);
 
     const bool met = try_run(self, "run -q --engine sim --seed 1 -n 3", &scenario, "-", out);
@@ -394,7 +401,8 @@ static void search_once(struct grading *self, enum grade_search search) {
     try_check(self, words.data, &found);
     if (found.first_term > 0 && search == SEARCH_CALM)
         self->first_term = found.first_term;
-    /* If one of the open properties is broken, the result is only about that one. */
+    /* If one of the open properties is broken, the result is only about that one.  If none is,
+     * found.broken is a bit that `open` does not have, such as PROPERTY_COUNT. */
     if ((open >> found.broken & 1) != 0)
         open = 1u << found.broken;
 
@@ -480,6 +488,7 @@ static const struct grade_mark *mark_criterion(struct grading *self, enum criter
         return mark;
 
     show_progress(mark->title);
+    /* Only two criteria have no search: the failover and the sweep. */
     if (rule->search == SEARCH_COUNT) {
         if (criterion == CRITERION_FAILOVER)
             try_failover(self, &mark->finding);
@@ -576,6 +585,7 @@ static void mark_all(struct grading *self) {
             (void)depend_on(&self->mark[i], first);
     }
 
+    /* Step 1, or step 0 of a file without steps, was decided above. */
     for (int step = 2; step <= exercise->step_count; step++)
         (void)mark_step(self, step);
 
@@ -701,6 +711,7 @@ static int put_points(struct writer *out, const struct grading *self) {
     for (int i = 0; i < count; i++) {
         const struct grade_mark *mark = marks[i];
         const bool begins_step = i == 0 || marks[i - 1]->step != mark->step;
+        /* Marks that are not judged often share one cause, which is shown only once. */
         bool is_repeat = false;
         for (int k = 0; k < i && mark->result == MARK_UNJUDGED; k++)
             is_repeat |= marks[k]->result == MARK_UNJUDGED &&
@@ -738,6 +749,7 @@ static int put_report(const struct grading *self) {
         code = put_points(&out, self);
     } else {
         writer_text(&out, "OPEN  %s: not graded, no points\n", self->scenario->header.name);
+        /* A NULL value and format give null in the JSON and nothing in the text. */
         writer_string(&out, "points", NULL, NULL);
         put_finding(
             &out,
@@ -774,6 +786,7 @@ static int grade_main(const struct options *options) {
     int code = diagnostics_print(&wrong);
     if (scenario != NULL && code == EXIT_HOLDS) {
         self.options = options;
+        /* This default stands until SEARCH_CALM has found the term of the first election. */
         self.first_term = 1;
         self.scenario = scenario;
         /* At the time limit, searches end and the launcher stops waiting for answers. */

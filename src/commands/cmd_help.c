@@ -19,6 +19,7 @@ static bool topic(int nth, const char **word, const char **help) {
         return true;
     }
 
+    /* The table of commands ends with NULL, and callers stop there. */
     const struct subcommand *command = subcommands[nth - manual_page_count];
     if (command == NULL)
         return false;
@@ -34,10 +35,12 @@ static int help_main(const struct options *options) {
     const char *name = options->operand_count > 0 ? options->operands[0] : "";
     const struct builtin *page = manual_page_find(name);
     const struct subcommand *command = subcommand_find(name);
+    /* subcommand_suggest() words a hint at a similar topic, if there is one. */
     if (page == NULL && command == NULL && options->operand_count > 0)
         return setup_refuse(
             "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", name,
             subcommand_suggest(&cmd_help, name));
+    /* With neither a page nor a command, help_print(NULL) prints the overview. */
     if (page != NULL)
         print_lines(stdout, page->bytes); /* laid out by assets/embed.sh */
     else

@@ -38,7 +38,9 @@ static void list_scenarios(struct manual *out) {
     struct statement_error error;
 
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
-        /* Both return their number of errors; the second tests the lines against this header. */
+        /* Both return their number of errors, of which they store at most 1 in `error`.  The
+         * second tests the lines against this header, whose NODES_MAX lets them name any node.
+         * "" is the name for a scenario that gives none. */
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
                          scenario_suits(&scenario, &programs, &error, 1) == 0;
         print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in", row->section,
@@ -98,6 +100,7 @@ static void list_events(struct manual *out) {
     for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
         manual_row(out, event_name(i), event_info[i].help);
         fputs("   fields:", out->out);
+        /* event_field_name() returns NULL after the last field. */
         for (int k = 0; event_field_name(i, k) != NULL; k++)
             print(out->out, " %s", event_field_name(i, k));
         fputc('\n', out->out);
@@ -171,6 +174,7 @@ static int list_main(const struct options *options) {
     const char *name = options->operands[0];
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
+    /* subcommand_suggest() words a hint at a similar name, if there is one. */
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
                             name, subcommand_suggest(&cmd_list, name));

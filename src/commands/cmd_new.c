@@ -22,6 +22,8 @@
 /* Prints the template of a node program, with `path`, the file being written, in place of every
  * NAME. */
 static void print_template(FILE *out, const char *path) {
+    /* The template is the gallery's entry "new", which is always there.  text_add_argument()
+     * quotes the path for a shell. */
     const char *at = gallery_find("new")->bytes;
     struct text whole = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
@@ -39,6 +41,8 @@ static void print_template(FILE *out, const char *path) {
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');
+    /* options->program is what follows `--`, or NULL; system_find() returns NULL unless its
+     * first word names a real system. */
     const struct builtin *original = system_find(options->settings.programs.command);
     const bool is_scenario = original == NULL && dot != NULL && text_equal(dot, ".ring");
     struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
@@ -53,6 +57,7 @@ static int new_main(const struct options *options) {
             return setup_refuse("new: `%.100s`: a copy of a built-in scenario has its name "
                                 "(ringleader list scenarios)",
                                 path);
+        /* The template and the files of real systems are both Python. */
     } else if (dot == NULL || !text_equal(dot, ".py")) {
         return setup_refuse("new: `%.100s`: what it writes is Python: ringleader new NAME.py (any "
                             "language will do: ringleader help nodes)",

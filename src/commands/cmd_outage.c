@@ -43,6 +43,8 @@ static enum err write_trace(struct trace_source *source, const struct options *o
     static struct event event;
     const char *path = options_text(options, "trace");
     struct trace_file trace;
+    /* output_check() only tests whether the file may be replaced.  Making the events also makes
+     * source->header. */
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
     if (err == ERR_NONE)
         err = trace_source_make_events(source);
@@ -81,6 +83,7 @@ static int outage_main(const struct options *options) {
     enum err err = trace_source_take_logs(&source, &source_options, &info);
     if (err == ERR_NONE && trace != NULL)
         err = write_trace(&source, options, &info);
+    /* Despite its name, outage_json_write() prints the text, too, if `out` is not for JSON. */
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
         outage_json_write(source.analysis, options_has(options, "all"), &out);
 

@@ -81,6 +81,7 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     static struct outcome outcome; /* large */
     struct report report;
     struct narrator narrator;
+    /* Only a single job can have its trace on stdout, so the first one tells. */
     FILE *out = text_equal(jobs[0].trace, "-") ? stderr : stdout;
     enum narration level = options_has(options, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
     if (options_has(options, "quiet"))
@@ -96,6 +97,7 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     if (!is_text)
         level = NARRATE_QUIET;
 
+    /* signals_pending() is the signal that came, or 0. */
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
         narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
         scenario_job_play(options, &jobs[i], &narrator, &outcome);
@@ -126,6 +128,7 @@ static int run_main(const struct options *options) {
         return setup_refuse("--trace: with several scenarios FILE must contain %%, which becomes "
                             "the scenario's name");
 
+    /* The parser of options has demanded at least one operand. */
     REQUIRE(count > 0);
     struct scenario_job *jobs = calloc((size_t)count, sizeof *jobs);
     if (jobs == NULL)

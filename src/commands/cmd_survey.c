@@ -125,6 +125,7 @@ static void take_event(struct row *row, const struct session *session, const str
 
     /* In a real system, EVENT_LEASE says that a node has become the leader. */
     row->elections += event->kind == EVENT_LEASE && row->phase != BEFORE;
+    /* next_us is when another node first took over, and `next` the last one that did. */
     if (event->kind == EVENT_LEASE && row->phase == DURING && event->node != row->old) {
         if (row->next == NODE_NONE)
             row->next_us = event->t_us - row->mark[DURING].t_us;
@@ -152,6 +153,7 @@ static void measure(struct row *row, const struct session *session) {
     const struct writes *writes = &session->monitor.state.writes;
     const bool clients = session->header.has_clients;
     struct text remark = text_local(sizeof row->remark);
+    /* begin_phase() fills this in below, with the cost of the whole run. */
     const struct write_cost *all = &row->mark[OVER].cost;
     bool knows_writers = false;
     begin_phase(row, OVER, session);
@@ -179,6 +181,9 @@ static void measure(struct row *row, const struct session *session) {
     row->acknowledged = writes->acknowledged;
     row->lost = writes->lost;
     row->read_back = writes_read_back(writes);
+    /* The thresholds are rules of thumb: writes paused for half of the time before the fault;
+     * more elections than one for the fault and one for its end; and over 5 s of pauses beside
+     * the longest. */
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",
                   short_seconds(session->now_us - row->mark[AFTER].t_us).data);
@@ -209,16 +214,20 @@ static int play(const struct options *options, struct trace_header *header,
     struct statement_error error;
     text_addf(&text, "+%ldus %s\n+%ldus %s\n+%ldus end\n", (long)BEFORE_US, fault->begin,
               (long)lasts_us, fault->end, (long)AFTER_US);
+    /* It returns the number of errors, and stores at most 1; our own text has none. */
     ENSURE(scenario_parse(text.data, text.length, fault->name, &scenario, &error, 1) == 0);
     text_copy(header->scenario, sizeof header->scenario, fault->name);
     *row = (struct row){ .next = NODE_NONE, .next_us = TIME_NEVER };
 
+    /* With --logs this makes a subfolder for the fault and puts its path into the header. */
     const enum err err =
         log_folder_open(options_log_folder(options), fault->name, header, &session.info);
     if (err != ERR_NONE)
         return setup_fail(err, &session.info);
 
     const struct session_options opening = { .header = header, .scenario = &scenario };
+    /* If opening fails, the error stays in session.err, and session_close() returns it.  The
+     * session takes over the trace's file and closes it. */
     if (session_open(&session, &opening) == ERR_NONE && trace != NULL) {
         output_trace_name(trace, fault->name, &path);
         FILE *file =
@@ -230,6 +239,7 @@ static int play(const struct options *options, struct trace_header *header,
     }
 
     while (!session.ended) {
+        /* `true`: wait for the event. */
         if (session_next(&session, true, &event) == ENGINE_EVENT)
             take_event(row, &session, &event);
     }
@@ -297,6 +307,7 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
     writer_put(out, "acknowledged", row->acknowledged);
     writer_put(out, "lost", row->lost);
     writer_put(out, "read_back", row->read_back);
+    /* Without reading back, a count of 0 lost writes would prove nothing. */
     writer_text(out, "%8s\n", row->read_back || row->lost > 0 ? short_count(row->lost).data : "-");
     writer_show(out, "remark", row->remark, row->remark[0] != '\0' ? "             %s\n" : NULL);
     writer_end(out);
@@ -308,6 +319,7 @@ static void begin_table(struct writer *out, const struct trace_header *header, i
     const char *none = header->has_clients ? "writes" : "leader";
     struct text system = text_local(100), date = text_local(16);
     header_add_system(header, &system);
+    /* Today's date in UTC; `true` includes the year. */
     calendar_add_date(&date, sys_day_us(), true);
     writer_begin(out, NULL, '{');
     writer_put(out, "version", program_version);
@@ -343,6 +355,8 @@ static int prepare(const struct options *options, struct trace_header *header) {
         return setup_refuse(
             "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
             options->operands[0]);
+    /* `survey NAME` is short for `survey -- NAME`.  If the name cannot be set, or is not that of
+     * a real system, systems_meant() is false. */
     if (options->operand_count > 0)
         (void)settings_set(&settings, SETTING_PROGRAM, options->operands[0], &error);
     if (!systems_meant(&settings.programs))
@@ -353,6 +367,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
     if (!settings_have(&settings, SETTING_TIMEOUTS))
         (void)settings_set(&settings, SETTING_TIMEOUTS, "shipped", &error);
 
+    /* There is no scenario and no file of one; errors go to `wrong`. */
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
     return diagnostics_print(&wrong);
 }
@@ -382,6 +397,7 @@ static int survey_main(const struct options *options) {
     signals_install();
     begin_table(&out, &header, lasts_us);
 
+    /* Flushing shows each row at once, and fails if the reader of our output has gone. */
     for (int i = 0; i < FAULT_COUNT && fflush(stdout) == 0; i++) {
         if ((chosen >> i & 1) == 0)
             continue;

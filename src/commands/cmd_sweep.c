@@ -113,6 +113,7 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
                 request->as_found ? "" : "shortened to ", failure->faults, plural(failure->faults),
                 failure->nodes, short_time((int64_t)failure->t_us).data);
+    /* VERSION_COMMENT is a shell comment with a %s for the version. */
     writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
         writer_text(out, "  look:     the same with --out DIR keeps its trace\n");
@@ -134,6 +135,7 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     writer_begin(out, "sometimes", '{');
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        /* Some situations cannot occur under some quorum policies. */
         if (!sometimes_applies(kind, sum->request.plan.policy))
             continue;
         writer_put(out, sometimes_table[kind].name, runs[kind]);
@@ -156,6 +158,8 @@ static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t pe
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
         all += runs[i];
 
+    /* Without any run the answer is bucket 0.  As percent is at most 100, the loop ends at the
+     * last bucket in use at the latest. */
     for (; all > 0; bucket++) {
         so_far += runs[bucket];
         if (so_far * 100 >= all * percent)
@@ -182,6 +186,7 @@ static void put_histogram(struct writer *out, const char *key,
     writer_put(out, "median", median_us);
     writer_put(out, "p99", p99_us);
     writer_put(out, "worst", worst.value);
+    /* Like writer_put(), but as a string; NULL is the format for the text, which gets nothing. */
     writer_seed(out, "worst_seed", worst.seed, NULL);
     writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
@@ -219,6 +224,7 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     put_outages(out, sum);
     writer_text(out, "\n");
 
+    /* For programs the time allowed is --recover, so the share can be given as a duration. */
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
         writer_text(out, "once faults stopped, a node had to lead within %s (--recover)",
@@ -240,6 +246,7 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
 static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
     const struct plan_options *plan = &request->plan;
+    /* `seeds` counts only those of this shard. */
     const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
     writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), plan->nodes_min);
     if (plan->nodes_max > plan->nodes_min)
@@ -258,6 +265,7 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
         writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
     if (runs < seeds)
         writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
+    /* Only --merge fills in `missing`, with the shards that are absent or unfinished. */
     if (sum->missing[0] != '\0')
         writer_text(out, "; run again: --shard %s", sum->missing);
 
@@ -269,6 +277,8 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
  * counted, so they are enumerated again, in step with the failures, which are in the same order. */
 static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     size_t next = 0;
+    /* JUNIT_HEAD takes the number of cases, and JUNIT_CASE ends inside the quotes of a case's
+     * name.  junit_print() writes its markup as it is, and then its text escaped. */
     writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
     for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
         const uint64_t seed = sweep_nth_seed(&sum->request, nth);
@@ -417,6 +427,7 @@ static void read_request(const char *object, struct sweep_request *out, struct e
     struct options options;
     int count = 2;
 
+    /* argv[0] and argv[1] are taken, so key i becomes word i + 2. */
     for (char value[64]; count < FIXED; count++) {
         read_text(object, keys[count - 2], value, sizeof value, info);
         argv[count] = text_format(words[count], sizeof words[0], "--%s=%s", keys[count - 2], value);
@@ -440,6 +451,8 @@ static void read_request(const char *object, struct sweep_request *out, struct e
 static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTOGRAM_BUCKETS],
                                          struct err_info *info) {
     struct json_member pair, us, count;
+    /* json_next() moves its pointer on to the next element, and returns false after the last.
+     * histogram_bucket() puts any longer duration into the last bucket, so the index is safe. */
     for (const char *list = read_list(object, "times", info); json_next(&list, &pair);) {
         if (json_type_of(pair.value) == JSON_LIST && json_next(&pair.value, &us) &&
             json_next(&pair.value, &count))
@@ -485,6 +498,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
         char name[8], words[64];
         read_text(item.value, "property", name, sizeof name, info);
         read_text(item.value, "why", words, sizeof words, info);
+        /* An unknown name gives PROPERTY_COUNT. */
         const enum property property = property_by_name(name);
         /* Find the reason by its words; UNJUDGED_NOT, which means "judged", is none. */
         enum unjudged_reason why = UNJUDGED_NOT + 1;
@@ -580,6 +594,7 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
     if (err != ERR_NONE)
         return err;
 
+    /* For the first sum, these comparisons are with itself. */
     const struct sweep_request *request = &sum->request, *first = &all->request;
     if (request->first_seed != first->first_seed || request->last_seed != first->last_seed ||
         request->shards != first->shards || request->plan.nodes_min != first->plan.nodes_min ||
@@ -607,9 +622,11 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
     enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
     while (err == ERR_NONE) {
         err = lines_next(&in, &line, &bytes, info);
+        /* At the end of the input `bytes` is 0; an empty line still has its newline. */
         if (err != ERR_NONE || bytes == 0)
             break;
 
+        /* If the line is not exactly one object, `wrong` is the offset of the first bad byte. */
         if (json_check(line, bytes, &wrong)) {
             err = read_shard(self, line + strspn(line, " \t\r"), info);
         } else {
@@ -650,6 +667,7 @@ static const struct sweep_totals *find_shard(const struct shards *self, uint64_t
 /* Appends the shards that are absent or unfinished, as "2/8 5/8", and "..." if space runs out.
  * One that stopped at a failure counts as finished, since it would stop there again. */
 static void name_missing(const struct shards *shards, struct text *out) {
+    /* A copy whose `shard` counts up, so that sweep_seed_count() gives each shard's size. */
     struct sweep_request request = shards->sum->request;
     for (request.shard = 1; request.shards > 1 && request.shard <= request.shards;
          request.shard++) {
@@ -711,7 +729,8 @@ static int prepare(const struct options *options) {
     if (options->repeated_count > 0 && !settings_run_program(&settings))
         return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
 
-    /* Each --tell must be a JSON object.  reader_fail() always returns false. */
+    /* Each --tell, which `repeated` holds, must be a JSON object with a "type".  reader_fail()
+     * only words the error, and always returns false. */
     for (int i = 0; i < options->repeated_count; i++) {
         struct reader reader;
         char body[NOTE_BYTES];
@@ -720,6 +739,7 @@ static int prepare(const struct options *options) {
             return setup_refuse("--tell: %s", reader.error.message);
     }
 
+    /* The option is a range here, so each number in it is tried as if it had been stated. */
     settings.given |= SETTING_BIT(NODES);
     const struct option_range nodes =
         options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
@@ -780,6 +800,7 @@ static int sweep_main(const struct options *options) {
     if (code != EXIT_HOLDS)
         return code;
 
+    /* --judge gives a bit for each property that must not stay unjudged. */
     const bool is_open = sum.counts.runs < sweep_seed_count(&sum.request) ||
                          unjudged_any(&sum.counts.unjudged, options_word_bits(options, "judge", 0));
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
@@ -788,6 +809,7 @@ static int sweep_main(const struct options *options) {
 /* Adds to --help the kinds of fault that a sweep draws from. */
 static void list_faults(struct manual *out) {
     manual_head(out, "Kinds of faults (* not with quorum none)");
+/* BY_ALL is the set of all quorum policies. */
 #define X(symbol, name, policies, help)                                                            \
     manual_row(out, (policies) == BY_ALL ? name : name " *", help);
     FAULT_KINDS(X)
