@@ -42,6 +42,7 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
     if (*at >= self->lines.end)
         return false;
     *line = self->lines.data + *at;
+    /* answer_add() ends every line with a newline, so there is one to find. */
     *length = (size_t)((char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
     return true;
@@ -75,6 +76,7 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
     const bool runs = process_is_busy(process, &self->last_ns);
     if (self->first_ns == 0)
         self->first_ns = self->last_ns;
+    /* It works if it runs now, or has used CPU time since the last call, if there was one. */
     const bool works = runs || (before_ns > 0 && self->last_ns > before_ns);
     const bool has_time =
         waited_ns < BUSY_FACTOR * timeout_ns && self->last_ns - self->first_ns < timeout_ns / 2;
@@ -116,8 +118,10 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
             const enum answer_end end = answer_add(self, line, length);
             if (end != ANSWER_WHOLE)
                 return end;
+            /* text_find() returns an offset, or -1 if the word is not there. */
             if (text_find(line, length, "\"state\"") < 0)
                 continue; /* saves parsing most lines */
+            /* NULL: what is wrong with a line is reported later, when it is carried out. */
             (void)program_parse(&no_nodes, line, length, &parsed, NULL);
             if (parsed.kind == PARSED_STATE)
                 return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
@@ -166,7 +170,8 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
             answer_note_slow_init(process->launcher);
     } while (!silence_is_too_long(&silence, process, timeout_ns));
 
-    /* Tell the launcher's owner, unless this was only a test on which no run depends. */
+    /* Tell the launcher's owner (`grade` asks whether a run failed by a timeout), unless this
+     * was only a probe of a used process (pool.c), on which no run depends. */
     if (process->launcher != NULL && !self->is_probe)
         process->launcher->timed_out = true;
 

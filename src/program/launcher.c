@@ -60,11 +60,15 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
                             strerror(errno));
     }
 
+    /* "ringleader" is the script's $0, and the folder its $1.  If sys_pipe() fails, it sets
+     * errno and leaves -1 in both ends, which sys_close() ignores. */
     char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
                                 (char[]){ "ringleader" }, self->folder,     NULL };
     int fds[2];
     const bool piped = sys_pipe(fds);
-    /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it. */
+    /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it.
+     * With -1 for its stdout, that goes to /dev/null like its stderr.  The result is 0 or an
+     * errno. */
     const int error = !piped ? errno
                              : process_spawn_shell(&self->guard, arguments, environ, fds[0], -1,
                                                    "/dev/null", POSIX_SPAWN_SETPGROUP);
@@ -103,6 +107,7 @@ void launcher_close(struct launcher *self) {
         (void)!read(fd, children, sizeof children - 1);
     if (fd >= 0)
         close(fd);
+    /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
     if (text_equal(children, text_temp("%d ", self->guard)))
         (void)!write(self->guard_in, ".\n", 2);
 
@@ -134,6 +139,7 @@ void launcher_close(struct launcher *self) {
         }
 
         closedir(proc);
+        /* Sleep while they die; their own children then become ours, for the next round. */
         if (any)
             (void)sys_poll(NULL, 0, NS_PER_MS);
     }

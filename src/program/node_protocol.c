@@ -123,6 +123,7 @@ static bool read_term(const struct trace_header *header, const char *value, uint
         return true;
     }
 
+    /* It must be a list of exactly two members. */
     if (json_type_of(value) != JSON_LIST || !json_next(&value, &first) ||
         !json_next(&value, &name) || json_next(&value, &more))
         return false;
@@ -151,6 +152,8 @@ static struct excerpt excerpt(const char *from, size_t length) {
     struct text text = text_in(out.at, sizeof out.at);
     text_add_n(&raw, from, length);
     const char *rest = raw.data;
+    /* Each call adds one character, as \uXXXX if it is invisible, and returns how many bytes it
+     * took. */
     while (*rest != '\0' && text.length < SHOWN_BYTES)
         rest += text_add_visible(&text, rest);
     if (*rest != '\0')
@@ -202,6 +205,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
         out->why = value;
         return type == JSON_STRING ? NULL : "a string";
     default:
+        /* STATE_HAS_MEMORY, which may be any JSON value. */
         out->memory = value;
         return NULL;
     }
@@ -212,6 +216,7 @@ static void refuse_field(const char *name, struct text *wrong) {
     struct text word = text_local(SHOWN_BYTES);
     json_string(name, &word);
     const char *nearest = text_nearest(word.data, state_fields, OWN_FIELDS);
+    /* Such names as "wake" or "wake_at" are too far off for text_nearest(). */
     if (nearest == NULL && text_starts(word.data, "wake"))
         nearest = "wake_in_ms";
 
@@ -242,10 +247,12 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
 
         if (i == COUNT_OF(state_fields) && wrong->length == 0)
             refuse_field(member.name, wrong);
+        /* Unknown fields and the ignored ones have no value to read. */
         if (i >= OWN_FIELDS)
             continue;
 
         const char *expected = read_field(header, 1u << i, member.value, out);
+        /* Of a field that comes twice, the last one decides. */
         out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
         if (expected == NULL || wrong->length > 0)
             continue;
@@ -308,6 +315,7 @@ static void refuse_json(const char *line, size_t length, size_t at_byte, struct 
                   all.at);
     } else if (at_byte >= length) {
         text_addf(wrong, "ends in the middle: `%s`", all.at);
+        /* text_character() returns the length of the first character, or 0 if it is not UTF-8. */
     } else if (text_character(line + at_byte, length - at_byte) == 0) {
         text_addf(wrong, "is not UTF-8 here: `%s`", rest.at);
     } else if (line[at_byte] == '\'') {
@@ -362,6 +370,7 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
             (void)read_term(header, value, &out->term);
         if (json_name_is(name, "msg_id"))
             (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
+        /* `answers`: it is a reply to a request.  An id of 0 does not count as one. */
         if (json_name_is(name, "in_reply_to"))
             out->answers = json_integer(value, 1, INT64_MAX, &id);
 
@@ -387,6 +396,8 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
  * well formed, but is described in `wrong`, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *wrong) {
+    /* A text cuts what does not fit.  Space for one character is enough to tell by its length
+     * whether something was wrong. */
     struct text ignored = text_local(2);
     const char *dest = NULL, *body = NULL;
     struct json_member member;
@@ -404,6 +415,8 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     if (at_byte == length)
         return true;
 
+    /* If the line is not exactly one JSON object, at_byte is set to the first bad byte, or to
+     * `length` if it ends too early. */
     if (!json_check(line, length, &at_byte)) {
         refuse_json(line, length, at_byte, wrong);
         return false;
@@ -503,6 +516,8 @@ unsigned reported_update(struct reported *self, uint8_t node, const struct parse
         text_copy(self->role, sizeof self->role, role);
     }
 
+    /* A leader is its own leader, whomever its `state` names.  A new term renews its claim only
+     * if the line has or implies the role, too. */
     if (reported_leads(self)) {
         if (!led)
             self->leader = node;

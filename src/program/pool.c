@@ -130,6 +130,8 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
     if (probe != NULL && probe->expected.count == 0) {
         struct process fresh = { .in = -1, .out = -1 };
         struct err_info info;
+        /* The lock is held meanwhile, so that only one thread fills `expected`; it never changes
+         * afterwards.  Without lines there is no way to test a process. */
         self->failed = probe->lines.count == 0 ||
                        process_start(&fresh, launcher, self->command, &info) != ERR_NONE ||
                        !run_probe(probe, &fresh, &probe->expected) || process_has_files(&fresh);
@@ -176,6 +178,7 @@ void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
 
     process_close(process);
     *process = idle;
+    /* One that fails the test is given up with its folder, which may have files of another run. */
     if (!is_like_new(self, process, node))
         process_close(process);
 }

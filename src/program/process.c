@@ -97,6 +97,7 @@ bool process_inspect(long pid, struct process_seen *out) {
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
     char path[64], line[400];
     snprintf(path, sizeof path, "/proc/%ld/stat", pid);
+    /* process_next() passes 0 for the entries of /proc that are not processes. */
     const int fd = pid > 0 ? open(path, O_RDONLY | O_CLOEXEC) : -1;
     if (fd < 0)
         return false;
@@ -119,6 +120,8 @@ bool process_inspect(long pid, struct process_seen *out) {
             out->parent = (pid_t)value;
         if (i == GROUP)
             out->group = (pid_t)value;
+        /* The four times are user and system time, its own and that of children it has waited
+         * for. */
         if (i >= FIRST_TIME && i <= LAST_TIME)
             out->used_ticks += value;
         if (i == BEGIN)
@@ -240,6 +243,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1)
         more++;
 
+    /* The two more are for NODE_DIR and the final NULL. */
     char **environment = calloc(count + more + 2, sizeof *environment);
     if (environment == NULL)
         return ENOMEM;
@@ -249,6 +253,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         environment[count++] = at;
     environment[count] = node_dir;
 
+    /* A session of its own takes the terminal away from it; either way it leads a new group. */
     const int error =
         process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
                             self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
@@ -275,6 +280,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     self->frozen = false;
     self->log_begin = log_size(self);
 
+    /* A real system's sandbox gets a socket as stdin, to send us a descriptor through it.  Both
+     * calls set errno and leave -1 in both ends if they fail. */
     const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
     const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
     sys_close(&in[0]);
@@ -442,6 +449,8 @@ enum process_read process_read_line(struct process *self, const char **line, siz
             self->searched = bytes;
         }
 
+        /* There is no newline, and too much for a line even if the last byte is the CR of a
+         * CRLF. */
         if (bytes > PROGRAM_LINE_BYTES + 1) {
             output->begin = output->end;
             self->searched = 0;
@@ -500,6 +509,8 @@ void process_log_exit_reason(const char *log, size_t length, struct text *out) {
     enum { REASON_BYTES = 120 }; /* leaves space for the file and line */
     char line[TAIL_BYTES];
     size_t end = 0; /* of the line with the reason */
+    /* Go backwards; `after` is where the line ends.  The reason is the last line that is not a
+     * trailer, unless there is a panic of Go, which may stand further up. */
     for (size_t at = length, after = length; previous_line(log, &at, line); after = at) {
         const bool panic = text_starts(line, "panic: ") || text_starts(line, "fatal error: ");
         const bool trailer = line[0] == ' ' || line[0] == '\t' || text_starts(line, "note: ") ||
@@ -526,6 +537,7 @@ void process_log_exit_reason(const char *log, size_t length, struct text *out) {
         char path[300], number[12];
         if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
             continue;
+        /* Python writes names such as <string> or <frozen runpy> for code that has no file. */
         if (path[0] == '<' || strstr(path, "/lib/python") != NULL)
             continue;
 
@@ -560,6 +572,7 @@ void process_describe_exit(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
     struct text reason = text_local(TAIL_BYTES);
     const int status = WEXITSTATUS(self->status);
+    /* The ordinary signals have numbers below 32; a higher status is the program's own. */
     const bool by_shell =
         WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
     const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);

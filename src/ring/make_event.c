@@ -136,6 +136,8 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
     out->term = effect->term;
     if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE)
         out->membership_version = version;
+    /* For these three, the node that it has voted for is the one that the event is about: the
+     * candidate or leader to whom its promise is, or was, given. */
     if (effect->kind == EFFECT_VOTE || effect->kind == EFFECT_FOLLOW ||
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->hard_state.voted;

@@ -42,6 +42,8 @@ int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
     if (self->ppm == 0)
         return self->cluster_us + wanted;
 
+    /* This is (wanted * 10^6 - fraction) / rate, rounded up.  `wanted` is split into multiples
+     * of `rate` and a rest, and -divide_down(-x) rounds x up. */
     return self->cluster_us + wanted / rate * PPM_PER_ONE -
            divide_down(self->fraction - wanted % rate * PPM_PER_ONE, rate);
 }
@@ -51,6 +53,7 @@ int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm) {
     const int64_t gained = gain(self, cluster_now_us - self->cluster_us);
     self->local_us = node_clock_local(self, cluster_now_us);
+    /* local_us has taken the whole microseconds of `gained`; the rest is from 0 to 10^6 - 1. */
     self->fraction = (uint32_t)(gained - divide_down(gained, PPM_PER_ONE) * PPM_PER_ONE);
     self->cluster_us = cluster_now_us;
     self->ppm = ppm;

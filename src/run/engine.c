@@ -277,6 +277,7 @@ enum err engine_open_trace_source(struct engine *self, const struct trace_source
     if (self->trace_source == NULL)
         return ERR_NO_MEMORY;
 
+    /* This opens the first trace of `source`, or reads all its logs. */
     const enum err err = trace_source_take(self->trace_source, source, &self->info);
     if (err != ERR_NONE)
         return err;
@@ -315,6 +316,8 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
                                           struct event *out) {
     for (;; wait = false) {
         const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
+        /* cluster_take() does not wait and never answers FAILED: an error shows as END, with the
+         * reason in the ring. */
         if (answer == ENGINE_END && has_failed(self))
             return ENGINE_FAILED;
         if (answer != ENGINE_IDLE)

@@ -63,6 +63,7 @@ static void list_steps(struct fault_search *self, const struct state *state) {
     struct fault *step = self->step;
 
     for (int i = 0; i < nodes; i++) {
+        /* state_leader() gave the leader with the highest term, or NODE_NONE.  Begin with it. */
         const uint8_t node = (uint8_t)((leader == NODE_NONE ? i : leader + i) % nodes);
         for (size_t k = 0; k < COUNT_OF(at_one); k++)
             step++->command = command_for(at_one[k], set_of(node));
@@ -105,18 +106,20 @@ static bool rewind_ring(struct fault_search *self) {
     (void)session_close(session);
 
     /* The history drops its oldest events when memory is short; `first` is the oldest that it
-     * has. */
+     * has.  err_describe() returns its second argument. */
     if (self->past->first > 0)
         return err_describe(&session->info, false, "the beginning is forgotten");
+    /* This repeats the first `count` events in a new simulator, and pauses it at t_us.  It fails
+     * if one of them does not repeat exactly. */
     if (!session_fork(session, self->parent, self->past, self->count, self->t_us))
         return false;
 
     while (session_next(session, false, &event) == ENGINE_EVENT)
         continue; /* take the remaining events of this instant */
 
-    /* `to` would get the events, which nobody reads.  `judged` and `expected` have a bit for
-     * each property. */
-    /* Only new violations count, and the scenario excuses none of them. */
+    /* `to` would get the events, which nobody reads.  `judged`, `expected` and self->ignored
+     * have a bit for each property.  Only new violations count, and the scenario excuses none of
+     * them. */
     session->monitor.to = NULL;
     session->monitor.judged = ~self->ignored;
     session->monitor.verdict.violations = 0;
@@ -196,6 +199,7 @@ static int play(struct fault_search *self, bool strict) {
      * until when it lasts.  monitor_time() then judges the deadlines that have passed without an
      * event. */
     bool whole = run_to(self, end_us);
+    /* Each round goes to the next thing that is due, but at most a second, as nothing may be. */
     while (whole && sim->ring.now_us <= monitor_open_us(monitor, end_us))
         whole = run_to(self, time_min(sim_next_us(sim), sim->ring.now_us + US_PER_S));
     if (whole)
@@ -234,6 +238,9 @@ static void try_in_order(struct fault_search *self, const struct timers *timers)
     }
 
     plan->end_us = at_us + timers_recovery_us(timers);
+    /* The last steps change fastest, and those after a useless one are still 0.  So raising the
+     * step `at` skips all plans that begin in the same useless way.  -1 means that all have been
+     * tried. */
     int at = play(self, true); /* all plans with the same steps up to `at` are done */
     while (at >= 0 && ++self->chosen[at] == self->step_count)
         self->chosen[at--] = 0;
@@ -283,6 +290,8 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
     const int at = plan->count - 1 - self->edit % plan->count;
     const int64_t wait_us = plan->fault[at].at_us - (at > 0 ? plan->fault[at - 1].at_us : 0);
     int64_t saved_us = edit == DROP_WITH_WAIT || edit == NO_WAIT ? wait_us : 0;
+    /* Half the wait, rounded down to whole milliseconds, so that the plan stays easy to
+     * read. */
     if (edit == HALF_WAIT)
         saved_us = wait_us / US_PER_MS / 2 * US_PER_MS;
     for (int i = at; i < plan->count; i++)
@@ -301,7 +310,8 @@ static void try_shorter(struct fault_search *self, uint8_t nodes) {
     if (++self->in_vain >= edits)
         self->stage = FAULT_SEARCH_FOUND;
 
-    /* Play it only if the change has made a difference. */
+    /* Play it only if the change has made a difference.  DROP_WITH_WAIT without a wait is the
+     * same as DROP, and the empty plan was the first to be tried. */
     if (saved_us > 0 || (edit == DROP && plan->count > 1) || spares)
         (void)play(self, false);
 }
