@@ -31,6 +31,8 @@ static void on_require_failed(const char *text) {
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
     tui_restore_terminal();
+    /* There is no remedy for a failed write(); the tests only use its result, as compilers
+     * demand. */
     if (write(STDERR_FILENO, text, strlen(text)) < 0)
         return;
     if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0)
@@ -44,7 +46,8 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
 
-    /* This does not return. */
+    /* With this argument we are the supervisor of one member of a real system.  member_main()
+     * does not return. */
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
 
@@ -73,6 +76,7 @@ int main(int argc, char **argv) {
 
     /* `options` borrows from argv. */
     const enum err err = options_parse(&options, argc, argv, &info);
+    /* setup_fail() prints the error and returns its exit code. */
     if (err != ERR_NONE)
         return setup_fail(err, &info);
 

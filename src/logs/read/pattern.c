@@ -78,7 +78,8 @@ static struct slice in_braces(struct slice text, size_t at) {
     return (struct slice){ text.data + at + 1, end - at - 1 };
 }
 
-/* Parses the token at `at` and returns its length; 0 if it is plain text. */
+/* Parses the token at `at` and returns its length; 0 if it is plain text, and *out then means
+ * nothing.  A token is { shape, field, offset, length } in the pattern's text. */
 static size_t special_at(struct slice text, size_t at, struct pattern_token *out) {
     *out = (struct pattern_token){ .shape = CAPTURE_END };
     if (text.data[at] == '$')
@@ -92,6 +93,7 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
     if (inner.length == 0)
         return 0;
 
+    /* Braces hold a choice or the name of a field.  The 2 that is added counts the braces. */
     *out = (struct pattern_token){ CAPTURE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
     if (memchr(inner.data, '|', inner.length) != NULL)
         return inner.length + 2;
@@ -111,8 +113,10 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
  * many. */
 static bool add_token(struct pattern *self, struct pattern_token token) {
     struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
+    /* A gap at the start is needless, because a match may begin anywhere in the line. */
     if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP))
         return true;
+    /* Plain text arrives one byte at a time. */
     if (token.shape == CAPTURE_TEXT && last != NULL && last->shape == CAPTURE_TEXT) {
         last->length++;
         return true;
@@ -120,6 +124,8 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
 
     if (self->count == PATTERN_TOKENS_MAX)
         return false;
+    /* `fields` has a bit for each field used; rules.c checks it against the rule's meanings.
+     * `repeats`: a captured field occurs twice, and must match the same text both times. */
     if (token.shape >= CAPTURE_WORD) {
         self->repeats |= is_captured(token.field) && (self->fields >> token.field & 1u) != 0;
         self->fields |= 1u << token.field;
@@ -149,6 +155,7 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
                 shortest = literals[count].length;
         }
 
+        /* With text left over, the choice has more alternatives than `out` can hold. */
         if (rest.data != NULL || shortest <= longest)
             continue;
 
@@ -180,6 +187,9 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
             text_add_n(&word, inner.data, inner.length);
+            /* text_nearest() returns the most similar name, or NULL if none is close.  Short
+             * words and another first letter are too weak a sign of a slip: logs have braces
+             * too. */
             const char *meant = text_nearest(word.data, field_names, PATTERN_FIELD_COUNT);
 
             if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.data[0]) {
@@ -222,12 +232,15 @@ static bool is_hex(char c) {
 static bool in_shape(unsigned shape, char c) {
     switch (shape) {
     case CAPTURE_WORD:
+        /* Enough for host names, addresses and URLs. */
         return is_word_char(c) || c == '.' || c == ':' || c == '@' || c == '/' || c == '-';
+
     case CAPTURE_KEY:
         return is_word_char(c) || c == '.';
     case CAPTURE_HEX:
         return is_hex(c);
     case CAPTURE_PHRASE:
+        /* A phrase may have blanks in it. */
         return c != '\0' && c != '|' && c != '(';
     default:
         return is_digit(c);
@@ -257,11 +270,13 @@ static const char *read_duration(const char *at, double *out_us) {
     static const struct {
         const char *name;
         double us;
+        /* "ms" must come before "m".  The two micro signs are U+00B5 and the Greek letter. */
     } units[] = { { "ms", 1e3 },  { "us", 1 },  { "µs", 1 },  { "μs", 1 },
                   { "ns", 1e-3 }, { "s", 1e6 }, { "m", 6e7 }, { "h", 3.6e9 } };
     enum { UNITS = COUNT_OF(units) };
     *out_us = 0;
 
+    /* Each part is a number and a unit; no duration needs more parts than there are units. */
     for (int parts = 0; parts < UNITS; parts++) {
         double amount;
         const char *unit = read_number(at, &amount);
@@ -286,6 +301,8 @@ static size_t field_length(unsigned shape, const char *at) {
     if (shape == CAPTURE_DURATION)
         return (size_t)(read_duration(at, &value) - at);
     if (shape == CAPTURE_WORD && *at == '[') { /* "[::1]:2380" or "[::1]" */
+        /* An IPv6 address has at least two colons, and perhaps a zone after `%`.  64 bytes are
+         * ample for it, and 8 more for the bracket and the port. */
         int colons = 0;
         const char *end = at + 1;
         for (; end - at < 64 && (is_word_char(*end) || *end == ':' || *end == '.' || *end == '%');
@@ -303,6 +320,7 @@ static size_t field_length(unsigned shape, const char *at) {
     if (shape == CAPTURE_PHRASE && is_blank(*at))
         return 0;
 
+    /* Skip a prefix "0x".  The NUL that ends the line fits no shape, so it stops the loop. */
     size_t length = shape == CAPTURE_HEX && at[0] == '0' && at[1] == 'x' && is_hex(at[2]) ? 2 : 0;
     while (length < PATTERN_FIELD_BYTES_MAX && in_shape(shape, at[length]))
         length++;
@@ -356,6 +374,8 @@ static const char *find_match(struct backtracker *self, int index, const char *f
         if (shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) {
             const char *end,
                 *next = find_texts(self->pattern, index, slice_between(at, self->end), &end);
+            /* Charge the budget for the bytes searched: up to the hit for plain text, and the
+             * whole rest for a choice, of which some alternative may be missing. */
             self->steps -=
                 ((shape == CAPTURE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
             if (next == NULL)
@@ -382,6 +402,7 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
     struct slice *field = &self->match->field[token->field];
     const struct slice before = *field;
     const size_t most = field_length(token->shape, at);
+    /* Scanning is cheaper than trying a token: four bytes cost one step. */
     self->steps -= (long)most / 4;
 
     for (size_t i = 0; i < most && self->steps > 0; i++) {
@@ -395,6 +416,7 @@ static bool matches_field(struct backtracker *self, int index, const char *at) {
             continue;
         if ((token->shape == CAPTURE_NUMBER || token->shape == CAPTURE_DURATION) && !is_all)
             continue;
+        /* A field that has matched earlier in the pattern must have the same text again. */
         if (before.data != NULL && is_captured(token->field) && !slice_equal(before, taken))
             continue;
 
@@ -426,6 +448,8 @@ static bool matches(struct backtracker *self, int index, const char *at) {
     case CAPTURE_GAP:
         if (index + 1 == self->pattern->count)
             return matches(self, index + 1, at);
+        /* If the rest matches nowhere from one position on, it cannot from a later one.  With a
+         * repeated field that depends on the text captured, so failures are then not noted. */
         if (self->fails_from[index] != NULL && at >= self->fails_from[index])
             return false;
         if (find_match(self, index + 1, at) != NULL)
@@ -446,8 +470,8 @@ static bool matches(struct backtracker *self, int index, const char *at) {
     }
 }
 
-/* Does the pattern match anywhere in the line?  If so, `out` has the match and its fields.  A
- * search that exceeds its budget of steps counts as no match. */
+/* Does the pattern match anywhere in the line, which must be followed by a NUL?  If so, `out`
+ * has the match and its fields.  A search that exceeds its budget of steps counts as no match. */
 bool pattern_find(const struct pattern *self, struct slice line, struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
     const char *from = line.data, *end = line.data + line.length;
@@ -480,6 +504,7 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
 
     for (size_t i = 0; i < digits.length; i++) {
         const char c = digits.data[i];
+        /* The only `x` can be that of "0x".  `| 0x20` makes a letter lower case. */
         if (c != 'x')
             value = value * base + (unsigned)(is_digit(c) ? c - '0' : (c | 0x20) - 'a' + 10);
         if (value > UINT32_MAX)

@@ -21,7 +21,8 @@ struct literal {
     uint16_t next;   /* with the same hash, counted from 1; 0: none */
 };
 
-/* The hash of the GRAM bytes here; reads eight. */
+/* The hash of the GRAM bytes here, which has HASH_BITS bits and indexes the table `first`.  It
+ * reads eight bytes, and multiplies by 2^64 divided by the golden ratio (Fibonacci hashing). */
 static uint32_t hash_at(const char *at) {
     static const unsigned char ones[8] = { 0xFF, 0xFF, 0xFF, 0xFF, 0xFF };
     _Static_assert(GRAM == 5 && sizeof ones <= LOG_SLACK_BYTES, "the mask covers one gram");
@@ -41,6 +42,7 @@ static uint32_t hash_in(struct slice text, size_t offset) {
 /* Registers a literal text, which is borrowed: lines that contain it may match the rule with
  * this number.  Returns false if memory runs out. */
 bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
+    /* Search directly for a text too short for STRIDE grams, or if 16-bit links run out. */
     if (text.length < GRAM + STRIDE - 1 || self->literals.count + STRIDE > LITERALS_MAX)
         return list_add(&self->short_literals, (struct literal){ .text = text, .rule = rule });
 
@@ -49,6 +51,8 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     int least = INT32_MAX;
 
     for (size_t at = 0; at + GRAM + STRIDE - 1 <= text.length && least > 0; at++) {
+        /* A byte in the middle that is no lower-case letter is taken for the border of a word.
+         * A hash that is in use costs more, since each hit on it has more literals to compare. */
         int cost = is_lower(text.data[at + STRIDE]) ? 1 : 0;
         for (size_t i = 0; i < STRIDE; i++)
             cost += self->first[hash_in(text, at + i)] != 0 ? 2 : 0;
@@ -59,6 +63,7 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
         best = at;
     }
 
+    /* Put each gram at the head of the chain of its hash; links count from 1. */
     for (size_t at = best; at < best + STRIDE; at++) {
         uint16_t *first = &self->first[hash_in(text, at)];
         if (!list_add(&self->literals, (struct literal){ text, rule, (uint16_t)at, *first }))
@@ -81,7 +86,8 @@ static void add_candidate(struct prefilter *self, uint32_t rule) {
     self->word = 0;
 }
 
-/* Makes the candidates those rules of which the line contains a literal. */
+/* Makes the candidates those rules of which the line contains a literal.  LOG_SLACK_BYTES must
+ * be readable after the line, because hash_at() reads beyond a gram. */
 void prefilter_scan(struct prefilter *self, struct slice line) {
     /* `candidates` has a bit for each rule; the words before `word` are all 0 already. */
     while (self->word < self->word_count)
@@ -93,6 +99,7 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
             const struct literal *literal = &self->literals.data[next - 1];
             const size_t start = at - literal->offset;
             next = literal->next;
+            /* The hash is only a hint: the whole literal must fit into the line, and be there. */
             if (at < literal->offset || line.data[start] != *literal->text.data ||
                 line.length - start < literal->text.length ||
                 memcmp(line.data + start, literal->text.data, literal->text.length) != 0)
@@ -117,6 +124,7 @@ bool prefilter_next(struct prefilter *self, size_t *rule) {
         if (*bits == 0)
             continue;
 
+        /* Take the lowest bit that is set, and clear it. */
         *rule = self->word * 64 + (size_t)__builtin_ctzll(*bits);
         *bits &= *bits - 1;
         return true;

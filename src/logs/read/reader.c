@@ -70,6 +70,7 @@ static void free_result(struct log_reader *self) {
     self->logs.count = 0;
     self->skipped.count = 0;
     self->facts = (struct facts){ 0 };
+    /* `texts` has only the texts of facts that add_logs() flushed; the others are in `pool`. */
     pool_free(&self->texts);
 }
 
@@ -86,6 +87,7 @@ void log_reader_close(struct log_reader *self) {
         free(input->origins.data);
         free(input->partial.data);
         free(input->samples.data);
+        /* The fragments of a split line, of stdout and of stderr. */
         free(input->split[0].bytes.data);
         free(input->split[1].bytes.data);
         free(input);
@@ -102,6 +104,7 @@ void log_reader_close(struct log_reader *self) {
 
 /* Why the input is not a log, to follow its name in a message; NULL if it is one. */
 static const char *why_no_log(const struct log_input *self) {
+    /* `refusal` is a reason that was found while the input was opened or read. */
     if (self->refusal != NULL)
         return self->refusal;
     if (self->lines == 0)
@@ -134,6 +137,7 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
 /* Replaces each path by its stem, the part that tells it from the others.  Returns false if memory
  * runs out. */
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
+    /* One more, because malloc() of nothing may return NULL. */
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool good = stems != NULL;
     if (good)
@@ -156,6 +160,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
     size_t parts = 0;
 
+    /* Collect the files' names, of origins that have a line with a time (`stamped`). */
     for (size_t i = 0; names != NULL && i < input->origins.count; i++) {
         if (origins[i].builder.stamped && *origins[i].part != '\0')
             names[parts++] = origins[i].part;
@@ -169,6 +174,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     /* The stems are packed at the front of `names`.  Going backwards moves each to its origin's
      * place without overwriting one that is still needed. */
     for (size_t i = input->origins.count; i-- > 0;) {
+        /* The host "localhost" tells no member from another, so the file's name is better. */
         const char *source = origins[i].source;
         const char *part =
             origins[i].builder.stamped && *origins[i].part != '\0' ? names[--parts] : NULL;
@@ -199,6 +205,8 @@ static void order_parts(struct log_reader *self) {
     struct log_input **inputs = self->inputs.data;
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
+        /* An insertion sort: find the nearest earlier part of the same log, then go back past
+         * the parts that are newer.  An input that the caller has named stays where it is. */
         size_t to = i;
         while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path))
             to--;
@@ -229,6 +237,8 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
         if (!has_more || stems[i] != stems[index] || count == 0 || count > other->samples.count)
             continue;
 
+        /* The samples are the first few stamped lines and then ever fewer, so those of a copy
+         * that was taken earlier are a prefix of the original's. */
         size_t same = 0;
         while (same < count && samples[same].text == other->samples.data[same].text &&
                samples[same].stamp_us == other->samples.data[same].stamp_us)
@@ -258,6 +268,8 @@ static void cut_overlaps(struct log_reader *self) {
             struct log *a = &logs[j], *b = &logs[i];
             if (a->stem != b->stem || a->source != b->source || a->span_count == 0)
                 continue;
+            /* builder_cut_overlap() removes from its second log what repeats the first, and
+             * leaves it without spans if that is everything. */
             if (a->spans[0].from_us <= b->spans[0].from_us)
                 builder_cut_overlap(a, b);
             else
@@ -289,10 +301,14 @@ static void join_parts(struct log *older, struct log *newer) {
         !stems_same_rotation(older->path, newer->path))
         return;
 
+    /* A fact's `at` is the range in which it was written.  If the older part's last fact is
+     * surely after the newer one's first, the order of the parts is no evidence. */
     const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
     if (last.from_us > first.to_us)
         return;
 
+    /* No fact of the newer part is before the last of the older one.  A range that this would
+     * empty is left alone.  `last_us`, the fact's last repetition, must not precede `at`. */
     for (size_t i = 0; i < newer->fact_count && newer->facts[i].at.from_us < last.from_us; i++) {
         struct fact *fact = &newer->facts[i];
         if (fact->at.to_us < last.from_us)
@@ -302,6 +318,7 @@ static void join_parts(struct log *older, struct log *newer) {
             fact->last_us = last.from_us;
     }
 
+    /* Likewise, no fact of the older part is after the first of the newer one. */
     for (size_t i = older->fact_count; i-- > 0 && older->facts[i].at.to_us > first.to_us;) {
         if (older->facts[i].at.from_us <= first.to_us)
             older->facts[i].at.to_us = first.to_us;
@@ -332,6 +349,9 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
  * the builder, because the original may still receive lines.  Returns false if memory runs out. */
 static bool add_logs(struct log_reader *self, const struct origin *origin,
                      struct direction direction, struct log log) {
+    /* A builder queues its latest lines; builder_flush() empties that queue.  `direction` says
+     * whether the file runs newest first; it is a copy too, because flushing may change it.
+     * builder_shift() adds to all times.  builder_free() is due even if the copy fails. */
     struct builder copy;
     bool good =
         builder_copy(&copy, &origin->builder) && builder_flush(&copy, &direction, &self->texts);
@@ -353,6 +373,7 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
         }
     }
 
+    /* The times were read as if they were UTC; subtracting the zone makes them so. */
     if (good && sibling != NULL)
         builder_shift(&copy, -sibling->local_zone_s * US_PER_S, &direction);
     log.zoned = origin->dates.zoned || sibling != NULL;
@@ -363,6 +384,7 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
+    /* builder_take() moves a segment's facts and spans to the log; free_result() frees them. */
     for (size_t i = 0; good && i < copy.segments.count; i++) {
         good = list_add(&self->logs, log);
         if (good)

@@ -83,11 +83,14 @@ static bool parse_end(struct slice text, struct delay_end *out) {
 static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
     const char *from = words->text + words->at, *to = words->text + words->end;
     const char *dots = memmem(from, (size_t)(to - from), "..", 2);
+    /* A single value is both ends. */
     if (!parse_end(slice_between(from, dots != NULL ? dots : to), &out->least) ||
         !parse_end(slice_between(dots != NULL ? dots + 2 : from, to), &out->most) ||
         (fixed && (out->least.permille != 0 || out->most.permille != 0 || out->least.plus_us == 0)))
         return reader_fail_with(words, fixed ? "expected a time-out such as 1s or 1s..5s"
                                              : "expected a delay such as 2s, 0.9T..2T or T-2s..T");
+    /* T is not known yet, so the order is surely wrong only if neither part of `least` is
+     * smaller and one is greater. */
     if (out->least.permille >= out->most.permille && out->least.plus_us >= out->most.plus_us &&
         (out->least.permille > out->most.permille || out->least.plus_us > out->most.plus_us))
         return reader_fail_with(words, "the shorter time comes first");
@@ -99,7 +102,8 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
 
 /* ---- settings -------------------------------------------------------------------------------- */
 
-/* Reads a line `= SETTING VALUE` into the system. */
+/* Reads a line `= SETTING VALUE` into the system.  On false, the caller makes the error with
+ * reader_fail(), from the words that were expected. */
 static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
@@ -129,6 +133,7 @@ static bool read_setting(struct reader *words, struct log_system *out) {
 
         out->timeout_least_us = range.least.plus_us;
         out->timeout_most_us = range.most.plus_us;
+        /* The rest of the line, if any, is the name under which the system configures it. */
         return !reader_more(words) ||
                reader_text(words, out->timeout_name, sizeof out->timeout_name);
     }
@@ -152,7 +157,8 @@ static bool read_setting(struct reader *words, struct log_system *out) {
 
 /* ---- rules ----------------------------------------------------------------------------------- */
 
-/* Reads the name of a message that is sent or received, such as ">ask". */
+/* Reads the name of a message that is sent or received, such as ">ask", into `out`, without the
+ * sign.  `out` is "" unless the rule has such a name already. */
 static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
     const char *word = words->text + words->at;
     size_t length = 1;
@@ -161,6 +167,7 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
         length++;
     if (out[0] != '\0')
         return reader_fail_with(words, "a rule has one `>` and one `<` at most");
+    /* `length` includes the sign, so it is also the size of the name with its NUL. */
     if (length < 2 || length > LOG_WORD_BYTES)
         return reader_fail_with(words, "expected a short name for the message, as in `>ask`");
 
@@ -199,12 +206,15 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
     if (gap == end)
         return fail_at(words, line, end, "expected two blanks between the meaning and its pattern");
 
+    /* Read only what is before the gap.  NODES_MAX bounds node names, which rules do not use. */
     reader_init(words, line.data, (size_t)(gap - line.data), NODES_MAX);
     while (reader_more(words)) {
         const bool has_meaning =
             rule->means != 0 || rule->sends[0] != '\0' || rule->receives[0] != '\0';
         bool good;
 
+        /* Besides meanings, which may be messages, a rule has at most one delay and one quoted
+         * text for the report.  Those two must follow a meaning. */
         if (reader_starts(words, "<>")) {
             good = read_message(words, reader_starts(words, ">") ? rule->sends : rule->receives);
         } else if (has_meaning && !rule->delay.given && reader_starts(words, "0123456789T")) {
@@ -212,6 +222,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         } else if (has_meaning && rule->words[0] == '\0' && reader_starts(words, "\"")) {
             good = reader_quoted(words, rule->words, sizeof rule->words);
         } else {
+            /* reader_choice() consumes one of the words and returns its index, or else -1. */
             const int meaning = reader_choice(words, meaning_words, MEANING_COUNT);
             good = meaning >= 0;
             if (good)
@@ -235,6 +246,8 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
     const unsigned longs = PATTERN_HAS(LONG) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S);
     const unsigned names =
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
+    /* `timeout` states the election timeout, `times` a factor for that timeout, and `same` that
+     * two names are one member.  names & (names - 1) is 0 if fewer than two bits are set. */
     const char *missing = NULL;
     if ((rule->means & MEANS(TIMEOUT)) != 0 && (fields & longs) == 0)
         missing = "`timeout` needs {long}, {ms} or {s} in its pattern";
@@ -253,9 +266,12 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
                           struct reader *words) {
     static const char title[] = "# logs:";
     const char *first = skip_blanks(line.data);
+    /* This fails at once on invalid UTF-8 or control characters.  NODES_MAX bounds node names,
+     * which rules do not use. */
     reader_init(words, line.data, line.length, NODES_MAX);
     if (words->failed)
         return ERR_USAGE;
+    /* The comment "# logs: TITLE" gives the system the name that reports show. */
     if (text_starts(first, title))
         text_copy(self->system.title, LOG_WORDS_BYTES, skip_blanks(first + sizeof title - 1));
     if (*first == '#' || *first == '\0')
@@ -282,6 +298,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
  * PATH:LINE:COLUMN. */
 enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
                     struct err_info *info) {
+    /* The rules and patterns point into this copy of the text, which is cut into lines in place. */
     const char *name = pool_copy(&self->pool, path);
     char *at = pool_copy(&self->pool, text);
     if (name == NULL || at == NULL)
@@ -333,6 +350,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     return ERR_NONE;
 }
 
+/* Frees all that the file owns, and `self` too, which came from calloc(). */
 void rules_free(struct rule_file *self) {
     free(self->rules.data);
     free(self->patterns.data);

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-/* Faster than memmem() on lines this short. */
+/* Returns the first occurrence of `part`, which must not be empty, or NULL.  Faster than
+ * memmem() on lines this short. */
 const char *slice_find(struct slice slice, struct slice part) {
     static const bool common[256] = {
         [' '] = true, ['e'] = true, ['t'] = true, ['a'] = true, ['o'] = true,
@@ -12,6 +13,7 @@ const char *slice_find(struct slice slice, struct slice part) {
     if (slice.length < part.length)
         return NULL;
 
+    /* `end` is just behind the last position at which the part could begin. */
     const char *end = slice.data + (slice.length - part.length) + 1;
     size_t rare = 0; /* search for the first byte that is not a common one */
     while (rare + 1 < part.length && common[(unsigned char)part.data[rare]])
@@ -31,6 +33,7 @@ const char *slice_find(struct slice slice, struct slice part) {
     return NULL;
 }
 
+/* Is the slice one of these words?  Each must be followed by a blank, the last too: "ts time ". */
 bool slice_among(struct slice slice, const char *words) {
     while (*words != '\0') {
         const char *end = words;

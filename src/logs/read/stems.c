@@ -27,7 +27,8 @@ static struct slice folder_of(const char *path) {
     return slice_between(path, base);
 }
 
-/* The text before the first separator, or all of it. */
+/* The text before the first separator, or all of it.  A separator at the very start, as in
+ * ".hidden", does not count. */
 static struct slice first_of(struct slice text, char separator) {
     const char *end = text.length > 1 ? memchr(text.data + 1, separator, text.length - 1) : NULL;
     return end != NULL ? slice_between(text.data, end) : text;
@@ -62,16 +63,20 @@ static struct slice address_in(const char *name) {
 
 /* The file name without `.log` and the suffixes of rotation and compression. */
 static struct slice name_of(const char *path) {
+    /* The dots of an address at the start do not begin suffixes. */
     const char *base = base_of(path), *at = base + address_in(base).length;
     for (; *at != '\0'; at++) {
         if (at == base || (*at != '.' && *at != '-' && *at != '_'))
             continue;
 
+        /* The name ends before a date or a known extension.  slice_among() looks a word up in a
+         * list in which each is followed by a blank. */
         const struct slice word = { at + 1, strcspn(at + 1, ".-_") };
         if (is_date(word.data) ||
             (*at == '.' && slice_among(word, "log txt json jsonl out err gz zst xz bz2 ")))
             break;
 
+        /* It also ends before a final number of rotation, as in a.1 or a.1.gz. */
         const char *end = skip_digits(word.data);
         if (*at == '.' && end > word.data &&
             (*end == '\0' || slice_among(slice_of(end), ".gz .zst .xz .bz2 ")))
@@ -90,9 +95,11 @@ static struct slice plain_stem(const char *path) {
 /* The pod in the kubelet's NAMESPACE_POD_UID/CONTAINER/0.log, if the path has that form. */
 static struct slice pod_of(const char *path) {
     const struct slice name = name_of(path), folder = folder_of(path);
+    /* The last folder but one. */
     const struct slice pod = last_of(slice_between(folder.data, last_of(folder, '/').data), '/');
     const char *first = memchr(pod.data, '_', pod.length),
                *last = memrchr(pod.data, '_', pod.length);
+    /* The file's name must be a number, and the pod lies between two underscores. */
     if (skip_digits(name.data) != name.data + name.length || first == NULL || last - first < 2)
         return (struct slice){ 0 };
 
@@ -106,6 +113,7 @@ static bool of_a_series(struct slice a, struct slice b) {
     if (slice_equal(a, b) || a.length == 0 || b.length == 0)
         return false;
 
+    /* Drop the last character of each, or the whole number if it ends in one. */
     do
         a.length--;
     while (a.length > 0 && is_digit(a.data[a.length]) && is_digit(a.data[a.length - 1]));
@@ -117,8 +125,9 @@ static bool of_a_series(struct slice a, struct slice b) {
 }
 
 /* Do the folders name the members?  Yes for a/etcd.log b/etcd.log and a/0.log b/1.log; no for
- * redis/A.log sentinel/A.log redis/B.log. */
+ * redis/A.log sentinel/A.log redis/B.log.  `stems` has the plain_stem() of each path. */
 static bool named_by_folder(const char *const *paths, size_t count, const struct slice *stems) {
+    /* Each path is compared with only the first so many, to avoid quadratic time. */
     enum { COMPARED_MAX = 64 };
     bool name_twice = false, all_numbers = true, several_folders = false, names_in_series = false,
          folders_in_series = false;
@@ -140,13 +149,15 @@ static bool named_by_folder(const char *const *paths, size_t count, const struct
     bool one_name = true;
     for (size_t i = 1; i < count; i++)
         one_name &= slice_equal(name_of(paths[i]), name_of(paths[0]));
+    /* The files' names say nothing if they are mere numbers or all the same. */
     if (several_folders && (all_numbers || (one_name && folders_in_series)))
         return true;
 
+    /* One name in two folders means two members, unless only the names look like a series. */
     return name_twice && (folders_in_series || !names_in_series);
 }
 
-/* Removes the leading components that all texts share. */
+/* Removes the leading components that all texts share.  There must be at least one text. */
 static void strip_common_start(struct slice *texts, size_t count, char separator) {
     size_t length = texts[0].length;
     for (size_t i = 1; i < count; i++) {
@@ -178,6 +189,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
             out[i] = folder_of(paths[i]);
         strip_common_start(out, count, '/');
 
+        /* Each folder ends in a slash, which is the + 1.  At least one component is kept. */
         for (bool same = true; same;) {
             const struct slice last = last_of(out[0], '/');
             for (size_t i = 0; i < count; i++)
@@ -186,6 +198,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
                 out[i].length -= last.length + 1;
         }
 
+        /* Drop the final slash.  A path with no folder left is named after its file. */
         for (size_t i = 0; i < count; i++) {
             if (out[i].length > 1)
                 out[i].length--;
@@ -225,12 +238,14 @@ bool stems_same_rotation(const char *a, const char *b) {
 static const char *rotation_of(const char *path) {
     const struct slice name = name_of(path);
     const char *at = name.data + name.length;
+    /* A digit after a letter, as in ".bz2", belongs to an extension. */
     while (*at != '\0' && !(is_digit(*at) && !is_letter(at[-1])))
         at++;
     return at;
 }
 
-/* By name: `.3` is older than `.2`, which is older than no suffix.  Dates sort as usual. */
+/* Is `a` the older part, by name?  `.3` is older than `.2`, which is older than no suffix.
+ * Dates sort as usual. */
 bool stems_older_by_name(const char *a, const char *b) {
     a = rotation_of(a);
     b = rotation_of(b);

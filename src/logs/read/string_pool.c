@@ -19,6 +19,7 @@ struct pool_block {
  * out. */
 char *pool_copy(struct pool *self, struct slice text) {
     struct pool_block *block = self->block;
+    /* Begin a new block unless the text and its NUL fit; the rest of the old one stays unused. */
     if (block == NULL || block->capacity - block->used <= text.length) {
         const size_t capacity = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
         block = malloc(sizeof *block + capacity);
@@ -36,7 +37,8 @@ char *pool_copy(struct pool *self, struct slice text) {
     return copy;
 }
 
-/* The slot that holds the name, or the free one for it.  The hash is FNV-1a. */
+/* The slot that holds the name, or the free one for it.  The hash is FNV-1a.  `capacity` is a
+ * power of two, and pool_name() keeps slots free, so the probing ends. */
 static const char **slot_of(const char **names, size_t capacity, struct slice text) {
     uint32_t hash = 2166136261u;
     for (size_t i = 0; i < text.length; i++)

@@ -86,6 +86,7 @@ static int take_name(const char **at, const char *names) {
  * returns the end of what it has read, or NULL. */
 static const char *read_clock(const char *at, struct stamp *out) {
     int hour, minute, second;
+    /* Second 60 is a leap second. */
     if (!take_number(&at, 2, 0, 23, &hour) || !take(&at, ':') ||
         !take_number(&at, 2, 0, 59, &minute) || !take(&at, ':') ||
         !take_number(&at, 2, 0, 60, &second) || is_digit(*at))
@@ -96,6 +97,7 @@ static const char *read_clock(const char *at, struct stamp *out) {
     if ((*at != '.' && *at != ',') || !is_digit(at[1]))
         return at;
 
+    /* The fraction is read to microseconds, and further digits are skipped. */
     int32_t part = 0;
     int digits = 0;
     for (at++; digits < 6 && is_digit(*at); at++, digits++)
@@ -115,6 +117,7 @@ static const char *read_offset(const char *at, struct stamp *out) {
     if (!take_number(&at, 2, 0, ZONE_MAX_H, &hours))
         return NULL;
 
+    /* The minutes are optional.  Real zones have 00, 15, 30 or 45; anything else is no zone. */
     const char *after_colon = at + (*at == ':');
     if (take_number(&after_colon, 2, 0, 45, &minutes))
         at = after_colon;
@@ -143,6 +146,7 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
     const char *end = at;
     while (is_upper(*end) && end - at < 4)
         end++;
+    /* A quick test before the search: all names have three letters, or four that end in T. */
     if (end - at < 3 || is_word_char(*end) || (end[-1] != 'T' && end - at > 3))
         return NULL;
 
@@ -212,6 +216,7 @@ static const char *read_month_first(const char *at, struct stamp *out) {
     if (out->month == 0)
         return NULL;
 
+    /* Syslog pads a day of one digit with a second blank. */
     (void)take(&at, ' ');
     if (!take_day(&at, out))
         return NULL;
@@ -250,6 +255,7 @@ const char *timestamp_read(const char *at, struct stamp *out) {
     if (is_upper(*at) && !is_digit(at[1]))
         return read_month_first(at, out);
     if (is_upper(*at)) { /* klog: "I0305 07:08:09.250000" */
+        /* The letter is the severity: info, warning, error or fatal.  Month and day follow. */
         const char level = *at++;
         if ((level != 'I' && level != 'W' && level != 'E' && level != 'F') ||
             !take_number(&at, 2, 1, 12, &out->month) || !take_number(&at, 2, 1, 31, &out->day) ||
@@ -261,6 +267,7 @@ const char *timestamp_read(const char *at, struct stamp *out) {
     const size_t digits = (size_t)(skip_digits(at) - at);
     if (digits == 4) {
         at = read_year_first(at, out);
+        /* "Tue 2024-03-05 07:08:09 UTC" is what `journalctl -o short-full` writes. */
         if (weekday)
             out->form = STAMP_SYSLOG;
         return at;
@@ -277,6 +284,7 @@ const char *timestamp_read(const char *at, struct stamp *out) {
 
     out->form = STAMP_CLOCK;
     at = read_clock(at, out);
+    /* With a further colon it is something else, such as a MAC address. */
     return at != NULL && *at != ':' ? at : NULL;
 }
 
@@ -302,6 +310,9 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     if (*at < '1' || *at > '4' || whole < SECOND_DIGITS || whole > NS_DIGITS || whole % 3 != 1)
         return NULL;
 
+    /* The result is 1 January 1970 with the whole time in `day_us`.  Whatever the unit, the
+     * first 16 digits, padded with zeros, are the microseconds.  Only a plain integer (after ==
+     * point) gets a coarser grain for the digits that it lacks. */
     *out = (struct stamp){ .year = YEAR_FIRST, .month = 1, .day = 1, .grain_us = 1, .zoned = true };
     for (int digits = 0; digits < US_DIGITS; digits++) {
         if (at == point && at < end)
@@ -406,9 +417,12 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
     /* The latest that the line can be; the margin allows for an unknown zone. */
     const int64_t latest_us = self->written_us + (stamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
     if (stamp->month == 0)
+        /* The result is within half a day of the time given, so a first line is not after
+         * latest_us. */
         return wall_near(stamp, self->begun ? self->last_us : latest_us - US_PER_DAY / 2);
 
     int64_t wall_us = wall_near(stamp, self->begun ? self->last_us : latest_us);
+    /* Once a line has stated its year, the previous line is a safe guide. */
     if (self->dated)
         return wall_us;
     if (!self->begun || llabs(wall_us - self->last_us) > SAME_YEAR_US) {
@@ -423,9 +437,11 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
         return wall_us;
 
     int year = year_of(wall_us);
+    /* In other years, 29 February counts as 1 March. */
     while (midnight_us(year, 2, 29) == midnight_us(year, 3, 1))
         year--; /* back to a leap year */
     const int64_t years_us = timestamp_year_shift_us(wall_us, wall_in(stamp, year));
+    /* Move the earlier lines and the file's date by as many years, so that later guesses agree. */
     if (self->begun)
         move(self, timestamp_year_shift_us(self->last_us, self->last_us + years_us), moved_us);
 
@@ -457,6 +473,7 @@ static void infer_zone(struct stamp_moment *to, struct stamp_moment from) {
 /* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
  * is closer to the event, but the outer one may be more precise. */
 static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment inner) {
+    /* No zone explains such a difference, so the inner stamp is not the time of this line. */
     if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2)
         return outer;
 
@@ -484,6 +501,7 @@ static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment
  * the same moment: local_us without a zone, utc_us with one. */
 static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t utc_us) {
     const int64_t zone_us = rounded(local_us - utc_us, QUARTER_US);
+    /* It is learnt once, and only from a difference that is very nearly that of a real zone. */
     if (self->knows_local || llabs(zone_us) > ZONE_MAX_US ||
         llabs(local_us - utc_us - zone_us) > NEIGHBOURS_US)
         return;
@@ -507,6 +525,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
     /* The stamp with the most complete date supplies what the others lack. */
     const struct stamp *anchor = stamps;
     for (int i = 1; i < count; i++) {
+        /* A year beats no year, and a date beats a time of day alone; of equals the first stays. */
         if (stamps[i].year != 0 ? anchor->year == 0 : stamps[i].month != 0 && anchor->month == 0)
             anchor = &stamps[i];
     }
@@ -540,6 +559,9 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
             learn_local_zone(self, moment.wall_us, self->last_us);
         self->last_us = moment.wall_us - self->local_zone_s * US_PER_S;
     } else {
+        /* Until the zone of stamps without one is known, guess that it is this line's.  It can
+         * be learnt from this line's outermost stamp or from the previous line, if that has
+         * none. */
         const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
         if (!self->knows_local)
             self->local_zone_s = moment.zone_s;

@@ -38,6 +38,8 @@ static void print_time(const struct log_explanation *line) {
     }
 
     struct text words = text_local(120);
+    /* Unless it is `zoned`, the line's time is as it was written.  calendar_add_date() below
+     * adds the year only if its last argument is true. */
     const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
 
     /* The span is as wide as the stamp is coarse: each factor of ten costs one decimal. */
@@ -69,6 +71,8 @@ static void print_fact(const struct fact *fact) {
     print_row("system", rule->system->title);
     print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
 
+    /* MEANINGS lists all meanings in the order of their bits in `means`, each with its word in a
+     * file of rules and what it `says`. */
     static const char *const meanings[] = {
 #define X(symbol, word, folds, says) word ": " says,
         MEANINGS(X)
@@ -102,6 +106,8 @@ static void print_fact(const struct fact *fact) {
     print_row("{long}", length.data);
 }
 
+/* Prints on stdout how the reader's rules understand `line`, which is not added to its facts.
+ * Fails only if memory runs out. */
 enum err explain_log_line(struct log_reader *reader, const char *line, struct err_info *info) {
     struct log_explanation result;
     const enum err err = log_input_explain(reader, line, &result, info);

@@ -88,7 +88,8 @@ static uint8_t find_member(const struct analysis *analysis, const char *name) {
     return NODE_NONE;
 }
 
-/* Adds a member of this name to what is shown, unless there is one or no space is left. */
+/* Adds a member of this name to what is shown, unless there is one or no space is left.
+ * `has_log` is false for one of which no line has been read. */
 static void add_member(struct analysis *analysis, const char *name, bool has_log) {
     if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE)
         return;
@@ -102,6 +103,7 @@ static void add_member(struct analysis *analysis, const char *name, bool has_log
 static void wait_for_election(struct growing *self, const struct facts *facts) {
     static const struct log_system unknown = { .term = "term" };
     struct analysis *shown = &self->shown;
+    /* Without any log, the time shown is the present.  Every log has at least one span. */
     const int64_t day_us = sys_day_us();
     *shown = (struct analysis){ .facts = facts,
                                 .system = &unknown,
@@ -143,6 +145,8 @@ static void add_silent(struct growing *self, const struct facts *facts,
         if (log < facts->log_count)
             continue;
 
+        /* A source whose name is a member's accounts for that member.  Any other uses up one of
+         * the members without a log, and becomes a new member only if none is left. */
         const uint8_t member = find_member(&self->shown, source->name);
         if (member != NODE_NONE)
             unlogged -= !self->shown.member[member].has_log;
@@ -167,6 +171,7 @@ static void find_ends(struct growing *self, const struct log_source *sources, in
             self->ended_us[i] = now_us(self);
         const int64_t ends_us = source->ended ? self->ended_us[i] : TIME_NEVER;
 
+        /* A source belongs to each member that has an entry from it. */
         for (size_t k = 0; k < self->shown.entries.count; k++) {
             const struct entry *entry = &self->shown.entries.data[k];
             int64_t *member_us = &self->member[entry->member].ends_us;
@@ -200,6 +205,8 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     if (facts == NULL)
         return ERR_NO_MEMORY;
 
+    /* analysis_open() gives ERR_TRACE, with the reason in `why`, if no line is about an election
+     * or the options match nothing. */
     enum err err = ERR_TRACE;
     if (facts->log_count > 0)
         err = analysis_open(&self->analysis, facts, &self->options, &self->why);
@@ -226,6 +233,7 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     self->newest_us = newest_us;
 
     find_ends(self, sources, count);
+    /* `true`: the logs still grow, so no events mark their end. */
     if (to_events_open(&self->events, &self->shown, true) != ERR_NONE)
         return ERR_NO_MEMORY;
 
@@ -250,11 +258,13 @@ static void soften_ending(struct growing *self, struct event *event) {
                       at_us >= self->shown.member[event->node].logs.to_us;
     const bool down = logged->status == MEMBER_DEAD || logged->status == MEMBER_FROZEN;
     const bool sure = logged->status == MEMBER_STOPPED || logged->status == MEMBER_HEARSAY;
+    /* Once the end of the log has been reported, only a sure status stays. */
     if (last && (logged->what == LOGGED_DIES || logged->what == LOGGED_FREEZES))
         logged->what = LOGGED_VANISHES;
     if ((last && down) || (self->member[event->node].reported && !sure))
         logged->status = MEMBER_UNKNOWN;
 
+    /* growing_next() puts this status into the event for the end of the member's log. */
     self->member[event->node].status = logged->status;
 }
 
@@ -282,7 +292,7 @@ bool growing_next(struct growing *self, struct event *out) {
     if (ended == NODE_NONE && !self->has_event)
         return false;
     if (ended != NODE_NONE) {
-        /* Insert an event for the end of the log. */
+        /* Insert an event for the end of the log: an exact time, no other member or term. */
         memset(out, 0, sizeof *out);
         out->kind = EVENT_LOG;
         out->latest_us = before_us - began_us;
@@ -340,6 +350,7 @@ bool growing_describe_waiting(const struct growing *self, struct text *out) {
     return true;
 }
 
+/* Borrows the reader and copies the options.  Returns NULL if memory runs out. */
 struct growing *growing_open(struct log_reader *reader, const struct analysis_options *options) {
     struct growing *self = malloc(sizeof *self);
     if (self != NULL)

@@ -76,6 +76,9 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     struct text digits = text_local(32);
     if (ms < 0)
         text_add_char(&digits, '-');
+    /* short_decimal() prints the exact quotient, but only of a value that is not negative.
+     * writer_literal() writes it without quotes.  Its last argument, like that of writer_bool(),
+     * is the format for text mode; NULL prints nothing there. */
     text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).data);
     writer_literal(out, key, digits.data, NULL);
 }
@@ -117,6 +120,7 @@ static void put_leaders(struct writer *out, const struct analysis *analysis) {
         writer_bool(out, "inferred", ending_table[tenure->ending].inferred, NULL);
         writer_bool(out, "led_before", tenure->led_before, NULL);
         writer_bool(out, "went_on", tenure->resumed, NULL);
+        /* `hearsay`: only other members say that it led. */
         writer_bool(out, "hearsay", tenure->hearsay, NULL);
         put_line(out, "first_line", tenure->began);
         put_line(out, "last_line", tenure->ended);
@@ -196,6 +200,7 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
     }
 
     writer_end(out);
+    /* Does a duration, or the order of two leaders, depend on clocks only assumed to agree? */
     writer_bool(out, "assumes_clocks_agree", analysis_assumes_clocks(analysis), NULL);
 }
 
@@ -228,11 +233,14 @@ void outage_json_write(const struct analysis *analysis, bool all, struct writer 
 
     writer_begin(out, "lines", '{');
     writer_put(out, "read", analysis->facts->lines);
+    /* "understood" counts the log lines behind the entries. */
     writer_put(out, "understood", analysis_lines(analysis));
     writer_put(out, "without_time", analysis->facts->unstamped);
     writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
 
+    /* Only the story and the limits are shown in text mode, with the empty line that
+     * writer_text() adds there.  Both calls hand their lines to put_story_line(). */
     writer_begin(out, "story", '[');
     outage_text_story(analysis, all, &lines.sink);
     writer_end(out);

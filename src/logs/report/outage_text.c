@@ -159,6 +159,7 @@ static void describe_instant(struct outage_report *self, const char *prefix, int
     const int64_t t_us = local_us(self->analysis, utc_us);
     const int64_t last_us = local_us(self->analysis, self->last_us);
     PRINT(self, "%s", prefix);
+    /* Compare the midnights.  The year is added only if it has changed and the logs state it. */
     if (t_us - calendar_time_of_day(t_us) != last_us - calendar_time_of_day(last_us)) {
         const bool year = calendar_date(t_us).year != calendar_date(last_us).year;
         calendar_add_date(&self->line, t_us, year && self->analysis->dated);
@@ -178,6 +179,8 @@ static void describe_time(struct outage_report *self, const char *prefix, struct
         describe_instant(self, "some time between ", at.from_us, 0);
         describe_instant(self, " and ", at.to_us, 0);
     } else {
+        /* A stamp with milliseconds is taken as it was written.  The last argument is the number
+         * of decimals, 1 or 0. */
         describe_instant(self, width_us > ABOUT_FROM_US ? "about " : "",
                          width_us <= US_PER_MS ? at.from_us : span_middle(at),
                          width_us <= TENTHS_WITHIN_US);
@@ -233,6 +236,7 @@ static bool logged_down(const struct tenure *tenure) {
 static void describe_ending(struct outage_report *self, const struct tenure *tenure) {
     const struct log_system *system = self->analysis->system;
     const enum ending ending = tenure->ending;
+    /* The rule of the line that gives the reason has words for it, such as what was lost. */
     const struct entry *reason = logged_down(tenure) ? tenure->quit : tenure->reason;
     const char *words = reason != NULL ? reason->fact->rule->words : "";
     const char *other = tenure->other != NODE_NONE ? name_of(self, tenure->other) : NULL;
@@ -250,6 +254,7 @@ static void describe_ending(struct outage_report *self, const struct tenure *ten
             PRINT(self, "handed over to %s", other);
         else
             PRINT(self, "stepped down (%s)", words);
+        /* A watcher's line has ended it, with no sign of a failure: a failover by command. */
     } else if (ending == ENDING_REPLACED && system->leading == LEADS_WATCHED &&
                tenure->ended->watcher) {
         PRINT(self, "was replaced, probably on request");
@@ -275,6 +280,7 @@ static const struct gap *gap_of(const struct analysis *analysis, const struct te
     for (; i < analysis->gaps.count && analysis->gaps.data[i].from.to_us <= tenure->until.to_us;
          i++) {
         const struct gap *gap = &analysis->gaps.data[i];
+        /* The gap after a tenure begins at the tenure's `until`; any other began during it. */
         if (gap->before == tenure && (gap->from.to_us != tenure->until.to_us) == during)
             return gap;
     }
@@ -333,6 +339,7 @@ static void describe_tenure(struct outage_report *self, const struct tenure *ten
 
     const struct gap *gap = gap_of(self->analysis, tenure, false);
     const struct gap *one_sided = gap_of(self->analysis, tenure, true);
+    /* Tell the gap if it surely existed, may have been long, or never ended. */
     if (gap != NULL && (gap->length.least_us > 0 || gap->length.most_us > WORTH_TELLING_US ||
                         gap->after == NULL)) {
         describe_gap(self, "; then ", gap);
@@ -347,6 +354,8 @@ static void describe_tenure(struct outage_report *self, const struct tenure *ten
  * covers. */
 static int64_t weight_of(const struct analysis *analysis, size_t index) {
     const struct tenure *tenure = &analysis->tenures.data[index];
+    /* Look for an earlier tenure of another member that outlasts this one.  The tenures are in
+     * order of their beginnings, and only the nearest NODES_MAX are tried. */
     for (size_t back = 1; tenure->resumed && back <= index && back <= NODES_MAX; back++) {
         const struct tenure *other = tenure - back;
         if (other->member != tenure->member &&
@@ -382,6 +391,8 @@ static void describe_main_tenures(struct outage_report *self, size_t lines) {
         kept[count].index = i;
         kept[count++].weight = weight;
         total++;
+        /* Drop the lightest, of equals the latest.  `lines` is below STORY_LINES_MAX, so `kept`
+         * has space for the one just added. */
         while (total > lines && count >= lines) { /* one line is needed to count the rest */
             size_t least = 0;
             for (size_t k = 1; k < count; k++)
@@ -432,9 +443,12 @@ static void report_tenures(struct outage_report *self, bool all, size_t lines) {
 static void report_heading(struct outage_report *self) {
     const struct analysis *analysis = self->analysis;
     const char *title = analysis->system->title;
+    /* The members that have logs come first, so set_all(logs) is the set of them. */
     uint8_t logs = 0;
     while (logs < analysis->members && analysis->member[logs].has_log)
         logs++;
+    /* `group` names the election if the system has several, else it is "".  The title is left
+     * out if the group begins with it. */
     if (!text_starts(analysis->group, title))
         PRINT(self, "%s%s", title, analysis->group[0] != '\0' ? ", " : "");
 
@@ -468,6 +482,7 @@ static void describe_precursor(struct outage_report *self, uint8_t leader, int64
 
     for (size_t i = 0; i < analysis->absences.count; i++) {
         const struct absence *absence = &analysis->absences.data[i];
+        /* It must have begun by the incident, and have lasted until shortly before it at least. */
         if (absence->member == leader || span_middle(absence->from) > incident_us ||
             absence->until_us < incident_us - JUST_RETURNED_US)
             continue;
@@ -501,6 +516,7 @@ static void report_incident(struct outage_report *self) {
     if (logged_down(tenure))
         line = tenure->quit;
 
+    /* An isolated leader's tenure ended only later, so cite the line that shows it cut off. */
     for (size_t i = analysis->absences.count; isolated && i-- > 0;) {
         const struct absence *absence = &analysis->absences.data[i];
         if (absence->member == tenure->member && span_middle(absence->from) == incident_us)
@@ -598,6 +614,7 @@ static void describe_worst_overlap(struct outage_report *self) {
 
     const char *older = name_of(self, worst->older->member),
                *newer = name_of(self, worst->newer->member);
+    /* If its least length is 0, the overlap may not have happened. */
     const bool sure = worst->length.least_us > 0;
     if (worst->can_have_acted)
         PRINT(self, "%s: %s and %s could both act", sure ? "TWO LEADERS" : "Perhaps two leaders",
@@ -637,6 +654,7 @@ static void report_clocks(struct outage_report *self, struct node_set jumped, st
         separator = "; ";
         describe_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
         PRINT(self, member->ahead_us > 0 ? " fast" : " slow");
+        /* An offset near a multiple of half an hour, on either side, suggests a time zone. */
         if (off_us > ZONES_APART_US &&
             (off_us + ZONE_WITHIN_US) % (HOUR_US / 2) < 2 * ZONE_WITHIN_US)
             PRINT(self, ", as in another zone");
@@ -717,7 +735,8 @@ static void report_limit(struct outage_report *self, const char *before, struct 
  * are depends on whose logs are missing and on how the tenures ended. */
 static void report_open_questions(struct outage_report *self) {
     const struct analysis *analysis = self->analysis;
-    /* `ended` holds, for each kind of ending (REPLACED is the last), who had such a tenure. */
+    /* `ended` holds, for each kind of ending (REPLACED is the last), who had such a tenure.
+     * `unlogged` are the members that wrote no line themselves. */
     struct node_set unlogged = SET_EMPTY, ended[ENDING_REPLACED + 1] = { { 0 } };
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
@@ -730,6 +749,8 @@ static void report_open_questions(struct outage_report *self) {
         ended[tenure->ending] = set_with(ended[tenure->ending], tenure->member);
     }
 
+    /* These choose the last question: two leaders may have acted, or it is open who led at some
+     * time. */
     bool acted = false, unsure = !set_is_empty(ended[ENDING_UNKNOWN]);
     for (size_t i = 0; i < analysis->overlaps.count; i++)
         acted |= analysis->overlaps.data[i].can_have_acted;
@@ -770,6 +791,7 @@ static void report_open_questions(struct outage_report *self) {
 static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
     struct node_set apart = SET_EMPTY;
     bool some_agree = false;
+    /* The members that have logs come first, so both loops stop at the first without one. */
     for (uint8_t i = 0; i < analysis->members && analysis->member[i].has_log; i++) {
         const struct span own = analysis->member[i].logs;
         int near = 0; /* logs near this one, including itself */
@@ -814,6 +836,8 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
         end_line(&self);
     }
 
+    /* A group is one of several elections in the logs.  `other_groups` counts those that were
+     * not analysed, and `other_group` names the first. */
     if (analysis->other_groups > 0) {
         PRINT(&self, "They also contain %.80s", analysis->other_group);
         if (analysis->other_groups > 1)
@@ -822,6 +846,7 @@ void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
         end_line(&self);
     }
 
+    /* `also` is another system that has leaders in these logs. */
     if (analysis->also != NULL) {
         PRINT(&self, "They also contain %s: --system %s", analysis->also->title,
               analysis->also->name);

@@ -208,6 +208,9 @@ static void place_lines(struct log_player *self) {
         self->lines[i].t_us = span_middle(in_logs(self, analysis->entries.data[i].at));
     bool moved = true;
 
+    /* Moving a line can put others out of order, so repeat; ROUNDS bounds the work.  `above` is
+     * each member's previous entry, and `tenure` the latest that can have begun by this one.
+     * The facts of a log are one array, so their addresses give their order. */
     for (int round = 0; round < ROUNDS && moved; round++) {
         const struct entry *above[NODES_MAX] = { NULL };
         const struct tenure *tenure = NULL;
@@ -268,6 +271,8 @@ static void place_end(struct log_player *self, size_t index) {
         /* Unless both can have acted, the later one acts only when this one no longer does.
          * Case: Patroni, tests/logs/cases/patroni-3314. */
         if (overlap == end || !overlap->can_have_acted) {
+            /* First delay the later one towards least_us, as far as its spans allow; if it acts
+             * at once, its beginning moves too.  Then bring this one's end forward to it. */
             if (next->ready_us < least_us && next->ready_us == next->from_us)
                 next->ready_us = next->from_us =
                     clamp_us(later->from.to_us, next->from_us, least_us);
@@ -297,6 +302,7 @@ static void place_tenures(struct log_player *self) {
     for (size_t i = 0; i < self->analysis->tenures.count; i++) {
         const struct tenure *tenure = &self->analysis->tenures.data[i];
         struct moments *own = &self->moments[i];
+        /* With hearsay, `began` is another member's line, which does not date the beginning. */
         own->from_us = moment_in(self, tenure->from, tenure->hearsay ? NULL : tenure->began);
         own->ready_us = span_middle(in_logs(self, tenure->ready));
         /* It can act at once unless `ready` lies later than `from`. */
@@ -363,6 +369,7 @@ static enum logged_kind event_kind_of(const struct entry *entry) {
             return rows[i].what;
     }
 
+    /* A line without such a meaning may still show a message, but not one from its own writer. */
     if (entry->fact->rule->receives[0] != '\0')
         return entry->who != entry->member ? LOGGED_RECEIVES : LOGGED_COUNT;
     if (entry->fact->rule->sends[0] != '\0')
@@ -385,6 +392,7 @@ static void add_lines(struct log_player *self) {
 
         struct item *item = add(self, ITEM_LINE, what, entry->member, entry->at);
         item->t_us = self->lines[i].t_us;
+        /* `other` is whom the line is about, unless that is the writer itself. */
         item->other = entry_is_of(entry, entry->who) ? NODE_NONE : entry->who;
         item->entry = entry;
         item->is_line = true;
@@ -405,12 +413,14 @@ static void set_evidence(struct log_player *self, struct item *item, const struc
 
     struct placed_line *line = line_of(self, entry);
     const struct span at = in_logs(self, entry->at);
+    /* A line is replaced only once, and only by an item whose span meets its own. */
     if (line->item != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us)
         return;
 
     line->item = item;
     item->is_line = true;
-    /* An item at the very moment of its line also takes the line's place in the order. */
+    /* An item at the very moment of its line also takes the line's place in the order.  A
+     * beginning keeps its rank, so that it follows the end of the tenure before it. */
     if (item->kind == ITEM_FROM || item->t_us != line->t_us)
         return;
 
@@ -446,6 +456,7 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
     item->has_sequel = ready_later;
     set_evidence(self, item, tenure->began);
 
+    /* A leader whose tenure ends before it can act is never shown as ready. */
     if (ready_later && own->ready_us != own->until_us) {
         item = add_of_tenure(self, ITEM_READY, LOGGED_READY, tenure, tenure->ready, own->ready_us);
         item->inferred = true;
@@ -466,6 +477,7 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
         set_evidence(self, item, tenure->ended);
     if (item->t_us == own->from_us)
         item->rank = ITEM_LATE; /* it must begin before it ends */
+    /* No further item if the claim ends with the tenure, or lasts until the logs end. */
     if (!item->has_sequel || tenure->claimed.from_us >= self->analysis->logs.to_us)
         return;
 
@@ -473,6 +485,8 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
                          own->claimed_us);
     set_evidence(self, item, tenure->quit);
     item->inferred = !item->is_line;
+    /* Without a line of its own the leader was replaced.  With one it steps down, unless the
+     * line says more exactly that it gives up or stops. */
     what = item->is_line ? event_kind_of(tenure->quit) : LOGGED_REPLACED;
     if (what == LOGGED_REPLACED || what == LOGGED_GIVES_UP || what == LOGGED_STOPS)
         item->what = what;
@@ -506,6 +520,8 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
         item->length.most_us = TIME_NEVER;
 
     if (gap->before != NULL) {
+        /* The gap begins at the moment chosen for the end of the tenure, unless that leader led
+         * on for its own side. */
         const int64_t until_us = self->moments[gap->before - tenures].until_us;
         if (!gap->one_side && until_us != TIME_NEVER)
             item->t_us = until_us;
@@ -525,9 +541,11 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
 /* Adds that two members claim to lead at once. */
 static void add_overlap(struct log_player *self, const struct overlap *overlap) {
     const struct moments *newer = &self->moments[overlap->newer - self->analysis->tenures.data];
+    /* TWO_ACT: both surely acted.  TWO_MAY: they may have.  TWO_SAY: both only claimed to lead. */
     const enum logged_kind unproven = overlap->can_have_acted ? LOGGED_TWO_MAY : LOGGED_TWO_SAY;
     struct item *item = add(self, ITEM_OVERLAP, overlap->proven ? LOGGED_TWO_ACT : unproven,
                             overlap->newer->member, overlap->from);
+    /* It begins when the newer leader can act, or for a mere claim when that is elected. */
     item->t_us = overlap->can_have_acted ? newer->ready_us : newer->from_us;
     item->at.to_us = time_max(item->t_us, item->at.to_us);
     item->other = overlap->older->member;
@@ -546,6 +564,7 @@ static void add_member(struct log_player *self, uint8_t node, bool live) {
         item->t_us = item->at.from_us;
     }
 
+    /* Tell at the very start that it is only a watcher. */
     if (member->only_watches)
         add(self, ITEM_FIRST, LOGGED_WATCHES, node, span_at(self->began_us));
     if (live || !member->has_log)
@@ -580,6 +599,7 @@ static int by_time(const void *left, const void *right) {
  * its evidence the next line that supports it: for a failure one in which another member misses
  * this one, else one of its own, or for a return or hearsay also one that mentions it. */
 static void find_evidence(struct log_player *self) {
+    /* Only so many items are searched, which bounds the work and keeps the evidence close. */
     enum { NEAR = 200 }; /* items */
     /* `moment` is the index of the first item with the same time as item i. */
     for (size_t i = 0, moment = 0; i < self->count; i++) {
@@ -653,6 +673,8 @@ static void make_items(struct log_player *self, bool live) {
 /* How a member is shown.  Leading counts most, then being stopped, then a failure, then its own
  * last word. */
 static enum member_status status_of(const struct member_state *state) {
+    /* ELECTED cannot act yet, and POWERLESS still claims to lead but can no longer act; neither
+     * counts as leading here. */
     if (state->tenure == MEMBER_LEADER || state->tenure == MEMBER_HEARSAY)
         return state->tenure;
     if (state->role == MEMBER_STOPPED)
@@ -666,7 +688,8 @@ static enum member_status status_of(const struct member_state *state) {
     return state->tenure != MEMBER_UNKNOWN ? state->tenure : state->role;
 }
 
-/* The term as an event holds it; TERM_NONE if there is none or it is too large. */
+/* The term as an event holds it; TERM_NONE if there is none or it is too large.  In events,
+ * values from TERM_NAMED on encode a node's name as well.  FACT_NO_TERM is above that bound too. */
 static uint32_t term_of(uint32_t term) {
     return term < TERM_NAMED ? term : TERM_NONE;
 }
@@ -674,6 +697,7 @@ static uint32_t term_of(uint32_t term) {
 /* Updates a member's state by one of its own lines.  Whether it leads is left to the tenures. */
 static void apply_line(struct member_state *state, const struct entry *entry) {
     const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
+    /* A watcher's line shows nothing about the member, not even that it runs. */
     if (state->role == MEMBER_WATCHER || entry->watcher)
         return;
 
@@ -697,6 +721,7 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
     state->role = entry_means(entry, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
     /* The term of a pre-vote is only proposed, so it does not count. */
     if (entry->term != FACT_NO_TERM && !entry_means(entry, MEANS(PROBES))) {
+        /* Whom it followed in another term no longer holds. */
         if (term_of(entry->term) != state->term)
             state->follows = NODE_NONE;
         state->term = term_of(entry->term);
@@ -709,12 +734,15 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
     state->cut_off = false;
 }
 
-/* Updates a member's state by a failure.  Returns false if that was known already. */
+/* Updates a member's state by a failure.  Returns false if that was known already, or if the
+ * member has been stopped, which explains its silence. */
 static bool apply_absence(struct member_state *state, enum logged_kind what) {
     static const enum member_status statuses[LOGGED_COUNT] = { [LOGGED_DIES] = MEMBER_DEAD,
                                                                [LOGGED_FREEZES] = MEMBER_FROZEN,
                                                                [LOGGED_PAUSES] = MEMBER_PAUSED,
                                                                [LOGGED_SILENT] = MEMBER_SILENT };
+    /* Any other `what` gives 0, MEMBER_UNKNOWN.  Being cut off is a flag beside the status, and
+     * is no news of a member that is absent anyway. */
     const enum member_status absent = statuses[what];
     const bool cut_off = what == LOGGED_CUT_OFF;
     const bool is_new =
@@ -737,6 +765,7 @@ static bool apply_item(struct member_state *state, const struct item *item) {
         apply_line(state, item->entry);
     switch (item->kind) {
     case ITEM_FROM:
+        /* A new tenure clears all that was known.  Without a READY to come, it acts at once. */
         *state = (struct member_state){ .tenure = MEMBER_ELECTED,
                                         .follows = NODE_NONE,
                                         .term = term_of(item->tenure->term) };
@@ -751,6 +780,7 @@ static bool apply_item(struct member_state *state, const struct item *item) {
         state->runs_on = item->tenure->quit != NULL;
         if (item->what == LOGGED_STOPS)
             state->role = MEMBER_STOPPED;
+        /* The ending may be a failure; it makes an event even if that was known. */
         (void)apply_absence(state, item->what);
         return true;
     case ITEM_CLAIMED:
@@ -780,6 +810,7 @@ static bool apply_item(struct member_state *state, const struct item *item) {
 /* One log under two names: another member has the same line with the same stamp.
  * Case: etcd, tests/transcripts/logs_special.txt "One log under two names". */
 static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
+    /* Only so many earlier entries are searched, which bounds the work. */
     enum { NEAR = 1000 }; /* entries */
     for (const struct entry *line = entry; line > analysis->entries.data && entry - line < NEAR;) {
         line--;
@@ -816,6 +847,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
     /* For a failure that was inferred from a timeout, tell how long the line's writer waited. */
     const bool fails =
         item->kind == ITEM_UNTIL || item->kind == ITEM_ABSENT || item->kind == ITEM_GAP;
+    /* A closed connection or a request to take over needs no timeout. */
     const bool waited =
         entry_means(entry, MEANS(MISSED) | MEANS(LOST) | MEANS(DOWN) | MEANS_CAMPAIGN) &&
         !entry_means(entry, MEANS(GONE) | MEANS(HANDED));
@@ -826,7 +858,8 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
 
     out->term = term_of(entry->term);
     /* `watcher`: the line is from the watcher of a real member.  `own_term`: the member itself
-     * logs that it has won this very term, and the line is not a copy from another log. */
+     * logs that it has won this very term, and the line is not a copy from another log.  The
+     * monitor judges "one leader in a term" only by such lines. */
     out->logged.watcher = entry->watcher && !analysis->member[entry->member].only_watches;
     out->logged.own_term = (rule->means & MEANS(LEADER)) != 0 && !entry->watcher &&
                            term_of(fact->term) != TERM_NONE && !is_duplicate(analysis, entry);
@@ -841,6 +874,8 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
             out->other_member = out->from;
     }
 
+    /* `topic` is the message's name or the subject of a warning, and is left out rather than
+     * cut. */
     if (item->what == LOGGED_WARNS)
         word = rule->words;
     if (strlen(word) < sizeof out->topic)
@@ -868,6 +903,7 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->logged.assumed = item->length.assumed;
     if (item->entry != NULL)
         put_entry(self->analysis, item, out);
+    /* Unless its own line states the term that it won, a new leader gets that of its tenure. */
     if (item->kind == ITEM_FROM && !out->logged.own_term)
         out->term = term_of(item->tenure->term);
     if (item->member == NODE_NONE)
@@ -900,6 +936,8 @@ bool to_events_next(struct log_events *self, struct event *out) {
             continue;
 
         make_event(player, item, out);
+        /* monitor_event() gives the event its sequence number, and fills `ready` by
+         * queue_event(). */
         player->taken = 0;
         player->ready_count = 0;
         monitor_event(&player->monitor, out);
@@ -915,6 +953,7 @@ bool to_events_next(struct log_events *self, struct event *out) {
 static void make_header(const struct log_player *self, struct trace_header *out) {
     const struct analysis *analysis = self->analysis;
     struct logs_header *logs = &out->logs;
+    /* This fills in the parts of a header that only runs have, and needs at least one member. */
     header_of_logs(out, analysis->members);
     text_copy(logs->system, sizeof logs->system, analysis->system->title);
     text_copy(logs->term, sizeof logs->term, analysis->system->term);
@@ -930,6 +969,8 @@ static void make_header(const struct log_player *self, struct trace_header *out)
             logs->unlogged = set_with(logs->unlogged, i);
     }
 
+    /* `clock` is the member whose clock is the common one.  With `majority`, a leader needs one,
+     * and the monitor checks that no term has two winners. */
     logs->clock = analysis->reference;
     logs->majority = !leads_alone(analysis);
     logs->zoned = analysis->zoned;
@@ -938,7 +979,9 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     logs->began_us = self->began_us;
     logs->last_us = analysis->logs.to_us - self->began_us;
 
-    /* The incident is shown at the moment that its item got. */
+    /* The incident is shown at the moment that its item got: the first end of a tenure, gap or
+     * overlap that is not surely before it.  A leader that VANISHES from the logs need not have
+     * failed. */
     int64_t t_us = analysis_incident_us(analysis);
     for (const struct item *item = self->items; item < self->items + self->count; item++) {
         const bool wrong =
@@ -971,6 +1014,7 @@ enum err to_events_open(struct log_events *self, const struct analysis *analysis
     player->sink.put = queue_event;
     player->analysis = analysis;
     player->items = calloc(most, sizeof *player->items);
+    /* One more each, because calloc() of nothing may return NULL. */
     player->moments = calloc(analysis->tenures.count + 1, sizeof *player->moments);
     player->lines = calloc(analysis->entries.count + 1, sizeof *player->lines);
     const bool ok = player->items != NULL && player->moments != NULL && player->lines != NULL;
