@@ -700,7 +700,9 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
         .end = sweep_seed_count(&sum->request),
     };
     const int jobs = work.end < (uint64_t)options->jobs ? (int)work.end : options->jobs;
-    struct sweep_worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
+    /* A shard can be without seeds, and so without workers. */
+    struct sweep_worker *workers = jobs > 0 ? calloc((size_t)jobs, sizeof *workers) : NULL;
+    struct sweep_worker *first = NULL;
     int started = 0;
     text_copy(sum->version, sizeof sum->version, program_version);
     if (workers == NULL && jobs > 0)

@@ -221,7 +221,7 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
                                         const struct trace_source_options *source,
                                         bool empty_is_trace, const char **trace,
                                         struct err_info *info) {
-    REQUIRE(source->path_count > 0);
+    REQUIRE(source->path_count > 0 && source->paths[0] != NULL);
 
     memset(self, 0, sizeof *self);
 
