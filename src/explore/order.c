@@ -122,11 +122,16 @@ static void send(struct survey *self, struct message message, uint8_t from, uint
         return;
 
     const bool ends = reduce_message_ends(self->state, &message, to);
-    /* A message to itself uses no link, and is taken in the same step. */
+    /* A message to itself uses no link, and is taken in the same step.  On a link, its place in
+     * the order matters unless it is both dropped and, being direct, not acknowledged. */
     if (from != to)
         note_message(self, from, to, !ends || !message.direct, first);
+
+    /* The acknowledgement goes back in a later step, so it is never `first`.  Whether it matters
+     * is decided in survey(), once its hop is in flight. */
     if (from != to && !message.direct)
         note_message(self, to, from, false, false);
+
     if (!ends)
         take(self, message, to, first && from == to);
 }
@@ -139,6 +144,8 @@ static void originate(struct survey *self, struct message message, bool ring, bo
     const struct explore_config *config = self->state->config;
     const uint8_t at = message.origin;
     const bool is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
+    /* Unless the config is intact, sending or taking any heartbeat may begin or end a lease or a
+     * promise, so each such step counts as judged. */
     if (is_heartbeat && !config->intact)
         note_judged(self, first);
     if (ring)
@@ -146,7 +153,8 @@ static void originate(struct survey *self, struct message message, bool ring, bo
 
     message.direct = true;
     for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->elect.nodes; to++) {
-        /* it counts its own answer at once, but that seldom elects it */
+        /* A pre-vote to itself is left out only where the node's own answer cannot be a quorum,
+         * and so causes nothing. */
         if (to != at || is_heartbeat || !config->intact || !has_fixed_quorum(config))
             send(self, message, at, to, first);
     }
@@ -164,6 +172,7 @@ static bool may_raise_term(const struct survey *self, const struct message *mess
     const uint32_t granted = state->active.granted;
     if (message->term == TERM_RAISED)
         return false; /* that one goes everywhere already */
+    /* Unless the config is intact nothing is predicted: true is always the safe answer. */
     if (message->need > message->term || !state->config->intact)
         return true;
     if (state->config->elect.policy != QUORUM_ACTIVE)
@@ -179,6 +188,8 @@ static void take(struct survey *self, struct message message, uint8_t at, bool f
     const struct explore_config *config = self->state->config;
     const struct hard_state hard_state = self->state->node[at].elect.hard_state;
     const bool returned = message.origin == at, is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
+    /* A heartbeat that returns may grant a lease.  Unless the config is intact, any vote is
+     * judged. */
     if (is_heartbeat && (returned || !config->intact))
         note_judged(self, first);
 
@@ -213,6 +224,9 @@ static void survey_timers(struct survey *self) {
     /* retry: it has sent a pre-vote, or given way to one, since it last voted.  Then its next
      * pre-vote goes directly, not round the ring. */
     const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
+
+    /* A node that is not up acts in this tick only if it can be revived or woken within it.
+     * That move comes before its messages, which is why `up` is passed as `first` below. */
     if (!up && config->between_ticks)
         return;
     if (!up && !config->intact)
@@ -236,6 +250,9 @@ static void survey_timers(struct survey *self) {
     /* The timer of its role: for a heartbeat, for stepping down, or for a pre-vote. */
     if (elect_role_deadline(elect, &config->elect) > now_us)
         return;
+
+    /* A candidate or leader sends a heartbeat round the ring, and directly too while it has
+     * `answers`.  A node whose promise has ended (elect_free()) may send a pre-vote as well. */
     if (elect->role != ROLE_FOLLOWER)
         originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
                   up);
@@ -265,6 +282,8 @@ static void survey(struct survey *self) {
         const struct message *message = &flight->message;
         const uint8_t from = message->from, at = flight->to;
         self->source = at;
+        /* An acknowledgement causes no message, and neither does a receiver that stays dead or
+         * stalled for the whole tick. */
         if (message->kind == MESSAGE_HOPACK)
             continue;
         if (state->node[at].life != LIFE_UP && state->config->between_ticks)
@@ -289,6 +308,8 @@ static void survey(struct survey *self) {
             needs[i] = set_or(needs[i], self->judged_later);
     }
 
+    /* The transitive closure, by Warshall's algorithm: an actor needs all that those need whom
+     * it needs. */
     for (uint8_t via = 0; via < ACTORS; via++) {
         for (uint8_t i = 0; i < ACTORS; i++) {
             if (set_has(needs[i], via))
@@ -317,7 +338,8 @@ static bool can_survey(const struct explore_state *self) {
     if (config->policy != QUORUM_ACTIVE)
         return true;
 
-    /* every step reads the active list, so it must not change */
+    /* Every step reads the active list, so it must not change in this tick: no node is dead,
+     * whose revival could change it, and no queued change is due (active_next_us()). */
     for (int i = 0; i < config->nodes; i++) {
         if (self->node[i].life == LIFE_DOWN)
             return false;
@@ -340,7 +362,8 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
 }
 
 /* Of the sets of actors that may go first, takes the one with the fewest moves, and keeps only
- * these moves. */
+ * these moves, in their order, at the front of `moves`.  Returns how many there are: all `count`
+ * if the reduction is switched off or does not apply. */
 int order_reduce(const struct explore_state *state, struct move *moves, int count) {
     if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state))
         return count;
@@ -358,6 +381,7 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
     struct survey self = { .state = state, .cuts = (interruptions(state) >> BOUND_CUTS & 1) != 0 };
     survey(&self);
 
+    /* `actors` now becomes the chosen set.  It stays all of them unless a set has fewer moves. */
     int fewest = count, kept = 0;
     for (int i = 0; i < count; i++) {
         /* A set must have something to do before time passes; a fault or repair need not happen. */

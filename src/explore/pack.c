@@ -133,8 +133,10 @@ static void survey_terms(struct packer *packer) {
         note_message(packer, &state->flight[i].message);
     for (int i = 0; i < state->grants.count; i++)
         note_term(packer, state->grants.v[i].term);
+    /* The highest grant is kept apart from the list; without a node there is none. */
     if (state->grants.highest_node != NODE_NONE)
         note_term(packer, state->grants.highest_term);
+    /* reduces(): `relative terms` is switched on.  The shift stops at 1, since 0 means "none". */
     if (reduces(packer->config, REDUCE_TERMS) && packer->lowest > 1)
         packer->shift = packer->lowest - 1;
 }
@@ -180,6 +182,9 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
     const struct elect_config *config = &packer->config->elect;
     const struct elect *elect = &node->elect;
+    /* A node's deadlines are on its own clock.  Unlike LIFE_UP, `up` includes a stalled node,
+     * which keeps its timers.  `follows` has no effect once the node is free.  With drift a
+     * clock is either DRIFT_PPM fast or as much slow, so one bit tells which. */
     const int64_t now_us = node->clock.local_us;
     const bool up = node->life != LIFE_DOWN, free = elect_free(elect, now_us);
     const bool has_pre_vote = up && elect->pre_vote_us != TIME_PAST;
@@ -194,8 +199,10 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         return at;
 
     if (has_pre_vote) {
-        /* The next pre-vote waits for both the interval and the promise to end.  If a
-         * RELEASE may end its promise early, the wait must not include the promise. */
+        /* elect_pre_vote_deadline() is the later of the promise's end and the end of the
+         * interval after the last pre-vote, plus the node's own slot.  If a RELEASE from another
+         * node may end the promise early, the wait must not include the promise: longer_us, by
+         * which that outlasts the interval, is taken off. */
         const bool releases = !free && elect->hard_state.voted != elect->me &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us =
@@ -204,6 +211,9 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         at = put_left(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) - now_us);
     }
 
+    /* A ring has at most five nodes, so a set of them leaves the high bit of its byte free.  The
+     * count of waiting hops (at most one for each kind and origin) and the backoff take four
+     * bits each. */
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->holds_write)
         at = put(at, term_of(packer, node->write_term));
@@ -242,6 +252,8 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
 static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struct flight *flight) {
     const struct message *message = &flight->message;
     const struct essence essence = essence_of_flight(packer->state, flight);
+    /* Two bits of kind and three for each end of the link; then three of origin and five of
+     * place. */
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
     at = put(at, (unsigned)message->origin << 5 | essence.place);
     if (has_travel(packer->config))
@@ -253,7 +265,8 @@ static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struc
 }
 
 /* Writes, in this order: the faults left, the cuts, the active list, past grants, the fence, the
- * nodes and the messages in flight. */
+ * nodes and the messages in flight.  Returns the number of bytes, or 0 if the state is beyond
+ * the bounds of the search. */
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]) {
     const struct explore_config *config = state->config;
     struct packer survey = { .state = state, .config = config };
@@ -269,6 +282,8 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     if (packer.highest - packer.shift > config->term_spread)
         return 0;
 
+    /* bound[] is how many faults of each kind are allowed, and left[] how many remain.
+     * blocked[i] is the nodes that i cannot reach. */
     uint8_t *at = put(out, state->flight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
@@ -364,6 +379,8 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     struct elect *elect = &node->elect;
     const unsigned flags = get(unpacker), vote = get(unpacker);
     const int64_t promise_us = get_deadline(unpacker);
+    /* The waiting list comes last in a node.  It is not cleared: only the hops in use are
+     * written. */
     memset(node, 0, offsetof(struct explore_node, elect.waiting));
     node->life = (enum life)(flags & 3);
     node->holds_write = (flags & HOLDS_WRITE) != 0;
@@ -380,6 +397,8 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     elect->pre_vote_us = TIME_PAST;
     elect->promise_us = TIME_PAST;
     if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
+        /* elect_pre_vote_deadline() adds a fixed wait to pre_vote_us, as long as promise_us is
+         * still TIME_PAST.  So with 0 it returns that wait. */
         elect->pre_vote_us = 0;
         elect->pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
     }
@@ -399,6 +418,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
 
     const unsigned hops = get(unpacker);
     elect->waiting_count = hops & 15;
+    /* `hop` is the last hop number used, so new hops get numbers above the waiting ones. */
     elect->hop = elect->waiting_count;
     elect->backoff = (uint8_t)(hops >> 4);
 
@@ -455,6 +475,8 @@ static void get_flight(struct unpacker *unpacker, struct flight *flight) {
 void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config *config,
                   struct explore_state *out) {
     struct unpacker unpacker = { config, data, data + bytes, UNPACK_AT_TICKS * config->tick_us };
+    /* The arrays of flights and nodes come last in a state; only their elements in use are
+     * written. */
     memset(out, 0, offsetof(struct explore_state, flight));
     out->config = config;
     out->now_us = unpacker.now_us;

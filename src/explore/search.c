@@ -89,6 +89,7 @@ static void reach_limit(struct search *self, enum search_limit limit) {
 bool search_poll(struct search *self) {
     const struct search_limits *limits = self->limits;
     const size_t bytes =
+        /* `pages` counts the huge pages allocated, which hold all arrays and queues. */
         (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
     if (bytes > self->stats.bytes)
         self->stats.bytes = bytes;
@@ -140,6 +141,7 @@ static struct search_block *new_block(struct search *self) {
     /* random access to gigabytes is bound by address translation */
     (void)madvise(page, HUGE_PAGE, MADV_HUGEPAGE);
 #endif
+    /* pointers[] begins with the pages, for search_close() to free. */
     self->pointers[self->pages++] = page;
     for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
         struct search_block *block = (void *)(page + at);
@@ -149,7 +151,8 @@ static struct search_block *new_block(struct search *self) {
     return search_poll(self) ? blocks_take(&self->spare) : NULL;
 }
 
-/* Adds zeroed blocks to an array until it holds `count` elements.  Returns false at a limit. */
+/* Adds zeroed blocks to an array until it holds `count` elements.  Returns false at a limit.
+ * Requires the lock, or that no other thread runs. */
 bool search_grow(struct search *self, enum search_array array, uint32_t count) {
     while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
         struct search_block *block = new_block(self);
@@ -173,6 +176,8 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
         reach_limit(self, LIMIT_STATES);
 
+    /* range.end is not above range.next if the sum has wrapped round.  Facts exist only if edges
+     * are kept. */
     const bool taken =
         range.end > range.next && search_grow(self, array, range.end) &&
         (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
@@ -222,6 +227,8 @@ static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
 
 /* Could the table overflow if every thread inserted one more batch? */
 static bool is_crowded(const struct search *self) {
+    /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
+     * NUMBERS_TAKEN at a time.  The limit is 80 % of the slots. */
     const uint64_t more = BATCH + self->model->successors_max + NUMBERS_TAKEN;
     return self->taken[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
 }
@@ -266,6 +273,9 @@ static void grow_table(struct search *self) {
 static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
     const struct search *self = worker->search;
     const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
+    /* The table always has an empty slot (see is_crowded()), so the loop ends.  The fingerprint
+     * is stored before the slot is claimed, so that other threads can compare it at once.  If
+     * the claim fails, `slot` is the winner's value, which may be this very state. */
     for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
         uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
         if (slot == 0) {
@@ -295,6 +305,8 @@ static bool add_edge(struct search_worker *worker, struct state_facts *from, str
             !reserve(self, ARRAY_EDGES, EDGES_TAKEN, reserved))
             return false;
         *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next) = from->edge;
+        /* From now on edge.to is no state, but the index of the state's first edge in
+         * ARRAY_EDGES. */
         from->edge.to = reserved->next++;
     }
 
@@ -353,6 +365,8 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                     (struct state_facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
             if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
                 return false;
+            /* The optional `visit` sees each new state once, with its depth.  False: out of
+             * memory. */
             if (model->visit != NULL &&
                 !model->visit(model->context, state, number, self->level_depth))
                 return false;
@@ -383,6 +397,7 @@ static void flush(struct search_worker *worker) {
         stats->overflows += batch->overflows;
     }
 
+    /* If search_poll() has met a limit, that one stays the limit reported. */
     if (!search_poll(self) || !inserted)
         reach_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max)
@@ -391,6 +406,7 @@ static void flush(struct search_worker *worker) {
         self->crowded = true;
 
     const struct search_stats now = *stats;
+    /* Past the limit this wraps round, which does no harm: the search has been stopped. */
     const uint64_t states_left = self->states_max - now.states;
     pthread_mutex_unlock(&self->lock);
 
@@ -416,7 +432,8 @@ static void adopt(struct search_worker *worker, const struct successors *before,
         state += next->bytes;
     }
 
-    /* a model that has grown has asked a program, which may have been slow */
+    /* A model whose memory has grown has asked an external node program, which may have been
+     * slow.  So flush now, which checks the limits and reports progress. */
     const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
     if (grown)
         worker->model_bytes = *self->model->bytes;
@@ -461,6 +478,7 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
 
         batch->violation = 0;
         const struct successors before = *batch;
+        /* The fourth argument tells the model whether it runs alone, with no other thread. */
         const enum expansion expansion =
             model->expand(model->context, state, record.bytes, self->threads == 1, batch);
         if (expansion == EXPANDED) {
@@ -515,6 +533,8 @@ static void expand_level(struct search *self, int threads, bool scouts) {
     self->threads = threads;
     for (; self->level.first != NULL && !self->stop; scouts = false) {
         grow_table(self);
+        /* The calling thread is worker 0.  `started` ends up just behind the last worker that
+         * runs. */
         struct search_worker *started = self->worker + 1;
         while (started < self->worker + threads &&
                pthread_create(&started->thread, NULL, work, started) == 0) {
@@ -547,6 +567,8 @@ static void search(struct search *self) {
     for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
         const struct successors before = first->batch;
         model->start(model->context, i, &first->batch);
+        /* `start` has added exactly one successor.  It is marked as a fault, since it has no
+         * parent state that could get an edge. */
         before.next[before.count].fault = true; /* no edge leads here */
         adopt(first, &before, i);
         if (self->crowded)
@@ -557,6 +579,7 @@ static void search(struct search *self) {
     /* Start states have the numbers below this: search_path() knows them by it. */
     self->start_numbers = first->numbers.next;
 
+    /* `expanded` is the number of states before the current level; any beyond it are that level. */
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
         /* A small level is not worth the threads.  `prepare` lets the model get ready for them. */
@@ -582,6 +605,7 @@ static void search(struct search *self) {
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
+    /* A state's facts count its edges in one byte. */
     REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
 
     /* Behind the struct lie the pointers to all pages, and for each array as many pointers to
@@ -604,7 +628,9 @@ struct search *search_run(const struct model *model, const struct search_limits 
     self->states_max = limits->states_max;
     pthread_mutex_init(&self->lock, NULL);
     bool ready = true;
-    const size_t capacity = BATCH + model->successors_max; /* most of it is never touched */
+    /* A batch is flushed only between states, so it needs space for the successors of one more.
+     * Most of that is never touched. */
+    const size_t capacity = BATCH + model->successors_max;
     for (int i = 0; i < limits->jobs; i++) {
         struct search_worker *worker = &self->worker[i];
         worker->search = self;
@@ -640,7 +666,9 @@ void search_close(struct search *self) {
     free(self);
 }
 
-/* Follows the parents back to a start state twice: to count the steps, and to collect the
+/* Finds the shortest path to the state with this number: the index of its start state, and the
+ * fingerprint of the state after each step, which the caller frees.  Returns false if memory
+ * runs out.  The parents are followed twice: to count the steps, and to collect the
  * fingerprints. */
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
     uint32_t at = state;

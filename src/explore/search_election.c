@@ -67,6 +67,7 @@ static void add_successor(struct explore_state *state, struct move move, struct 
     };
     reduce_normalize(state);
 
+    /* The state is packed straight into the batch, where successors_add() expects it. */
     struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
                               .fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.a : 0 };
@@ -92,12 +93,15 @@ static void start(void *context, uint32_t index, struct successors *out) {
     struct move_log log;
     struct judge_safety judge;
     struct violation violation;
+    /* explore_start() builds the state and logs its first events; only the judged ones are
+     * needed. */
     log.complete = false;
     explore_start(&state, context, index, &log);
     state_judge_resume(&judge, &state);
 
     /* no node has a lease or a past yet, so nothing can be violated */
     ENSURE(!state_judge_move(&judge, &state, &log, &violation));
+    /* No move leads to a start state; a tick of length 0 stands in for one. */
     add_successor(&state, (struct move){ MOVE_TICK, 0, 0 }, out);
 }
 
@@ -122,6 +126,8 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
                 state_judge_resume(&resumed, &state);
 
             has_judge = true;
+            /* Each move gets a fresh copy of the judge: of its bytes that a ring of this size
+             * uses. */
             memcpy(&judge, &resumed, judge_safety_bytes(config->elect.nodes));
             if (state_judge_move(&judge, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
@@ -172,6 +178,8 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     if (buffer == NULL)
         return false;
 
+    /* `state` is the current state, packed; `buffer` takes all its successors back to back.  Of
+     * *path only the config is read. */
     struct successors out = { .next = next, .states = state };
     *path = (struct explore_path){ .config = path->config, .start = states->start, .loop = -1 };
     start(&path->config, path->start, &out);
@@ -186,6 +194,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
         if (i == states->length)
             break;
 
+        /* The search has made this step, so some successor has the next fingerprint. */
         const uint8_t *at = buffer;
         uint8_t move = 0;
         while ((i >= calm && next[move].fault) ||
@@ -224,6 +233,8 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
 
     struct violations violations = { 0 };
     struct text text = violations_add(&violations, PROPERTY_L1, "without any further fault ");
+    /* livelock.loop is -1 if nothing repeats.  A path that was cut off at EXPLORE_PATH_MAX steps
+     * before its loop has none either. */
     path->loop = livelock.loop < path->length ? livelock.loop : -1;
     path->race = livelock.kind == LIVELOCK_RACE;
     if (livelock.kind == LIVELOCK_SLOW) {
@@ -244,7 +255,9 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
 }
 
 /* Runs the search with random walks beside it.  Then it builds the path to a violation of
- * safety, or, if the search was complete, judges liveness. */
+ * safety, or, if the search was complete, judges liveness.  A violation that only a walk has
+ * found is put into *out by walks_scout().  Returns false if memory runs out; the verdict is
+ * out->violated. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
@@ -298,6 +311,8 @@ struct replay {
 /* Adds what a state does not keep: whether a message will be overtaken, which is known only from an
  * earlier pass, and the id of the attempt that a node gives up, which is its last. */
 static void complete_event(struct replay *self, struct event *event) {
+    /* Ids rise in the order of sending, so a message that arrives after a higher id was
+     * overtaken. */
     if (event->kind == EVENT_DELIVER) {
         uint64_t *highest = &self->delivered[event->from][event->to];
         if (event->id > *highest)
@@ -338,6 +353,9 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     };
     struct explore_state *state = &self->state;
 
+    /* A move with a fate is about the flight `a`.  It is described as its sending would be,
+     * before the move removes it.  That event needs the origin's clock to convert the message's
+     * times. */
     if (fates[move.kind] != NULL) {
         const struct flight *flight = &state->flight[move.a];
         struct event event;
@@ -373,6 +391,8 @@ static bool take_step(struct replay *self, int number) {
     struct text heading = text_in(self->heading, sizeof self->heading);
     bool fault = false;
     if (number == 0) {
+        /* `overtaken` is kept for the second pass.  With config.any, the nodes start in
+         * arbitrary states. */
         memset(self->delivered, 0, sizeof self->delivered);
         self->log.complete = true;
         explore_start(&self->state, &path->config, path->start, &self->log);
@@ -380,6 +400,7 @@ static bool take_step(struct replay *self, int number) {
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
+        /* Only a path with a loop is played beyond its length, so `loop` is not -1 here. */
         if (at >= path->length)
             at = path->loop + (at - path->loop) % (path->length - path->loop);
 
@@ -411,6 +432,8 @@ void explore_replay(const struct explore_path *path,
             calm = i;
     }
 
+    /* The step marked `calm` is the one from which a violation of liveness is shown: the
+     * beginning of the loop if there is one, else the last fault. */
     if (path->loop >= 0)
         calm = path->loop;
     for (int i = 0; i <= length; i++) {
@@ -463,19 +486,24 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
     /* Each round lowers one value: a bound on faults or, with `bound` outside their range, the
      * number of nodes.  A search that was large is not repeated. */
     for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
+        /* Start from the best path's bounds, less the faults that it left unused (only a walk
+         * notes any), and judge only the violated property: `properties` has a bit for each. */
         struct explore_config config = best->config;
         for (int k = 0; k < BOUND_COUNT; k++)
             config.bound[k] -= best->left[k];
         config.properties = UINT32_C(1) << property;
         config.liveness = property_is_liveness(property);
 
+        /* For a walk, the first round (bound = -1) is that of the nodes; else the last one is.
+         * Values are tried from the lowest up, and the first that shows the violation is kept. */
         const int bound = walked ? i - 1 : i;
         const bool nodes = bound < 0 || bound == BOUND_COUNT;
         uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
         const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
         for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
             struct explore_result again;
-            /* The timers depend on the number of nodes, so they are derived anew. */
+            /* The timers depend on the number of nodes, so they are derived anew.  That fails if
+             * one is too long to be packed. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
             if (!explore_run(&config, &brief, &again) || !again.violated)

@@ -74,6 +74,8 @@ static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t c
     const uint8_t flags = facts_of(self, state)->flags;
     const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
                             ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
+    /* The fields are state, caller, low, result and edge: so far it is known to reach only
+     * itself. */
     *frame_at(self, place) = (struct stacked){ state, caller, place, result, 0 };
     return true;
 }
@@ -82,6 +84,7 @@ static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t c
  * what one of them can reach, all can.  Reports progress now and then. */
 static void complete(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
+    /* Only the flags are merged.  Several states make a cycle, whose time means nothing. */
     for (uint32_t i = first; i < last; i++)
         result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
     /* From a stable state agreement lasts already, so its recovery takes no time. */
@@ -100,9 +103,13 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
  * stack of its own instead of recursion. */
 static void judge_from(struct search *self, uint32_t root) {
     uint32_t top = 1; /* the last place that is in use */
+    /* `place` is the frame being worked on, and 0 once the root has returned.  A frame stays on
+     * the stack after it has returned, until its component is complete. */
     for (uint32_t place = push(self, top, root, 0) ? top : 0; place != 0 && !self->stop;) {
         struct stacked *frame = frame_at(self, place);
         const struct state_facts *facts = facts_of(self, frame->state);
+        /* Publish `low` as the state's word, which marks it as on the stack.  `word` is then 0
+         * after the loop only if an edge leads to an unvisited state. */
         uint32_t word = *word_of(self, frame->state) = frame->low;
         struct edge edge = { 0 };
 
@@ -126,6 +133,8 @@ static void judge_from(struct search *self, uint32_t root) {
             frame->result |= word & (UNSTABLE | CAN_LEAVE);
         }
 
+        /* Descend to the unvisited state.  If push() fails it has set `stop`, which ends the
+         * loop. */
         if (word == 0) {
             if (push(self, ++top, edge.to, place))
                 place = top;
@@ -175,6 +184,8 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
             slowest = state;
         }
 
+        /* Keep the longest recovery, and of equally long ones that with the lowest bound.  It is
+         * the result only while no state exceeds its bound. */
         if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
             continue;
 
@@ -201,6 +212,8 @@ static uint32_t find_livelock(const struct search *self, bool races, struct live
             return state;
         }
 
+        /* Otherwise the first state that loops or races is kept, while the search for a
+         * leaderless one goes on. */
         if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0)))
             continue;
 
@@ -216,6 +229,8 @@ static uint32_t find_livelock(const struct search *self, bool races, struct live
 /* Finds the shortest cycle through the state at place 1, breadth first, with the stack as its
  * queue.  Returns the place where the cycle ends, whose callers lead back, or 0 at a limit. */
 static uint32_t close_loop(struct search *self) {
+    /* The state is on a cycle of unstable states, so the queue cannot run out before it is met
+     * again.  It is not marked as QUEUED at first, for that very reason. */
     for (uint32_t place = 1, last = 1;; place++) {
         const struct state_facts *facts = facts_of(self, frame_at(self, place)->state);
         for (uint32_t i = 0; i < facts->edges; i++) {
@@ -237,6 +252,7 @@ static uint32_t close_loop(struct search *self) {
 static uint32_t follow_slowest(struct search *self) {
     uint32_t place = 1, state = frame_at(self, 1)->state;
     for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
+        /* No edge accounts for its time, as when it has none: the path ends here. */
         if (i == facts_of(self, state)->edges)
             break;
 
@@ -270,6 +286,8 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     if (out->kind != LIVELOCK_SLOW)
         out->loop = (int)out->calm;
 
+    /* The further steps are the frames from `end` back to place 1, by their callers.  They are
+     * counted, and then their fingerprints are appended from the last to the first. */
     const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : close_loop(self);
     for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
         path->length++;
@@ -285,7 +303,8 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
 }
 
 /* Gives every state its result, and builds a counterexample from the worst one: a livelock if
- * there is one, else a recovery that is too slow. */
+ * there is one, else a recovery that is too slow.  For `races`, see find_livelock().
+ * stats->judged says that the check was finished.  The caller frees out->path.fingerprint. */
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out) {
     /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */

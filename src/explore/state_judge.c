@@ -66,6 +66,8 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
     const struct elect_config *config = &state->config->elect;
     const struct grants *grants = &state->grants;
     const bool listed = config->policy == QUORUM_ACTIVE;
+    /* Only the part of the judge that a ring of this size uses is cleared.  Without an active
+     * list all nodes are members, and the membership stays at its first version. */
     memset(judge, 0, judge_safety_bytes(config->nodes));
     judge->nodes = config->nodes;
     judge->policy = config->policy;
@@ -97,6 +99,8 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
 
         if (node->holds_write)
             term_set_add(&judged->worked, node->write_term);
+        /* `voters` is who has voted for this node in its current term; the loop ends after the
+         * last. */
         for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
             if (!set_has(node->voters, voter))
                 continue;
@@ -140,6 +144,8 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
     for (uint8_t at = 0; at < judge->nodes; at++) {
         struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
+        /* Only a running lease has a membership that it was counted by, and only a candidate or
+         * leader has voters.  Clearing the rest makes more states equal. */
         node->members = holds_lease(state, at) ? judge->node[at].members : SET_EMPTY;
         node->voters = SET_EMPTY;
 
@@ -170,7 +176,8 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
         }
     }
 
-    /* The highest grant, too, is kept only while another node could conflict with it. */
+    /* The highest grant, too, is kept only while another node could conflict with it.  Without a
+     * quorum policy, grants need not come in the order of their terms. */
     const bool open = judge->policy != QUORUM_NONE &&
                       is_term_open(state, judge->granted_term, judge->granted_node);
     grants->highest_term = open ? judge->granted_term : 0;
@@ -213,6 +220,7 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
 static struct node_set island_of(const struct explore_state *state, struct node_set awake,
                                  uint8_t node) {
     const struct node_set island = set_minus(awake, state->blocked[node]);
+    /* Every node inside must reach exactly the island, and no node outside may reach into it. */
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
         if (!set_has(awake, i))
             continue;
@@ -259,6 +267,8 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
             leaders = set_with(leaders, i);
     }
 
+    /* The first island with a quorum of the members decides.  Its leader must be one of its
+     * nodes. */
     for (uint8_t i = 0; i < nodes; i++) {
         const struct node_set island = set_has(awake, i) ? island_of(state, awake, i) : SET_EMPTY;
         if (set_is_empty(island) || !quorum_holds(policy, nodes, members, island))
@@ -313,8 +323,10 @@ int state_judge_bound_ticks(const struct explore_state *state) {
     int64_t bound_us =
         is_handing_over(state) ? timers_hand_over_us(timers) : timers_recovery_us(timers);
 
-    /* as in a trace, cuts that do not split the ring cleanly may split the votes once */
     const struct node_set all = set_all(state->config->elect.nodes);
+    /* As in a trace, cuts that do not split the ring cleanly may split the votes once.  Only
+     * cuts of single links (BOUND_CUTS) can be like that; the test is whether node 0 lies in an
+     * island. */
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
         bound_us = timers_half_connected_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
@@ -323,6 +335,7 @@ int state_judge_bound_ticks(const struct explore_state *state) {
             bound_us += timers_join_us(timers);
     }
 
+    /* The slowest clock counts `slow` microseconds in a million.  Both divisions round up. */
     bound_us = (bound_us * PPM_PER_ONE + slow - 1) / slow;
     return (int)((bound_us + tick_us - 1) / tick_us);
 }

@@ -44,8 +44,11 @@ static uint8_t choose_move(struct rng *rng, const struct move *moves, int count,
     const uint64_t order = rng_next(rng);
     uint32_t best = 0;
     for (int i = 0; i < count; i++) {
+        /* Rank 1 is a plain move.  A fault whose kind is not in `kinds` keeps rank 0, and loses
+         * to it. */
         uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
-        /* Each kind has three random bits of `order` as its rank, above that of plain moves. */
+        /* Each kind has three random bits of `order` as its rank, above that of plain moves.
+         * The shift is (3 * kind) % 62, so that all three bits lie within the 64. */
         if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
             rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
         /* The highest wins: by kind, then by a random number.  The low byte carries the index. */
@@ -102,14 +105,19 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     struct move_log log;
     /* Only the events that the judge needs are logged. */
     log.complete = false;
+    /* explore_starts() is the number of start states; one of them is drawn. */
     path->start = rng_below(rng, (uint32_t)explore_starts(config));
     explore_start(&state, config, path->start, &log);
     reduce_normalize(&state);
 
+    /* Each kind of fault is in this walk with a chance of one half; repairs always are.  The
+     * numbers for pauses here and below are only a choice of how to spread the faults. */
     struct recovery recovery = { .until_us = TIME_NEVER };
     uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
     int pause = (int)rng_below(rng, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; pause--) {
+        /* A ring at rest ends the walk if no more faults may come, or if the pause is over and
+         * none was possible: a fault would have begun a new pause. */
         const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
         if (rests && (pause < 0 || kinds == 0))
             break;
@@ -153,7 +161,9 @@ bool walks_scout(void *context, const struct search_stats *stats) {
     struct walks *self = context;
     struct explore_result *result = self->result;
 
-    /* where the search will be after four more levels */
+    /* Estimates the transitions that the search will have made after four more levels, if it
+     * grows as it did in the last one (self->transitions is the count at the previous call).
+     * Above AHEAD_MAX, the walks only keep pace with the search. */
     const double now = (double)stats->transitions;
     const double growth = self->transitions > 0 ? now / (double)self->transitions : 1;
     double ahead = now * growth * growth * growth * growth;
@@ -169,6 +179,7 @@ bool walks_scout(void *context, const struct search_stats *stats) {
         const bool first = !result->violated;
         const bool found =
             walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
+        /* The start counts as a step, so that even empty walks use up the share. */
         self->steps += (uint64_t)path.length + 1;
         if (!found)
             continue;

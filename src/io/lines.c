@@ -42,6 +42,7 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
+    /* The copy gets a descriptor above the three standard ones; lines_close() relies on that. */
     self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
                         : open(path, O_RDONLY | O_CLOEXEC);
     if (self->fd < 0)
@@ -107,6 +108,7 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     *line = unread->data + unread->begin;
     *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
     unread->begin += *bytes;
+    /* taken_bytes is the position in the file, and line_no the number of the line just taken. */
     self->taken_bytes += (int64_t)*bytes;
     if (*bytes > 0)
         self->line_no++;
@@ -124,6 +126,7 @@ bool lines_wait(struct lines *self) {
     for (;;) {
         const size_t bytes = buffer_bytes(&self->unread);
         const bool has_line = memchr(self->unread.data + self->unread.begin, '\n', bytes) != NULL;
+        /* In each of these cases lines_next() returns at once: with a line, the end or an error. */
         if (has_line || ended || bytes > self->bytes_max)
             return false;
         if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0)

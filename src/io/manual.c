@@ -42,6 +42,7 @@ void manual_row(struct manual *self, const char *name, const char *description) 
         return;
     }
 
+    /* A name may be indented to align it in the text; Markdown has no use for those blanks. */
     print(self->out, "\n`%s`\n: ", name + strspn(name, " "));
     print_escaped(self->out, description, MARKUP);
     fputc('\n', self->out);
@@ -55,6 +56,7 @@ void manual_lines(struct manual *self, const char *text) {
     self->begun = true;
 
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
+        /* 200 bytes are ample for a line of help; a longer one would be cut. */
         struct text line = text_local(200);
         text_add_n(&line, text, (size_t)(end - text));
         if (!self->markdown)

@@ -44,11 +44,12 @@ static bool is_same(const char *path, const struct stat *status) {
 enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info) {
     struct stat status;
+    /* Nothing can be destroyed on stdout, in a file that does not exist, or in a device or pipe. */
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
 
     /* The command's other files are the script of keys that it plays, the trace that it writes,
-     * and its inputs. */
+     * and its inputs.  When the trace is what is checked, it must not conflict with itself. */
     bool in_use =
         is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
     for (int i = 0; i < policy.input_count; i++)
@@ -58,7 +59,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
-    /* The kind of a file is told from its first bytes. */
+    /* The kind of a file is told from its first bytes; `head` is longer than any kinds[].begins. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     const bool same_kind =
@@ -96,6 +97,8 @@ static bool stays_below(const char *path) {
         /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts(name, "../"))
             return false;
+        /* lstat() does not follow links, so a link is no folder to it.  A folder that is missing
+         * passes here, and makes the creation of the file fail. */
         if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
             return false;
     }
@@ -133,6 +136,7 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
     if (!written)
         output_note(file);
+    /* stdout stays open.  If all was written, the error is that of fclose(), which is in errno. */
     if ((file == stdout || fclose(file) == 0) && written)
         return ERR_NONE;
     return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);

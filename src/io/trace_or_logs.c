@@ -29,7 +29,8 @@ static bool is_record(const char *line, size_t bytes) {
             return true;
     }
 
-    /* json_next(), which steps through the members of an object, needs valid JSON. */
+    /* json_next(), which steps through the members of an object, needs valid JSON.  json_check()
+     * is true if the line is exactly one object; the offset of an error (`wrong`) is not needed. */
     if (!json_check(line, bytes, &wrong))
         return false;
 
@@ -75,6 +76,7 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
         return err;
 
     const char *at = file->unread.data, *end = at + file->unread.end;
+    /* Some editors begin a file with the three bytes of UTF-8's byte order mark. */
     if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
         at += 3;
 
@@ -82,7 +84,9 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
 
-        /* The trace reader refuses an endless device; a log file may begin with a long hole. */
+        /* An overlong line from a device or pipe may never end.  It is called a trace, because
+         * the trace reader refuses it.  In a regular file it may be a long hole at the start of
+         * a log. */
         const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
 
         /* Count only lines that are not empty. */

@@ -127,6 +127,7 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
 /* States which properties could not be judged, and why: a list in JSON, a remark in the text.
  * UNJUDGED_NOT marks a property that was judged. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
+    /* unjudged_describe() writes "S1, S3 (reason), L1 (reason)", or nothing if all were judged. */
     struct text all = text_local(400);
     unjudged_describe(unjudged, &all);
     if (all.length > 0)

@@ -74,6 +74,8 @@ static void judge_send(struct monitor *monitor, const struct event *event) {
     }
 
     self->last_id = event->id;
+    /* flying_count messages are in flight, and ended_count more slots are still occupied.
+     * `sent`, like `delivered` and `dropped`, is only a total of the run. */
     if (self->flying_count + self->ended_count == FLYING_MAX)
         free_ended_slots(self);
     if (self->flying_count == FLYING_MAX) {
@@ -129,6 +131,8 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
                            "was delivered although its link was cut since it was sent");
+        /* `last` is the highest id delivered in order on this link.  A message that `reorder`
+         * held back may come at any time, and does not count for it. */
         if (!message->reordered && event->id < *last)
             report_message(monitor, event, "was overtaken on its link");
         else if (!message->reordered)
@@ -152,6 +156,7 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
 /* Returns when the current outage will exceed `max-outage`.  Returns TIME_NEVER if no limit is
  * set, if a leader can act, or if this outage has been reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
+    /* While no leader can act, since_us is when the outage began, which identifies it. */
     const bool open = set_is_empty(now->leaders) && now->since_us != monitor->reported_outage_us;
     if (!open || monitor->header.max_outage_us <= 0)
         return TIME_NEVER;
@@ -167,6 +172,8 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
     const struct availability now = state_availability(&monitor->state, now_us);
     struct outage outage = now.last;
     if (monitor->state.has_clients) { /* they know better than a node that says it leads */
+        /* This is the longest pause in their writes since time 0, the whole run.  It is reported
+         * only if it is too long and began after the last one reported. */
         outage = state_write_outage(&monitor->state, 0, now_us);
         if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
             return;
@@ -184,10 +191,12 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
 /* A run that was to end at asked_us goes on until an outage that had begun by then has reached
  * its limit, and until the clients have read back.  Returns that time, or TIME_PAST. */
 int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
+    /* The state cannot be asked about a time before its last event (state.now_us). */
     const struct availability now =
         state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
     const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
+    /* judge_writes_open_us() is until when to wait for the clients to read back, or TIME_PAST. */
     return time_max(judge_writes_open_us(&monitor->state), open ? outage_us : TIME_PAST);
 }
 
@@ -211,6 +220,8 @@ void judge_common_time(struct monitor *monitor, int64_t now_us) {
 
 /* The hook for checks that need monitor->state with the event folded in. */
 void judge_common_event(struct monitor *monitor, const struct event *event) {
+    /* EVENT_READ: the clients have read back, so W1 (durability) can tell whether writes were
+     * lost. */
     if (event->kind == EVENT_READ)
         judge_writes_check(monitor);
 }

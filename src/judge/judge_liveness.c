@@ -188,7 +188,7 @@ void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
     if (now_us > self->deadline_us) {
         const struct short_text bound = short_time(self->bound_us);
         /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
-         * leading. */
+         * leading.  state_leader() is the one with the highest term, or NODE_NONE. */
         if (self->half_connected)
             self->steady = state_leader(&monitor->state, self->deadline_us);
 
@@ -242,9 +242,9 @@ static void on_command(struct judge_liveness *self, const struct state *state,
 /* Begins a phase after `node` has crashed, and decides whether the steady leader must still keep
  * leading. */
 static void on_stop(struct judge_liveness *self, const struct state *state, uint8_t node) {
-    /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss of
-     * one heartbeat, not of two. */
     const struct timers *timers = &state->elect.timers;
+    /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss
+     * of one heartbeat (timers_outlast_a_loss(): L >= 2H+R), but not of two within L. */
     const bool second =
         self->crash_us != TIME_PAST && state->now_us - self->crash_us < timers->lease_us;
     if (second || !timers_outlast_a_loss(timers))
@@ -264,11 +264,14 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
 static void on_lease(struct monitor *monitor, const struct event *event) {
     struct judge_liveness *self = &monitor->liveness;
     self->start_deadline_us = TIME_NEVER;
+    /* Only a lease of the agreed leader ends the suspension, and only once no delayed message is
+     * left. */
     if (self->unsettled && self->agreed == event->node && event->t_us >= self->late_us) {
         /* A heartbeat that took no longer than one round shows that the ring works again.  A
          * lease counts from the sending of its heartbeat, so L - R of it is then left, give or
          * take the drift of the leader's clock (slack_us). */
         const struct timers *timers = &monitor->state.elect.timers;
+        /* slack_us is twice L * rho, rounded up; the million of ppm is divided out in two steps. */
         const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
         self->unsettled =
             event->lease_until_us - event->t_us < timers->lease_us - timers->ring_us - slack_us;
@@ -329,7 +332,8 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         if (state->elect.policy != QUORUM_ACTIVE)
             break; /* membership then does not affect the quorum */
         /* The leader could not renew while a removal that restores its quorum was queued, so the
-         * rest of its lease proves nothing. */
+         * rest of its lease proves nothing.  That does not apply if the leader is still steady,
+         * nor to an event at the very time of a crash, which on_stop() has judged. */
         if (self->steady == NODE_NONE && state->now_us != self->crash_us)
             self->unsettled = true;
         begin_phase(self, state, ANY_DISTURBANCE);
@@ -343,6 +347,8 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     if (self->deadline_us != TIME_NEVER && !self->half_connected) {
         const struct node_set group = quorum_group(state);
         const uint8_t leader = state_agreed(state, group, state->now_us);
+        /* While agreement is awaited any message may bring it, so the monitor must skip none.
+         * `leader` may be NODE_NONE, which is in no set. */
         self->idle_until_us = TIME_PAST;
         if (!set_has(group, leader))
             return;
