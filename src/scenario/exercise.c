@@ -13,7 +13,8 @@ const char *const criterion_titles[] = {
 };
 
 /* Tells whether the timed line `index` is played in this step.  A line belongs to the last step
- * that begins at or before it; step 0 holds the lines that all steps share. */
+ * whose `first` line is at or before it.  Steps count from 1 to step_count; step 0 holds the
+ * lines that all steps share. */
 bool exercise_plays(const struct exercise *self, int step, int index) {
     int owner = self->step_count;
     while (owner > 0 && index < self->step[owner].first)

@@ -151,7 +151,8 @@ static int64_t deadline_us(const struct player *self) {
     const int64_t end_us = self->start_us + length_us(self, condition->span);
     const int64_t patience_us = PATIENCE_PROMISES * self->state->elect.timers.promise_us;
 
-    /* The clients have to read back first, which may never succeed. */
+    /* An `outage below D` has its D in `limit`.  It needs no deadline, unless a real system's
+     * clients have to read back first, which may never succeed. */
     if (condition->kind == CONDITION_OUTAGE && self->state->has_clients)
         return end_us + length_us(self, condition->limit) + patience_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
@@ -159,6 +160,7 @@ static int64_t deadline_us(const struct player *self) {
     if (current(self)->kind == STATEMENT_EXPECT)
         return end_us;
 
+    /* A `wait` or a riddle: a reader can skip it, so it needs a limit only without one. */
     return self->reader ? TIME_NEVER - 1 : end_us + patience_us;
 }
 
@@ -328,11 +330,14 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     watch(self, now_us);
     const struct condition *condition = &current(self)->condition;
     const bool expects = current(self)->kind == STATEMENT_EXPECT, met = self->held_us != TIME_NEVER;
+    /* A condition with `for` must have held without a break since the line began. */
     const bool lost = (expects && condition->lasting && self->watch.since_us != self->start_us) ||
                       condition_is_lost(&self->watch, condition, self->state, now_us);
     const int64_t end_us = deadline_us(self);
 
     if (!met && !lost && !self->pressed && !is_hopeless(self) && now_us <= end_us) {
+        /* Wake when time alone may change the answer (TIME_NEVER if it cannot), or just after
+         * the deadline. */
         const int64_t again_us = condition_again_us(&self->watch, self->state, now_us);
         return wait_until(time_min(again_us, end_us + 1), out);
     }
@@ -346,8 +351,8 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
         self->this_page.pauses = true;
         self->eventful = true;
 
-        /* The solution ends with an `expect` of the same condition, which next_line() then
-         * passes. */
+        /* scenario_solution() is the index of the `expect` that ends the solution, which
+         * next_line() then passes.  The parser has made sure that there is one. */
         self->index = scenario_solution(self->line, self->count, self->index);
         self->detour = false;
     }
@@ -359,6 +364,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
  * clients, the first action is to have them read back. */
 static bool begin_watch(struct player *self, int64_t now_us, struct player_action *out) {
     self->stage = STAGE_WATCH;
+    /* Forget since when the previous condition has held. */
     condition_next(&self->watch);
     if (!condition_needs_read(&current(self)->condition, self->state))
         return judge(self, now_us, out);
@@ -414,6 +420,8 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
     out->kind = PLAYER_SUBMIT;
     self->stage = STAGE_EFFECT;
     self->pending = out->command_count;
+    /* The commands of one line are all of one kind.  There are several only for links, and those
+     * await no node, so the first stands for all. */
     self->submitted = out->command[0].kind;
     self->awaited = affected_by(&out->command[0], state);
     self->watch.refused = state->refused;
@@ -428,6 +436,7 @@ static bool await_reader(struct player *self, int64_t now_us, struct player_acti
         return wait_until(TIME_NEVER, out);
 
     self->read = true;
+    /* What was asked for has effects to watch, so its page stays; a key or a guess has none. */
     self->eventful = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
         return submit(self, now_us, out); /* the reader pressed Enter to have it done */
@@ -457,7 +466,8 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             return begin_watch(self, now_us, out);
         break;
     case STATEMENT_EXPECT:
-        /* `never leader` gets a player of its own, so that the lines below go on meanwhile. */
+        /* `never leader` gets a player of its own, so that the lines below go on meanwhile.  The
+         * caller makes that one, with `in_background` set, for the line in out->background. */
         if (self->in_background || statement->condition.kind != CONDITION_NEVER)
             return begin_watch(self, now_us, out);
         out->kind = PLAYER_BACKGROUND;
@@ -469,6 +479,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             return submit(self, now_us, out);
         self->stage = STAGE_ASK;
         self->asked_leader = NODE_NONE;
+        /* Find out who `leader` is, and pass over an `ask` whose result is in place already. */
         player_time(self, now_us);
         if (reader_has_acted(self, NULL))
             break;
@@ -476,6 +487,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         return wait_until(TIME_NEVER, out);
     case STATEMENT_SAY:
         self->page = self->index;
+        /* The page is this `say` and those that directly follow it; go to its last line. */
         self->page_lines = scenario_page_lines(self->line, self->count, self->index);
         self->index += self->page_lines - 1;
         self->read = false;
@@ -576,6 +588,7 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
     if (now_us >= due_us(self))
         return begin_line(self, now_us, out);
 
+    /* A delay within a page lets the run go on, which the reader is to see before it turns. */
     self->eventful |= !page_ends(self);
     return wait_until(due_us(self), out);
 }
@@ -633,7 +646,8 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
 
     *out = (struct player_page){ .due_us = TIME_NEVER };
 
-    /* Count the pages, and find the current one.  A scenario without pages counts its lines. */
+    /* Count the pages, which *out calls steps, and find the current one.  scenario_page_lines()
+     * is 1 for any line but a `say`.  A scenario without pages counts its lines. */
     for (int i = 0; i < self->count; i += scenario_page_lines(self->line, self->count, i)) {
         if (self->line[i].statement.kind != STATEMENT_SAY)
             continue;
@@ -680,6 +694,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
             text_add(&text, "leader");
         else
             condition_print(condition, &text);
+        /* Add the state of the run in brackets, as for a condition that is not met (false). */
         if (!self->detour)
             condition_explain(condition, &self->watch, false, self->state, now_us, &text);
     }
@@ -768,6 +783,7 @@ bool player_allows(const struct player *self, const struct command *command) {
     for (int i = 0; i < count; i++) {
         struct command part = asked[i]; /* what is asked, for only some of its nodes */
         part.who = set_and(part.who, command->who);
+        /* A command that is not about cuts must be the one asked for, for some of its nodes. */
         if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command))
             return true;
     }

@@ -61,6 +61,8 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
 
     struct scenario_line *next = &out->line[out->count];
     *next = (struct scenario_line){ .line = line, .relative = true };
+    /* The steps of a lesson have no time.  reader_time() takes `2s`, or `+200ms`, which is
+     * `relative` to the previous line. */
     if (!statement_needs_no_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
 
@@ -109,7 +111,8 @@ static bool read_points(struct reader *in, uint32_t line, struct exercise *self)
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->header;
     if (!settings_have(header, SETTING_PROGRAM) && take(in, "program")) {
-        /* Only a bare name is accepted: nothing in a file may become a command's argument. */
+        /* Only a bare name is accepted: nothing in a file may become a command's argument.  It
+         * names one of the example programs that come with ringleader, the "gallery". */
         header->given |= 1u << SETTING_PROGRAM;
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
@@ -294,6 +297,8 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         if (!in.failed && !reader_more(&in))
             continue; /* the line is empty or a comment */
 
+        /* A time begins with one of these characters.  The reader has failed already if the line
+         * is not UTF-8 or has control characters. */
         const bool timed = reader_starts(&in, "0123456789+-.") || statement_needs_no_time(&in);
         if (!in.failed) {
             late |= timed;
@@ -301,6 +306,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
                 continue;
         }
 
+        /* If no error is recorded yet, make one that lists the words that would have fitted. */
         (void)reader_fail(&in);
         add_error(&errors, line, in.error.column, in.error.message);
         if (timed && out->count == SCENARIO_LINES_MAX)
@@ -356,7 +362,7 @@ uint32_t scenario_expected(const struct scenario *self) {
 }
 
 /* Returns the nodes whose programs may exit on their own: those that the scenario expects to be
- * `down`, although it does not kill them. */
+ * `down` (condition_may_end()), although it does not kill them. */
 struct node_set scenario_may_end(const struct scenario *self) {
     struct node_set may_end = SET_EMPTY, killed = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
@@ -375,6 +381,7 @@ struct node_set scenario_may_end(const struct scenario *self) {
     return set_minus(may_end, killed);
 }
 
+/* Returns what separates the lines of a scenario that is given as one argument. */
 char scenario_line_end(const char *word) {
     return strchr(word, '\n') != NULL ? '\n' : ';';
 }

@@ -66,6 +66,7 @@ int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
         for (; count <= ENGINE_SIM; count++)
             words[count] = engine_name((enum engine_kind)count);
     } else if (setting == SETTING_TIMEOUTS) {
+        /* Which timeouts a real system runs with: shortened ones, or those that it ships with. */
         words[count++] = "short";
         words[count++] = "shipped";
     } else if (setting == SETTING_BREAK) {
@@ -109,6 +110,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     if (!reader_more(in))
         return reader_fail_with(in, "expected a rule (ringleader list rules)");
 
+    /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
     const char *nearest = text_nearest(word.data, words, (size_t)count);
@@ -137,6 +139,7 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
         while (reader_node(in, &node))
             self->ring.node[self->ring.count++] = node;
         memcpy(self->ring.column, in->column, sizeof self->ring.column);
+        /* With too few names, the caller's reader_fail() reports that a node was expected. */
         return self->ring.count >= NODES_MIN;
     case SETTING_SEED:
         return reader_seed(in, &self->seed);
@@ -195,6 +198,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         else if (setting == SETTING_ENGINE)
             self->engine = (enum engine_kind)choice;
         else
+            /* This is `timeouts`, which is stored as its word. */
             text_copy(member, rows[setting].bytes, words[choice]);
         break;
     case TYPE_OTHER:
@@ -274,6 +278,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return set_command(self, setting, value, error);
 
     text_add(&copy, value);
+    /* In an option, `+` joins the values that a file separates by blanks: --ring A+C+B. */
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
             copy.data[i] = ' ';
@@ -320,6 +325,8 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
         struct reader in;
         reader_init(&in, copy.data + at, end - at, NODES_MAX);
+        /* An empty item is skipped.  The line number 1 is a stand-in, and is cleared below.  The
+         * column of an error counts from the item, so add where that begins. */
         if ((in.failed || reader_more(&in)) && !settings_read(self, &in, 1))
             return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
     }
@@ -341,6 +348,7 @@ void settings_override(struct settings *self, const struct settings *over) {
         self->line[i] = over->line[i];
     }
 
+    /* The loop has replaced the broken rules if `over` gives any; put the earlier ones back. */
     self->broken.bits |= broken_before;
     self->break_none |= over->break_none;
     self->given |= over->given;
@@ -352,6 +360,8 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
     struct node_set missing = set_all(self->nodes);
     for (uint8_t i = 0; i < ring->count; i++) {
         const uint8_t node = ring->node[i];
+        /* NO_SUCH_NODE is a format for the unknown name and the last valid one.  column[] is
+         * indexed by node, not by place in the ring. */
         if (node >= self->nodes)
             return statement_fail(error, ring->column[node], NO_SUCH_NODE, node_name(node),
                                   node_name(self->nodes - 1));
@@ -387,8 +397,8 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
     out->programs = header->programs;
     out->max_outage_us = header->max_outage_us;
 
-    /* Zero or "" means "not given", except for these. */
     static const struct settings zero;
+    /* Zero or "" means "not given", except for these three, where 0 is a value like any other. */
     out->given = 1u << SETTING_QUORUM | 1u << SETTING_SEED | 1u << SETTING_DRIFT;
 
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
@@ -397,7 +407,8 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
             out->given |= 1u << i;
     }
 
-    /* Programs and real systems have no quorum, timers or rules that we could set. */
+    /* Programs and real systems have no quorum, timers or rules that we could set.
+     * SETTINGS_OF_ELECTION has the bits of such settings. */
     if (!subject_info[header->subject].has_known_rules)
         out->given &= ~SETTINGS_OF_ELECTION;
 }
@@ -428,6 +439,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
     case SETTING_UNSAFE:
         break;
     case SETTING_PROGRAM:
+        /* An empty command stands for the built-in election. */
         text_addf(out, " %s", settings_run_program(self) ? self->programs.command : "none");
         break;
     case SETTING_RING:

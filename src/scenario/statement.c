@@ -131,7 +131,8 @@ static bool nodes_follow(const struct reader *in) {
 
     ahead.nodes = NODES_MAX; /* even a node that this run lacks shows what was meant */
 
-    /* Skip the current word, and try to read a list of nodes. */
+    /* Skip the current word, and try to read a list of nodes, as the statement's first (0).
+     * Only whether there is one matters. */
     (void)reader_any(&ahead, &skipped);
     return who_read(&ahead, 0, &words, &names);
 }
@@ -150,6 +151,7 @@ static void refuse_synonym(struct reader *in) {
                        command_word(synonym->meant));
 }
 
+/* Tells whether the text begins with a synonym and nodes, such as `pause A`. */
 bool statement_is_misnamed_command(const char *text) {
     struct reader in;
     reader_init(&in, text, strlen(text), NODES_MAX);
@@ -206,6 +208,8 @@ bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
     refuse_synonym(in);
 
+    /* The kind is now STATEMENT_COMMAND, which is 0; all kinds from STATEMENT_EXPECT on have a
+     * keyword.  Once the reader has failed, it keeps that first error. */
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
         /* `wait key` is read as a `wait`, and told apart by its arguments. */
@@ -352,8 +356,11 @@ int statement_commands(const struct statement *self, const struct who_context *c
     }
 
     struct command command = self->command;
+    /* A delay such as `2P` is known only now; one in plain time is in the command already. */
     if (self->words.delay.unit != DURATION_US)
         command.delay_us = timers_duration_us(&context->elect->timers, self->words.delay);
+    /* The commands on links are `heal`, `cut`, and the faults of messages, such as `delay` and
+     * `loss`.  `out` has space for one on every link. */
     if (command_affects_links(command.kind) && (words[0] != 0 || words[1] != 0))
         return resolve_links(&command, words, context, out);
 
@@ -369,6 +376,7 @@ int statement_commands(const struct statement *self, const struct who_context *c
     for (uint8_t i = 0; i < command.group_count; i++) {
         command.group[i] = set_or(command.group[i], set_minus(who_nodes(context, words[i]), taken));
         taken = set_or(taken, command.group[i]);
+        /* The groups before it have taken all its nodes. */
         if (set_is_empty(command.group[i]))
             return 0;
     }
@@ -411,6 +419,8 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         if (is_command)
             named = set_or(self->command.who, self->command.group[i]);
 
+        /* A list can be empty only if it has neither a name nor `leader`.  Of the other words,
+         * only `minority` can mean nobody: in a ring of two. */
         const bool only_words =
             words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named);
         if (only_words && set_is_empty(meant))
@@ -456,6 +466,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
         return "the disks of the built-in election always work; those of programs can fail";
     }
 
+    /* The command suits; this gives the reason why the condition does not, or NULL. */
     return condition_unsuitable(&self->condition, run);
 }
 

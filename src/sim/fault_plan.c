@@ -107,6 +107,7 @@ static struct node_set some_of(struct generator *self, struct node_set set) {
 static void draw_link(struct generator *self, uint8_t *from, uint8_t *to) {
     const uint8_t nodes = self->plan->config.nodes;
     *from = (uint8_t)pick(self, nodes);
+    /* Going on by 1 to nodes - 1 places never leads back to *from. */
     *to = (uint8_t)((*from + 1 + pick(self, nodes - 1u)) % nodes);
 }
 
@@ -224,6 +225,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         may_aim = !ends;
         break;
     case FAULT_PARTITION:
+        /* If links are cut already, one time in three the command stays a HEAL of all links. */
         self->cut = !self->cut || !one_in(self, 3);
         if (!self->cut)
             break;
@@ -231,6 +233,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         draw_partition(self, command);
         break;
     case FAULT_ISOLATE:
+        /* If links are cut already, half of the time the command stays a HEAL of all links. */
         may_aim = !self->cut || !one_in(self, 2);
         self->cut = may_aim;
         if (!self->cut)
@@ -241,6 +244,8 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
     case FAULT_CUT:
         ends = self->cut && one_in(self, 3);
         command->kind = ends ? COMMAND_HEAL : COMMAND_CUT;
+        /* A cut always has a link; half of the heals have none, and so heal all.  Only after
+         * those is nothing cut any more. */
         if (!ends || one_in(self, 2))
             draw_link(self, &command->from, &command->to);
         command->one_way = !ends && one_in(self, 2);
@@ -378,6 +383,7 @@ static void cure_election(struct fault_plan *plan) {
 static void add_lasting_cuts(struct generator *self) {
     const uint8_t nodes = self->plan->config.nodes;
     struct node_set minority = set_all(nodes);
+    /* Take nodes out until fewer than half are left.  Only links that touch those are cut. */
     while (2 * set_count(minority) >= nodes)
         minority = set_without(minority, any_of(self, minority));
 
@@ -424,6 +430,8 @@ static void adapt_to_programs(struct generator *self) {
     if (!one_in(self, 4))
         return;
 
+    /* A hang and its end need two places in the plan.  The hang begins in the first half of its
+     * phase, and lasts for less than half a phase (500 thousandths). */
     for (int64_t i = 0; i < PHASES && plan->count + 2 <= FAULTS_MAX; i++) {
         const struct node_set who = some_of(self, all);
         const bool at_leader = one_in(self, 2);
@@ -471,6 +479,8 @@ static void draw_setup(struct generator *self, const struct plan_options *option
     plan->config.broken = options->broken;
     plan->config.timers = timers_derive(nodes, options->policy, &options->timers);
 
+    /* `only` is the single kind to switch on, or -1 to toss a coin for each.  The coins are
+     * tossed in either case, so the same amount of numbers is drawn. */
     const int only = one_in(self, 4) ? (int)pick(self, FAULT_KIND_COUNT) : -1;
     for (int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
         const bool drawn = one_in(self, 2), on = only < 0 ? drawn : kind == only;
@@ -497,14 +507,17 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     rng_init(&generator.rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
+    /* Unless the user says for how long, faults go on for ten typical recoveries. */
     self->calm_us = options->faults_us != 0 ? options->faults_us
                                             : PLAN_DEFAULT_RECOVERIES * recovery_scale_us(timers);
     if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
         self->calm_us += timers->heartbeat_us / 1000 * pick(&generator, 1000);
+    /* For programs a second stands in for the recovery, whose bound is a setting. */
     self->end_us = self->calm_us + (programs ? US_PER_S : plan_recovery_us(self)) +
                    2 * timers->lease_us + timers->promise_us;
 
     for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
+        /* The result is not needed, but without this draw every seed would give another plan. */
         (void)pick(&generator, self->config.nodes); /* as draw_fault() does */
         const int32_t ppm = draw_drift_ppm(&generator);
         if (ppm == 0)
@@ -594,6 +607,7 @@ bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     }
 
     self->ring[nodes] = 0;
+    /* elect_ring() is given a clean array, so that no successor of the larger ring is left. */
     memset(self->config.next, 0, sizeof self->config.next);
     elect_ring(&self->config, self->ring, nodes);
 

@@ -75,6 +75,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
         *max = event->id;
 
     struct sometimes_copy *copy = &self->copy[event->id % SOMETIMES_COPIES_MAX];
+    /* The message has no duplicate, or a later one has taken its place in the array. */
     if (copy->id != event->id)
         return;
 
@@ -132,6 +133,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             saw(self, SOMETIMES_LATE_RELEASE,
                 state_acknowledged(before, event->from, event->t_us) == event->origin);
         }
+        /* copy_of is the id of the message that this one duplicates, or 0. */
         if (event->copy_of == 0)
             break;
         self->copy[event->id % SOMETIMES_COPIES_MAX] =
@@ -142,6 +144,8 @@ void sometimes_event(struct sometimes *self, const struct state *before,
     case EVENT_DROP:
         saw(self, SOMETIMES_LOST_ON_CUT, event->reason == DROP_PARTITION);
         saw(self, SOMETIMES_LOST, event->reason == DROP_LOSS);
+        /* These two are discarded on purpose, in favour of a newer message or a better
+         * candidate. */
         saw(self, SOMETIMES_SUPERSEDED, event->reason == DROP_SUPERSEDED);
         saw(self, SOMETIMES_EXTINCT, event->reason == DROP_WORSE);
         /* the reasons from this one on are those of a message that has returned to its origin */

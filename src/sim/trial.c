@@ -130,6 +130,8 @@ static bool run_calm(struct trial *self) {
     if (!due || (leader != NODE_NONE && self->recovered_us >= 0))
         return true;
 
+    /* Word the violation in a list of one, and have the monitor report it like its own.  That
+     * reaches on_event(), which marks the trial as failed. */
     struct violations found = { .t_us = ring->now_us };
     violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
                    short_time(plan_recovery_us(plan)).data);
@@ -183,6 +185,7 @@ static void run_election(struct trial *self) {
 /* Resets the trial and plays the plan, on programs or on the built-in election.  Returns true if
  * nothing was violated. */
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to) {
+    /* The "" is for the name of the program that writes a trace, which the judges do not need. */
     const struct trace_header header = plan_header(plan, "");
     memset(&self->violation, 0, sizeof self->violation);
     memset(&self->sometimes, 0, sizeof self->sometimes);
@@ -195,6 +198,7 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->broken_off = false;
     self->recovered_us = -1;
     self->err = ERR_NONE;
+    /* `done` starts as the plan without its faults, which on_event() adds as they happen. */
     self->done = *plan;
     self->done.count = 0;
     self->done.shuffle = false;
@@ -247,6 +251,8 @@ static void try_attempt(struct shrinker *self) {
 static void drop_faults(struct shrinker *self) {
     struct fault_plan *plan = self->attempt;
     for (int size = self->best->count / 2; size > 0; size /= 2) {
+        /* Each attempt is the best plan without the faults in [at, at + size).  A success
+         * shortens the best plan only from `at` on, so the earlier places stay valid. */
         for (int at = self->best->count - size; at >= 0 && self->effort_left > 0; at -= size) {
             *plan = *self->best;
             plan->count = (uint16_t)at;
@@ -267,6 +273,7 @@ static void drop_faults(struct shrinker *self) {
  * default order of simultaneous steps.  Returns the effort used. */
 int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
                  int effort) {
+    /* The shrinker's `best` is *plan itself, so each attempt that still fails changes *plan. */
     struct shrinker shrinker = { self, plan, self->violation, scratch, effort };
     const int64_t end_us = self->violation.t_us;
     REQUIRE(self->failed);

@@ -37,6 +37,7 @@ _Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem 
 /* Emits a batch as one ACKNOWLEDGED or LOST event, and empties it.  Returns false if it was
  * empty. */
 static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool by_leader) {
+    /* The first index is 0 for acknowledged writes, and 1 for lost ones. */
     struct batch *batch = &self->batch[kind == EVENT_LOST][node][by_leader];
     struct event event;
     if (batch->count == 0)
@@ -87,6 +88,7 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
         struct written *written = realloc(self->written, capacity * sizeof *written);
+        /* The owner of the clients ends the run when it sees no_memory. */
         self->no_memory |= written == NULL;
         if (written == NULL)
             return 0;
@@ -95,6 +97,8 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
         self->capacity = capacity;
     }
 
+    /* Asked for now, not yet acknowledged or found, and counted for the client's own node.  Its
+     * next turn is at the next multiple of WRITE_EVERY_US (100 ms). */
     self->written[self->count] =
         (struct written){ self->now_us, TIME_NEVER, SET_EMPTY, client, false };
     writer->write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
@@ -107,6 +111,7 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {
     const size_t number = self->client[client].number;
     self->client[client].number = 0;
+    /* The number is 0 if clients_forget() has dropped the write. */
     if (number == 0 || !acknowledged)
         return;
 
@@ -151,8 +156,10 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
     struct reading *reading = &self->reading;
     struct node_set next = SET_EMPTY;
     if (set_is_empty(reading->readers)) {
+        /* READ_AFTER_US (2 s) leaves time for an old leader to show up. */
         if (self->wanted_us == 0 || self->newest_us < self->wanted_us + READ_AFTER_US)
             return next;
+        /* The first two members are `readers` and `leader`. */
         *reading = (struct reading){ able, leader, .begun_us = self->now_us,
                                      .until_us = self->newest_us - REPLICATION_US };
     }
@@ -167,6 +174,7 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
         next = set_with(next, i);
     }
 
+    /* A new read replaces all that its client has found before. */
     for (size_t i = 0; i < self->count && !set_is_empty(next); i++)
         self->written[i].found_by = set_minus(self->written[i].found_by, next);
     reading->asked = set_or(reading->asked, next);
@@ -195,6 +203,7 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
         return;
 
     reading->whole = set_with(reading->whole, client);
+    /* Numbers are in the order of asking, so those after until_us are at the end. */
     for (size_t i = self->count; i > 0 && self->written[i - 1].asked_us > reading->until_us; i--) {
         if (set_has(self->written[i - 1].found_by, client))
             reading->fresh = set_with(reading->fresh, client);
@@ -211,6 +220,7 @@ static struct node_set valid_readers(const struct clients *self) {
 
     const struct node_set trusted =
         set_is_empty(reading->fresh) ? reading->readers : reading->leader;
+    /* Wait for a read that would count and is still under way. */
     if (!set_is_empty(set_and(reading->asked, trusted)))
         return SET_EMPTY;
     return set_or(reading->fresh, set_and(reading->whole, trusted));
@@ -222,10 +232,13 @@ static struct node_set valid_readers(const struct clients *self) {
  * A "step" is one hold of the cluster's lock, which may emit only so many events. */
 static bool report_lost(struct clients *self, struct node_set readers) {
     for (int events = 0; self->reading.judged < self->count;) {
+        /* Stop after as many events as the final emit_all() can add: two for each node. */
         if (events == 2 * NODES_MAX)
             return false;
 
         struct written *write = &self->written[self->reading.judged++];
+        /* Skip what is too young to judge, and with TIME_NEVER what is unacknowledged or
+         * reported. */
         if (write->acknowledged_us > self->reading.until_us)
             continue;
         /* A write that all have found ends the run of lost ones before it. */
@@ -247,6 +260,7 @@ struct node_set clients_report(struct clients *self) {
     const struct node_set readers = valid_readers(self);
     struct reading *reading = &self->reading;
     struct event event;
+    /* Before a reading's result, all writes that it may call lost must have been reported. */
     if (!set_is_empty(readers) || self->now_us - self->reported_us >= BATCH_US) {
         emit_all(self, EVENT_ACKNOWLEDGED);
         self->reported_us = self->now_us;

@@ -236,6 +236,7 @@ static int64_t serve_disk(struct member_process *self) {
 static void start_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     int in[2], out[2];
+    /* The service gets a socket in place of a pipe, because only that can carry a descriptor. */
     const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
                                         : pipe2(in, O_CLOEXEC);
     const pid_t pid = made == 0 && pipe2(out, O_CLOEXEC) == 0 ? fork() : -1;
@@ -338,18 +339,21 @@ static bool serve_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
     struct text line = text_local(200), rest = text_local(200);
     if (job->pid == 0) {
+        /* A read runs only on request; the other jobs run all the time, if they have a command. */
         const bool wanted = which != JOB_READ && job->command != NULL;
         if (wanted && self->now_us >= job->since_us + RESTART_US)
             start_job(self, which);
         return false;
     }
 
+    /* After LINES_AT_ONCE lines, return, so that a talkative job cannot hold up the main loop. */
     for (int count = 1; next_line(&job->io, &line); count++) {
         on_output(self, which, line.data);
         if (count == LINES_AT_ONCE)
             return true;
     }
 
+    /* What remains in the buffer, from `begin` on, is a line without its end. */
     if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
         text_add_n(&rest, job->io.output.data + job->io.output.begin,
                    buffer_bytes(&job->io.output));
@@ -384,6 +388,8 @@ static void set_disk(struct member_process *self, const char *delay_us) {
      * that /proc. */
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         report("warning ", "has no /proc of its own: only fsync hangs, writes go on");
+    /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
+     * the listener has gone with a service that is stopping. */
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)
         return;
 
@@ -429,9 +435,13 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
     bool news = false;
 
     do {
+        /* sys_poll() takes nanoseconds. */
         (void)sys_poll(fds, JOB_COUNT + 1, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
         struct seccomp_notif call = { 0 };
+        /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
+         * call: serve() leaves the listener out while the array is full, and this loop ends as
+         * soon as one is added. */
         if ((fds[JOB_START].revents & POLLIN) == 0) {
             if (fds[JOB_START].revents != 0) {
                 disk->listener = -1; /* the service is gone */
@@ -476,6 +486,7 @@ static _Noreturn void serve(struct member_process *self) {
             }
         }
 
+        /* Signal 0 only asks whether any process of the group is left. */
         if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
             power_off(service->status);
         int64_t wait_us = serve_disk(self) - self->now_us;
@@ -537,12 +548,14 @@ void member_main(void) {
         _exit(wait_for(first));
     if (getpid() != 1)
         fail("", "no sandbox"); /* kill(-1) must not reach other processes */
+    /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     /* Mount the sandbox's own /proc, /run and /etc/hosts; the run's folder and logs stay
      * visible. */
     if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
         fail("", info.text);
 
+    /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
     (void)sandbox_send_fd(STDIN_FILENO, packets);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
     serve(&self);
@@ -583,6 +596,8 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     while (proc != NULL && count < RUNS_MAX && process_next(proc, &seen)) {
         struct text name = text_local(8);
         int known = 0;
+        /* process_next() gives each process of the machine in turn.  A member's parent is the
+         * ringleader that runs it. */
         if (seen.pid != seen.group || (run != 0 && seen.parent != run))
             continue;
         if (text_equal(seen.name, process_name))
@@ -591,6 +606,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
             continue;
         if (*out == 0 && text_equal(name.data, node_name(node)))
             *out = seen.pid;
+        /* Add that ringleader to runs[] and to the list for the error, unless it is there. */
         while (known < count && runs[known] != seen.parent)
             known++;
         if (known < count)
@@ -641,6 +657,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                             strerror(errno));
     if (pid == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+        /* ringleader ignores SIGPIPE, which the command would inherit. */
         (void)sigaction(SIGPIPE, &standard, NULL);
         execvp(command[0], command);
 

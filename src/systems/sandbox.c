@@ -68,6 +68,7 @@ static const char *advice(void) {
     if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
         return "allow it with `sudo sysctl kernel.unprivileged_userns_clone=1`";
 
+    /* Docker and Podman leave these files.  A container cannot change the machine's setting. */
     const bool contained =
         access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
     if (!contained && is_set_to("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", '1'))
@@ -112,6 +113,7 @@ static bool make_namespaces(void) {
     if ((capabilities().data[0].effective & needed) == needed)
         return unshare(spaces) == 0;
 
+    /* Each map is "id inside, id outside, number of ids". */
     snprintf(user, sizeof user, "%u %u 1", geteuid(), geteuid());
     snprintf(group, sizeof group, "%u %u 1", getegid(), getegid());
     if (unshare(CLONE_NEWUSER | spaces) != 0)
@@ -160,6 +162,7 @@ struct link_request {
  * length over nested ones. */
 static struct rtattr *add_attribute(struct link_request *self, uint16_t type, const void *value,
                                     size_t bytes) {
+    /* The only request, that of make_interfaces(), has a fixed size that fits `attributes`. */
     struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
     *out = (struct rtattr){ .rta_type = type, .rta_len = (uint16_t)RTA_LENGTH(bytes) };
     memcpy(RTA_DATA(out), value, bytes);
@@ -195,6 +198,7 @@ static bool make_interfaces(uint8_t node) {
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
     struct rtattr *nested[3];
+    /* The nesting is LINKINFO { KIND, DATA { PEER { its name, its MTU } } }. */
     add_attribute(&request, IFLA_IFNAME, interface, sizeof interface);
     add_attribute(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
     add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
@@ -235,6 +239,8 @@ static bool configure(int fd, const char *name, unsigned what, struct ifreq valu
 static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
+    /* SANDBOX_NETWORK is the first three numbers of an address, with their dots.  The peer only
+     * carries frames, so it must not answer ARP. */
     const struct ifreq own = { .ifr_addr = address(SANDBOX_NETWORK "1", node) },
                        mask = { .ifr_addr = address("255.255.255.0", 0) },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
@@ -291,6 +297,7 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0)
         return packets;
+    /* The kernel says EOPNOTSUPP if it does not know veth, and ENOSPC at a limit of namespaces. */
     if (errno == EOPNOTSUPP)
         help = "load its driver with `sudo modprobe veth`";
 
@@ -336,7 +343,8 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
     (void)mount("sysfs", "/sys", "sysfs", flags | MS_NOEXEC, NULL);
     (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
 
-    /* This also hides the machine's resolver, which would ask the world for names. */
+    /* The new /run also hides the machine's resolver, which would ask the world for names.  The
+     * host name is the node's name, which is one letter. */
     const bool good =
         mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && remount_folder(folder, fd) &&
         (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_file("/run/hosts", hosts.data) &&
@@ -393,6 +401,7 @@ int sandbox_receive_fd(int socket) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);
     int fd;
+    /* The socket may be non-blocking, so wait in poll(), again if a signal interrupts it. */
     while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0)
         continue;
     if (recvmsg(socket, &message.head, 0) != 1 || message.head.msg_controllen == 0)
