@@ -118,6 +118,7 @@ void command_log_event(struct command_log *self, const struct event *event,
     if (!subject_info[state->subject].runs_in_real_time)
         add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
+    /* The factor 256 keeps the kind apart from the node, which is one byte. */
     if (event->kind != EVENT_CLOCK) /* that depends on real time */
         self->digest = command_log_digest_add(command_log_digest_add(self->digest, event->t_us),
                                               (int64_t)event->kind * 256 + event->node);
@@ -145,6 +146,7 @@ static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
     if (row->kind != RECORDED_COMMAND)
         return 0;
+    /* command_amount() is the command's delay, its rate in ppm, or its signed drift in ppm. */
     if (command->kind != COMMAND_DISK)
         return command_amount(command);
     return command->fails || command->hangs ? 1 : command->delay_us;
@@ -159,7 +161,8 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
         const struct command *is = &row->command;
         if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
             continue;
-        /* A command for links has `from` and `to`, with NODE_NONE for all; any other has `who`. */
+        /* Faults of messages, such as a delay or a loss, are for links: they have `from` and
+         * `to`, with NODE_NONE for all.  Faults of clocks and disks have the nodes in `who`. */
         if (command_affects_links(was->kind)
                 ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
@@ -187,10 +190,13 @@ static int heal(const struct command_log *self, int fault, const struct state *s
                 struct command *out) {
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
     int count = 0;
+    /* A heal that names no link heals all.  It counts as 1 command if any link is cut now. */
     out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
     if (!cuts_any(&before))
         return cuts_any(now);
 
+    /* cuts_reach() is about one direction of a link, and one heal restores both.  `out` has
+     * space for a command for every pair of nodes. */
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
             if ((!cuts_reach(now, x, y) && cuts_reach(&before, x, y)) ||
@@ -242,6 +248,7 @@ static int repair(const struct command_log *self, int fault, int end, const stru
  * *fault and the commands that undo it in `out`, and returns their number; 0 if there is none. */
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
+    /* Rows after now_us do not count, for the screen may show the past. */
     int end = self->count;
     while (end > 0 && self->row[end - 1].t_us > now_us)
         end--;
@@ -335,12 +342,14 @@ static void write_end(const struct command_log *self, const struct state *state,
             group = mutual;
     }
 
+    /* The running nodes stand in for the membership, which only QUORUM_ACTIVE looks at. */
     const bool quorum =
         !set_is_empty(group) && quorum_holds(policy, state->elect.nodes, state_live(state), group);
     const char *among =
         quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
 
-    /* If no quorum is required, the next election may make two leaders of one term. */
+    /* If no quorum is required, the next election may make two leaders of one term.  One is
+     * still to come if the group does not acknowledge one leader yet (NODE_NONE). */
     const bool open =
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
@@ -376,7 +385,8 @@ void command_log_write(const struct command_log *self, const struct state *state
             continue;
         }
 
-        /* A scenario's time starts when a real system is ready.  Only the simulator is exact. */
+        /* A scenario's time starts when a real system is ready (ready_us; 0 for other nodes).
+         * Only the simulator is exact, so other times are rounded down to milliseconds. */
         int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
         if (header->engine != ENGINE_SIM)
             t_us -= t_us % US_PER_MS;

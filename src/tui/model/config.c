@@ -37,6 +37,7 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     if (*permille >= SPEED_MIN_PERMILLE && *permille <= SPEED_MAX_PERMILLE)
         return;
 
+    /* Go back, so that the error points at the start of the word. */
     *in = before;
     reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
@@ -58,6 +59,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     } else if (reader_word(&in, "speed")) {
         read_speed(&in, &choices.speed_permille);
     } else if (reader_more(&in)) {
+        /* Any other word is a mistake.  reader_more() only asks whether one is left. */
         reader_fail(&in);
     }
 

@@ -90,6 +90,7 @@ int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
 
 /* Returns the last fold that overlaps [from_us, to_us) of shown time, or NULL. */
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us) {
+    /* The search is for the last real microsecond before to_us, which is excluded. */
     const struct fold *fold = folds_before(self, folds_real_us(self, to_us) - 1, false);
     return fold != NULL && fold->shown_us + FOLD_SHOWN_US > from_us ? fold : NULL;
 }

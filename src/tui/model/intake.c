@@ -49,6 +49,7 @@ static bool take_event(struct dashboard *d) {
         /* The command log keeps commands and outcomes for undo and `:save`. */
         command_log_event(d->branch->command_log, &event, dashboard_present(d));
         d->changed = true;
+        /* The expectations of a trace that is being read are old news, and are not announced. */
         if (event.kind == EVENT_EXPECT && !d->reading) {
             if (!event.met)
                 answer_refuse(d, "not met: %s", event.statement);
@@ -56,13 +57,15 @@ static bool take_event(struct dashboard *d) {
                 answer_with(d, "met: %s", event.statement);
         }
 
+        /* It is true if the condition of `:until` has come true, and has then paused the clock. */
         return !breakpoint_check(d, event.t_us);
     }
 
     if (answer == ENGINE_TIME || answer == ENGINE_IDLE)
         return answer == ENGINE_TIME;
 
-    /* The run has ended, or the trace is read to its end. */
+    /* The run has ended, or the trace is read to its end.  After a run without an error the
+     * dashboard stays open.  session->info has the text of an error, or "". */
     if (!d->reading) {
         d->over = d->session->err != ERR_NONE;
         d->changed |= !d->ended;
@@ -79,6 +82,7 @@ static bool take_event(struct dashboard *d) {
  * waiting.  Then it updates the present time, the lesson, the speed, the view and the
  * breakpoint. */
 void intake_events(struct dashboard *d) {
+    /* The frame loop reckons from taken_us when to call again. */
     d->taken_us = d->real_us;
     /* Logs that still grow are read again if they have new lines. */
     if (session_follows(d->session))
@@ -98,6 +102,7 @@ void intake_events(struct dashboard *d) {
     d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);
 
     lesson_follow(d);
+    /* Only a cluster that still runs has a clock whose speed can be set. */
     if (!d->ended && !d->playhead->recorded)
         speed_update(d);
     dashboard_update_view(d);
@@ -114,6 +119,7 @@ bool intake_second_world(struct dashboard *d) {
     struct err_info why;
     if (second == NULL)
         return true;
+    /* It works for a few milliseconds, and is false only if the second run cannot go on. */
     if (second_run_follow(second, &d->playhead->history, to_us, &why))
         return second->caught_up;
 

@@ -62,6 +62,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     d->branch->played = from->played;
     from->played.scenario = NULL;
     session_detour(d->session, from->session);
+    /* The reader's command needs a running clock to show its effect. */
     if (lesson->holds)
         speed_set_paused(d, false);
 
@@ -81,9 +82,12 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
     bool allowed = true;
     for (int i = 0; i < count; i++)
         allowed &= player_allows(player, &commands[i]);
+    /* No new detour is needed if the reader is on one already, or the page asked for this key. */
     if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands))
         return true;
 
+    /* Clear the refusal that the fork has left in the answer.  `differs` makes the lesson's pane
+     * warn that its text may no longer fit. */
     answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
     d->lesson.differs = true;
     return true;
@@ -98,6 +102,7 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
     if (second == NULL)
         return;
     lesson->look.second = second->over;
+    /* `true` asks for the label of the second world rather than that of the first. */
     second_run_label(second, true, &label);
 }
 
@@ -172,6 +177,7 @@ void lesson_return(struct dashboard *d) {
     struct player_page page;
     if (d->session->player.detour) {
         struct lesson *lesson = &d->lesson;
+        /* The branch that was left owns the scenario again. */
         d->branches.branch[lesson->detour.origin].played = d->branch->played;
         d->branch->played.scenario = NULL;
         /* d->actions lists what the user did, for links.  A detour is cut out of it, unless it
@@ -181,6 +187,7 @@ void lesson_return(struct dashboard *d) {
         else
             actions_truncate(d, d->actions.before_detour);
 
+        /* Branches are only appended, so keeping as many as there were drops just the detour's. */
         branches_show(d, lesson->detour.origin);
         branches_drop(d, lesson->detour.branches);
         lesson->detour.branches = 0;
@@ -198,6 +205,7 @@ void lesson_adopt_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     lesson->look.page_name = d->page_name;
     lesson->look.past = d->playhead->past;
+    /* A pause that a page has made is not part of the look: hold_clock() ends that one. */
     lesson->look.paused = d->branch->paused && !lesson->holds;
     adopt_worlds(lesson, d->second);
 }
@@ -218,6 +226,7 @@ static void hold_clock(struct dashboard *d, bool holds) {
 static void select_asked(struct dashboard *d) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set left = SET_EMPTY;
+    /* player_asked() returns how many commands it has stored; only the first one is used. */
     const struct node_set who =
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
 
@@ -263,7 +272,8 @@ void lesson_follow(struct dashboard *d) {
             (struct lesson){ .look = { .page_name = d->page_name, .paused = d->branch->paused } };
         adopt_worlds(lesson, d->second);
     } else if (lesson->page != &player->line[player->page]) { /* a page was turned */
-        /* What a key has opened for the lesson stays for one more page. */
+        /* What a key has opened for the lesson stays for one more page.  Otherwise each page
+         * begins on the main view (HOME_PAGE_NAME), in the present. */
         if (!lesson->keyed &&
             (!text_equal(lesson->look.page_name, HOME_PAGE_NAME) || lesson->look.past)) {
             lesson->look.page_name = HOME_PAGE_NAME;

@@ -46,6 +46,7 @@ bool library_play(struct dashboard *d, const char *name) {
     if (!library_check_name(d, name))
         return false;
 
+    /* The scenario is allocated.  If either call fails, wrong.first has the first error. */
     struct scenario *scenario = setup_load(name, &wrong);
     if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
         free(scenario);
@@ -67,6 +68,7 @@ bool library_play(struct dashboard *d, const char *name) {
 
 /* Stops the scenario that is playing.  The faults that it has caused stay. */
 void library_stop(struct dashboard *d) {
+    /* It is true while a scenario plays; NULL says that its current step is not wanted. */
     if (!dashboard_scenario_step(d, NULL)) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;

@@ -106,18 +106,22 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
         .has_clients = true,
         .elect.nodes = NODES_MAX,
     };
-    /* The first course_count built-in scenarios are the lessons. */
+    /* The first course_count built-in scenarios are the lessons.  They, and those that name a
+     * program or a second world, are written for their own nodes. */
     const bool has_own_nodes =
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
     settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
 
+    /* scenario_suits() returns the number of errors that it has stored, here at most 1.  So a
+     * positive result means that the user's program cannot play the scenario. */
     if (has_own_nodes || scenario_suits(scenario, &run, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
 
+    /* The majority is only for the built-in election, and only if the scenario sets no quorum. */
     if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_run_program(own) ||
         settings_run_program(settings))
         return;
@@ -153,6 +157,7 @@ static bool prepare(struct next_run *self) {
         scenario = setup_load_written(written, wrong);
 
     self->scenario = scenario;
+    /* From here on `source` only names the scenario in messages, and is NULL if there is none. */
     if (source == NULL && written != NULL)
         source = WRITTEN_SOURCE;
     if (source != NULL && scenario == NULL)
@@ -165,7 +170,8 @@ static bool prepare(struct next_run *self) {
     if (!setup_header(&settings, scenario, source, &self->header, wrong))
         return false;
 
-    /* Only the simulator comes to the same moment again. */
+    /* --do and --at name a moment of the first run, and only the simulator comes to the same
+     * moment again.  In diagnostics_add(), line and column 0 stand for the command line. */
     if (self->number == 1 && tui_options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
         if (!subject_info[self->header.subject].can_be_simulated ||
@@ -192,6 +198,7 @@ static bool prepare(struct next_run *self) {
                             why.text);
     }
 
+    /* Warnings leave `exit` as it is; the first error sets it. */
     return wrong->exit == EXIT_HOLDS;
 }
 
@@ -212,6 +219,7 @@ static bool choose_act(struct next_run *self, int act, struct statement_error *e
 /* Makes the scenario `name` the only one in this run's options. */
 static void choose_name(struct next_run *self, const char *name) {
     text_copy(self->typed, sizeof self->typed, name);
+    /* `sources` is an array of pointers, and `operand` serves as its one element. */
     self->operand = self->typed;
     self->options.sources = &self->operand;
     self->options.source_count = 1;
@@ -269,6 +277,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
     if (!choose_act(self, 0, &error))
         return setup_refuse("--beside `%.100s`: %s", given->beside, error.message);
+    /* A recording has its own header, so there is no run to prepare. */
     if (given->recorded)
         return EXIT_HOLDS;
     if (given->source_count > 0 && given->scenario_text != NULL)
@@ -320,11 +329,13 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     next->options.log_folder =
         number_output(next, next->given->log_folder, text_in(next->logs, sizeof next->logs));
 
+    /* If it fails, wrong.first is the first error. */
     bool good = prepare(next);
     why = next->wrong.first;
     /* Only the members of a real system have a sandbox, and with it a log of their own. */
     if (good && subject_info[next->header.subject].has_sandbox)
         good = open_log_folder(next, &why) == ERR_NONE;
+    /* Open and close the trace's file now, only to learn whether it may be written. */
     if (good && next->options.trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,
                                  OUTPUT_TRACE, &why);
@@ -376,6 +387,7 @@ bool next_act(struct dashboard *d, int act) {
  * with the reason in the answer, if it cannot begin. */
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
+    /* `played` keeps its scenario after that has ended, so ask whether one still plays. */
     const bool plays = d->branch->played.scenario != NULL && dashboard_scenario_step(d, NULL);
     if (!may_begin(d))
         return false;

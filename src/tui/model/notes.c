@@ -53,6 +53,7 @@ static struct note_pages find_pages(const struct dashboard *d) {
     at.first = page_from(scenario, 0);
     at.current = player->page_lines > 0 ? player->page : at.first;
     at.next = at.current;
+    /* The next page is sought behind the lines of text of the current one. */
     if (at.current < scenario->count)
         at.next =
             page_from(scenario, at.current + scenario_page_lines(scenario->line, scenario->count,
@@ -80,9 +81,12 @@ int notes_open(const struct tui_options *options) {
     struct stat ours, its;
     if (path == NULL)
         return EXIT_HOLDS;
+    /* It opens nothing, and refuses a file that this command uses for something else, or that
+     * has another kind of content, unless --force is given. */
     if (output_check(tui_options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
 
+    /* "-" is stdout, which is the dashboard's screen. */
     bool visible = text_equal(path, "-");
     /* The file must not block the dashboard.  ENXIO then means a FIFO without a reader. */
     if (!visible)
@@ -124,6 +128,7 @@ void notes_write(struct dashboard *d, const char *place, const struct player_pag
     d->noted = &line[at.current];
 
     struct text text = text_local(NOTES_BYTES);
+    /* By this beginning output_check() later knows the file as one of notes. */
     text_add(&text, OUTPUT_NOTES_BEGIN);
     text_add(&text, place);
     text_addf(&text, "%s%s", *place != '\0' ? ", " : "", at.scenario->header.name);

@@ -119,6 +119,8 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
             continue;
 
         const struct state_node *from = &state->node[flight->from], *to = &state->node[flight->to];
+        /* A leader's first messages are those sent no later than it took the role.  Messages to
+         * or from a candidate count only while a node is waiting for a leader. */
         if (from->role == ROLE_LEADER
                 ? flight->sent_us <= from->changed_us
                 : waiting && (from->role == ROLE_CANDIDATE || to->role == ROLE_CANDIDATE))
@@ -135,6 +137,7 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     const int64_t hop_us = state->elect.timers.hop_us;
     /* The lowest speed is meant for the usual PACE_HOP_US, and falls if hops are to take longer. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
+    /* At this speed a hop takes shown_us; it is kept between the slowest and real time. */
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
     if (!subject_info[state->subject].has_known_rules)
         slow = speed_of_programs(state, now_us, slow);
@@ -152,6 +155,8 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     if (pace.change_us <= now_us)
         return pace;
 
+    /* The wait is measured from the last event (state->now_us) rather than from now_us, so that
+     * a long one stays long up to its end. */
     bool idle = hurries && next_us != TIME_NEVER &&
                 pace.change_us - state->now_us >= PACE_WAIT_US &&
                 set_is_empty(state_leaders(state, now_us));

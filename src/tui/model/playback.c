@@ -25,6 +25,7 @@ enum { PLAY_TURN_MAX_US = 250000 };
 /* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
 static void skip_fold(struct dashboard *d) {
     struct playhead *head = d->playhead;
+    /* `false` says that the time is the run's own, and not a position on the timeline. */
     const struct fold *fold = folds_before(&head->folds, head->t_us, false);
     if (fold == NULL || head->t_us >= fold->to_us)
         return;
@@ -56,6 +57,7 @@ void playback_advance(struct dashboard *d) {
         /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
         const uint32_t permille = speed_now(d);
         const int64_t fine_us = d->breakpoint.active ? 0 : d->view->header.elect.timers.hop_us / 4;
+        /* turn_us is real time: what a step of at least 1 ms of the cluster takes at this speed. */
         int64_t turn_us = real_us;
         if (d->breakpoint.active || d->past_speed_permille == 0)
             turn_us = time_min(real_us, time_max(fine_us, US_PER_MS) * 1000 / permille);
@@ -68,6 +70,7 @@ void playback_advance(struct dashboard *d) {
         if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us))
             continue;
 
+        /* The step may have gone too far.  Going back also stops the playing, and so this loop. */
         past_go_to(d, d->breakpoint.true_us);
         breakpoint_answer_hit(d);
     }

@@ -75,6 +75,8 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_ROLE:
         if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
+        /* In the built-in election `why` has the cause of the change.  Only a won election and
+         * the end of a lease are marked. */
         if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED)
             return MARK_LEADER;
         return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;
@@ -177,6 +179,7 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     if (kind == MARK_COUNT)
         return;
 
+    /* Search the events of just those bins in which the mark was found. */
     const int64_t begin_us = folds_real_us(&self->folds, bin_from(marks, from_us) * marks->bin_us);
     const int64_t end_us = folds_real_us(&self->folds, bin_from(marks, to_us) * marks->bin_us);
     for (size_t at = history_until(&self->history, begin_us - 1); at < self->history.count; at++) {
@@ -221,9 +224,11 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     struct event event, next;
 
     size_t at = self->past ? self->folded : history_until(history, present_us);
+    /* If the last jump still stands, it may have shown two events: go before the first one. */
     if (!forward && at > history->first) /* skip the event that is shown */
         at = self->past && self->folded == self->mark_end ? self->mark : at - 1;
 
+    /* Going forward the search includes `at`, so a rejected event is stepped over by adding 1. */
     for (;; at += forward) {
         /* It finds the first such event from `at` on, or the last one before it; else
          * history->count. */
@@ -232,6 +237,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
             return false;
         if (event.kind == EVENT_VIOLATION && logs) /* it is shown with its line of the log */
             continue;
+        /* Going back, leave the instant that is shown, since all its marks count as one. */
         if (by_instant && !forward && self->past && event.t_us == self->t_us)
             continue;
         if (to == JUMP_EVENT || is_target(&event))
@@ -263,6 +269,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
+    /* Each turn begins with `event` being number `at`, and then loads the one before it. */
     for (event = last; at > history->first; at--) {
         if (event.kind == EVENT_COMMAND)
             break;
@@ -294,6 +301,8 @@ bool playhead_before_violation(struct playhead *self) {
     history_get(history, at, &event);
     const bool livelock = self->header->engine == ENGINE_CHECK && event.kind == EVENT_VIOLATION &&
                           property_is_liveness((enum property)event.property);
+    /* Go back to the last event that is no verdict.  Give up on reaching the oldest event,
+     * because no earlier moment could be shown. */
     do { /* verdicts come after their cause */
         if (at-- <= history->first + 1)
             return false;
@@ -331,6 +340,7 @@ bool playhead_now(struct playhead *self) {
 
 /* Returns the cluster as it was at the playhead.  The view is valid until the next call. */
 const struct view *playhead_view(const struct playhead *self) {
+    /* `moment` holds the view, and lets history_view() go on from its last call. */
     static struct moment moment;
     REQUIRE(self->past);
     return history_view(&self->history, &moment, self->folded);

@@ -65,6 +65,7 @@ static bool is_through(const struct player *player) {
     const int left = player->count - player->index;
     if (player->count == 0 || player->detour)
         return false;
+    /* An `end` that is not carried out until the reader turns the page counts as done. */
     return left == 0 || (left == 1 && player->line[player->index].statement.kind == STATEMENT_END &&
                          player_waits_for_turning(player));
 }
@@ -109,6 +110,7 @@ bool playlist_describe_last_page(const struct dashboard *d, struct text *out) {
         return true;
     }
 
+    /* `at` counts from 0 and the reader from 1, so the next one is at + 2. */
     text_addf(out, "Enter begins %s %d", place.word, place.at + 2);
     if (!place.lecture)
         text_addf(out, ": %s", builtins[place.at + 1].name);
@@ -136,10 +138,12 @@ bool playlist_enter(struct dashboard *d) {
     if (!is_on_last_page(d))
         return false;
 
+    /* Note this scenario as done before the run is replaced, or the end is described. */
     playlist_follow(d);
     if (place.at + 1 < place.count)
         return playlist_begin_at(d, place.at + 1);
 
+    /* The answer is the line that tells what a key did; `false` says that it is no refusal. */
     struct text answer = answer_begin(d, false);
     describe_end(place.lecture, &answer);
     text_add(&answer, place.lecture ? "; Home: its beginning" : "; L has more to try");

@@ -106,6 +106,7 @@ void progress_add(const struct builtin *scenario) {
     if (progress.path[0] == '\0' || small_file_read(&progress) != NULL)
         return;
 
+    /* The name, and a line break on each side. */
     struct text line = text_local(NAME_BYTES + 2);
     /* A file that was edited by hand may lack its last line break. */
     if (progress.end > progress.bytes && progress.end[-1] != '\n')
@@ -116,6 +117,7 @@ void progress_add(const struct builtin *scenario) {
 
 /* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
 void progress_forget(struct dashboard *d) {
+    /* Two more bytes for a last line break that the file lacks, and for the terminator. */
     static char bytes[FILE_BYTES_MAX + 2];
     struct text kept = text_in(bytes, sizeof bytes);
     const char *wrong = read_progress(&kept);
@@ -123,6 +125,7 @@ void progress_forget(struct dashboard *d) {
 
     /* If lines were left out, replace the file in one step, so that a failure loses no line. */
     if (progress.bytes + kept.length < progress.end) {
+        /* The temporary name is the path, a dot and the time in seconds. */
         char fresh[PATH_MAX + 24];
         (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
         wrong = write_progress(fresh, O_EXCL, &kept);

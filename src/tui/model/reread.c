@@ -33,6 +33,8 @@ struct old_history {
 static size_t find_count(const struct dashboard *d, const struct old_history *old, size_t count) {
     static struct event event;
     const struct history *was = &old->playhead.history, *is = &d->playhead->history;
+    /* A position is known by the event before it.  For a count of 0 the number wraps around, and
+     * no history has it.  `first` is the oldest event that is kept. */
     if (!history_has(was, count - 1))
         return is->first;
 
@@ -64,11 +66,13 @@ static void restore_view(struct dashboard *d, const struct old_history *old) {
            !text_equal(header->logs.name[named], old->logs.name[d->selected]))
         named++;
 
+    /* If the name is gone, the index stays selected as long as it is still a member's. */
     if (named < header->elect.nodes && d->selected < NODES_MAX)
         d->selected = named;
     else if (d->selected >= header->elect.nodes)
         d->selected = 0;
 
+    /* A pick that is lost needs no care: the pages check it with history_has(). */
     (void)find_event(d, old, &d->picked_in_lanes);
     (void)find_event(d, old, &d->picked_in_why);
 
@@ -79,6 +83,7 @@ static void restore_view(struct dashboard *d, const struct old_history *old) {
     is->playing = was->playing;
     if (was->folded < history_until(&was->history, was->t_us)) /* within one moment */
         is->folded = find_count(d, old, was->folded);
+    /* If the playhead stood where the last jump had left it, it does so in the new history. */
     is->mark = was->mark;
     if (was->folded == was->mark_end && find_event(d, old, &is->mark))
         is->mark_end = is->folded;
@@ -109,6 +114,8 @@ void reread_logs(struct dashboard *d) {
     }
 
     old.playhead = *d->playhead;
+    /* `false`: logs that grow are no recording, but have a present.  It fails for lack of memory
+     * only; d->over then ends the dashboard. */
     if (!playhead_open(d->playhead, &session->header, false)) {
         *d->playhead = old.playhead;
         d->over = true;
@@ -119,6 +126,7 @@ void reread_logs(struct dashboard *d) {
     d->playhead->history.bytes_max = old.playhead.history.bytes_max;
     /* The new history receives each event that is taken from the session. */
     playhead_follow(d->playhead, session);
+    /* `false`: take what is there without waiting. */
     while (session_next(session, false, &event) == ENGINE_EVENT)
         continue;
     reach_present(d);

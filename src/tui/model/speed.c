@@ -99,6 +99,7 @@ void speed_update(struct dashboard *d) {
     const struct pace pace = wanted_pace(d);
     const bool soon = set->change_us != TIME_NEVER && set->change_us - d->present_us < SOON_US;
     d->changed |= pace.permille != set->permille;
+    /* Apply another speed now, an earlier change, or a change that has moved and is near. */
     if (pace.permille != set->permille || pace.change_us < set->change_us ||
         (soon && pace.change_us != set->change_us))
         speed_apply(d);
@@ -109,6 +110,8 @@ void speed_update(struct dashboard *d) {
 void speed_set(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->past && !dashboard_may_act(d))
         return; /* even --readonly may play the past */
+    /* A real system allows only a fixed speed for its past: its clock cannot be changed, and it
+     * gets no automatic speed. */
     if (subject_info[d->session->header.subject].runs_in_real_time &&
         (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
@@ -141,6 +144,7 @@ void speed_describe(const struct dashboard *d, struct text *out) {
     uint32_t permille = speed_now(d);
     if (permille != 1000)
         text_add(out, permille < 1000 ? "slow " : "fast ");
+    /* SPEED_MIN_PERMILLE is one hundredth.  Automatic speed can be lower, and must not read 0. */
     if (permille >= SPEED_MIN_PERMILLE)
         permille -= permille % 10;
     text_addf(out, "%s×", short_decimal(permille, 1000).data);

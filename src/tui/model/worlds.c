@@ -59,6 +59,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     d->second = second;
 
     struct text label = text_local(ANSWER_BYTES);
+    /* `true` asks for what sets the second world apart, such as "quorum none". */
     second_run_label(second, true, &label);
     answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.data);
     return true;
@@ -77,6 +78,8 @@ bool worlds_choose(struct dashboard *d, const struct settings *over) {
  * happens after a restart with the second world's quorum or program. */
 static bool equals_first(const struct dashboard *d, const struct settings *over) {
     const struct trace_header *first = &d->session->header;
+    /* The first run has had no restart.  Only a second world that sets nothing but the program,
+     * or nothing but the quorum, is compared. */
     if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time)
         return false;
     if (over->given == 1u << SETTING_PROGRAM)

@@ -45,6 +45,7 @@ static void end_arrow(struct diagram *self, const struct event *event) {
         arrow->end_us = event->t_us;
         arrow->fate = FATE_ARRIVED;
     } else if (arrow->fate != FATE_LOST) { /* a second DROP only says that its sender gave up */
+        /* A message that was delivered and then discarded keeps the time of its arrival. */
         if (arrow->fate != FATE_ARRIVED)
             arrow->end_us = event->t_us;
         arrow->fate = drop_table[event->reason].arrived ? FATE_DISCARDED : FATE_LOST;
@@ -116,6 +117,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     /* Start from the state after all events before the window, with the messages that are under
      * way then (its flights).  `cache` lets history_view() go on from its last call. */
     size_t at = history_until(history, self->top_us - 1);
+    /* The window may begin after the moment shown; later events must stay unknown. */
     if (at > end)
         at = end;
 
@@ -173,6 +175,7 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
     struct event event;
     size_t at = *number;
     for (int looked = 0; looked < SCAN_MAX; looked++) {
+        /* Going back from beyond `end` would land on events after the moment shown. */
         const bool at_limit = forward ? at + 1 >= end : at <= history->first || at > end;
         if (at_limit)
             break;

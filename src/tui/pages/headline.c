@@ -71,6 +71,7 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
 
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const bool asks = self->status[node] == STATUS_CANDIDATE;
+        /* state_votes_for() has the nodes that have voted for it in its term, itself included. */
         const int votes = asks ? state_votes(state, state_votes_for(state, node)) : 0;
         if (!asks && self->status[node] != STATUS_PRE_CANDIDATE)
             continue;
@@ -110,6 +111,8 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
     } else if (first == NULL || first->promise_us <= self->now_us) {
         text_add(out, "somebody will stand soon\n");
     } else {
+        /* `voted` is the node that the promise was given to.  Without one, the node is bound to
+         * vote for nobody until then. */
         if (first->voted == NODE_NONE)
             text_add(out, "nobody may vote yet\n");
         else

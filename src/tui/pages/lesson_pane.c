@@ -129,6 +129,7 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
         text_addf(out, "now you: %s  (Enter does it for you)", page->text);
         break;
     case PAGE_EVENT:
+        /* Without lines of text it is a plain scenario that waits, and no lesson. */
         if (page->line_count == 0)
             text_addf(out, "until: %s", page->text);
         else if (page->by_itself)
@@ -175,6 +176,7 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
 
     /* The remark goes above the request if it does not fit beside it and a row is spare. */
     if (spare >= rows && col + text_columns(remark) >= rect.cols) {
+        /* Keep to the rows above the request.  Take two if the remark wraps and two are spare. */
         rect.rows = row;
         const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
         draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
@@ -197,6 +199,8 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
         if (d->branch->played.scenario == NULL && rect.cols >= 60)
             playlist_describe_place(d, &title);
         text_addf(&title, "%s%s", title.length > 0 ? ": " : "", dashboard_scenario(d)->header.name);
+        /* `false` draws only the frame's top line, with one text at each end.  It returns the
+         * rest. */
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.data,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }

@@ -64,6 +64,9 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
 
     const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
     const char *glyph = logged_glyph(event);
+    /* The style is the glyph's.  An event that is no line of a log is a violation, and
+     * LOGGED_TWO_ACT says that two members can act as leader.  ★ is a leader, ● a follower and ◆
+     * a candidate. */
     enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
     if (ahead)
         style = STYLE_DIM;

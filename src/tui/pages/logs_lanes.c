@@ -108,6 +108,8 @@ size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
     size_t number = logs_last_event(d, dashboard_shown_events(d), &event);
+    /* page_on_top() is the sheet or page that gets the keys, and page_full() the page below all
+     * sheets.  A step's `first` is the number of its first event. */
     if (page_on_top(d) == &events_page)
         number = picked_in_list(d);
     else if (page_full(d) == &logs_lanes_page)
@@ -221,6 +223,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
      * they lead" concerns the other of the two. */
     const bool of_other = event->logged.what == LOGGED_TWO_SAY;
     const uint8_t node = of_other ? event->other_member : event->node;
+    /* since_us is when a member got its status.  `node` is NODE_NONE if no member is concerned. */
     const bool changes =
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     /* A watcher only observes the others, and gets no glyph on its lane. */
@@ -228,6 +231,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
                          logs_member_looks[after->logs.member[node].status].style,
                          logged_glyph(event));
+    /* An arrow needs two different members as its ends. */
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);
@@ -326,6 +330,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
 
     logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
+    /* It draws a box, or only its top line unless `boxed`, and returns the inside. */
     const struct rect rect =
         draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
     /* The rows at the bottom, for the legend and the log line. */

@@ -99,6 +99,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     if (selected)
         cells_mark(show->cells, rect, 0, 1, cols, true);
 
+    /* The words begin with a blank, and so are drawn one column before the glyph's. */
     text_addf(&words, " %s %s%s", member_status_info[member->status].glyph,
               fits ? member_status_info[member->status].word : "", fits ? " " : "");
     const int end =
@@ -351,6 +352,7 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
     enum { STORY_COLS = 78, AIRY_ROWS = 16 };
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
+    /* A margin of one column on each side. */
     rect.col++;
     rect.cols -= 2;
     if (draw_on_ring(&show, rect))
@@ -363,7 +365,8 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
         rect = below(rect, 1 + HEADLINE_LINES);
     }
 
-    /* An empty row comes before the story if more than 4 rows are left. */
+    /* An empty row comes before the story if more than 4 rows are left.  draw_narrowed() returns
+     * the middle STORY_COLS columns. */
     draw_story(&show, draw_narrowed(below(rect, rect.rows > 4), STORY_COLS));
 }
 
@@ -377,6 +380,7 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
     struct text words = text_local(2 * WORDS_BYTES);
+    /* The frame is left out if the members need all rows.  draw_frame() returns its inside. */
     if (rect.rows > d->view->nodes)
         rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
 
@@ -412,7 +416,6 @@ static const struct key members_keys[] = {
 const struct page logs_members_page = {
     .name = "beliefs",
     .title = "Members",
-    /* A margin of one column on each side. */
     .key = { .label = "b" },
     .keys = members_keys,
     .draw = logs_members_draw,
@@ -459,7 +462,8 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     const struct logs_state *logs = &d->view->state->logs;
     const struct duration_range longest = logs->longest;
-    /* outage_us is when the current outage began, or TIME_NEVER if there is none. */
+    /* outage_us is when the current outage began, or TIME_NEVER if there is none.  The headline
+     * is about that outage while no member can act. */
     const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
                              logs->outage.most_us == longest.most_us;
     const struct names names = logs_names(d);
@@ -500,6 +504,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
         else
             text_add(&words, "✗ two could act at ");
 
+        /* In whole seconds: the 0 is the number of decimals. */
         logs_add_time(&d->view->header.logs, d->view->property[i].first_us, 0, &words);
     }
 

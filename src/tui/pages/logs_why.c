@@ -82,11 +82,13 @@ static bool open_why(struct dashboard *d) {
 /* Adds the stored answers to the sheet: first about the event, then about the member. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = "what do the logs say?";
+    /* NULL: this answer has no heading above it; its heading follows as a dim line. */
     why_add_to_sheet(d, sheet, NULL, &state.of_event);
     sheet_line(sheet, STYLE_DIM, state.event_heading);
     if (state.of_member.count == 0)
         return;
 
+    /* An empty row between the two answers. */
     sheet->row++;
     why_add_to_sheet(d, sheet, state.member_heading, &state.of_member);
 }
@@ -120,6 +122,8 @@ static void move(struct dashboard *d) {
 static void other_member(struct dashboard *d) {
     const size_t end = dashboard_shown_events(d);
     uint8_t node = d->selected;
+    /* It takes the member of a digit, or the next or previous one for Tab.  If there is no such
+     * member it tells the user, and is false. */
     if (!key_to_node(d, &node))
         return;
 
