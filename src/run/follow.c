@@ -94,6 +94,9 @@ bool follow_describe(const struct follow *self, uint8_t selected, struct text *o
          feed++) {
         if (!feed->ended)
             continue;
+
+        /* Take the first that has ended, unless a later one is the selected member's.
+         * growing_member() gives the node that the analysis has found for a feed, or NODE_NONE. */
         if (ended++ == 0 || growing_member(self->growing, feed->name) == selected)
             shown_feed = feed;
     }
@@ -107,6 +110,7 @@ bool follow_describe(const struct follow *self, uint8_t selected, struct text *o
     return true;
 }
 
+/* Ends the feeds' commands, and frees all.  It also serves after a failed follow_open(). */
 void follow_close(struct follow *self) {
     feeds_close(&self->feeds);
     growing_close(self->growing);
@@ -114,8 +118,8 @@ void follow_close(struct follow *self) {
     free(self);
 }
 
-/* Loads the rules for reading logs, opens a feed for each path, and makes the first, still
- * empty, analysis. */
+/* Loads the rules for reading logs, opens a feed for each path, and makes the first, still empty,
+ * analysis.  Unless *out is NULL, the caller must close it even after a failure. */
 enum err follow_open(struct follow **out, const struct trace_source_options *source,
                      struct trace_header *header, struct err_info *info) {
     /* This is what the feeds need to tell a command from a file, and to start it. */

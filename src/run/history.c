@@ -106,6 +106,8 @@ static bool pack_block(struct history *self) {
     struct history_store *store = self->store;
     struct history_block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
+
+    /* Compress into space for the worst case, and then shrink that to what is used. */
     void *scratch = buffer_reserve(&store->full, sizeof block) ? malloc(most) : NULL;
     if (scratch == NULL)
         return false;
@@ -224,6 +226,8 @@ void history_add(struct history *self, const struct event *event) {
         return;
 
     subtract(store->open.event, false);
+
+    /* Forget old blocks until there is memory to pack this one. */
     while (self->first < self->count && !pack_block(self)) {
         if (!forget_oldest(self))
             self->first = self->count; /* no memory even for this block alone */
@@ -245,7 +249,9 @@ const struct event *history_get(const struct history *self, size_t number, struc
  * none. */
 size_t history_until(const struct history *self, int64_t t_us) {
     size_t low = self->first, high = self->count;
-    while (low < high) { /* unpacks only the block that has the answer */
+    /* If the block of `half` lies wholly after t_us, or the next block begins by t_us, the first
+     * times tell so.  Only the block that has the answer is unpacked. */
+    while (low < high) {
         const size_t half = low + (high - low) / 2;
         const size_t begin = half - half % HISTORY_BLOCK, end = begin + HISTORY_BLOCK;
         if (block_of(self, half)->from_us > t_us)
@@ -298,8 +304,9 @@ const struct view *history_view(const struct history *self, struct moment *at, s
     return &at->view;
 }
 
-/* Searches from `number` for the nearest event whose kind is in the set `wanted`.  A block
- * without such a kind is skipped unopened.  Returns the event's number, or self->count. */
+/* Searches for the nearest event whose kind is in the set `wanted`: forward from `number` on, or
+ * backward from the one before it.  A block without such a kind is skipped unopened.  Copies the
+ * event into *out and returns its number, or returns self->count if there is none. */
 size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
                     struct event *out) {
     if (number < self->first)

@@ -85,6 +85,8 @@ enum err log_folder_open(struct log_folder logs, const char *run, struct trace_h
         return err;
 
     name_logs(logs, run, &path);
+
+    /* First the folder of --logs, then the run's subfolder; without `run` they are the same. */
     const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
                       (mkdir(path.data, 0777) == 0 || errno == EEXIST);
     DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;

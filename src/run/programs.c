@@ -149,6 +149,9 @@ enum err programs_find(const char *command, struct err_info *info) {
         return check_file(word, info);
     if (programs_on_path(word)) { /* in `python3 raft.py` the script may be missing */
         const char *script = strstr(command, word) + strlen(word);
+
+        /* This overwrites `word` with the second word.  If that names a Python file, it must
+         * exist. */
         const bool python = text_starts(word, "python") && program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
@@ -173,6 +176,7 @@ enum err programs_find(const char *command, struct err_info *info) {
             near = systems[i].name;
     }
 
+    /* A real system's name is in the list, so the nearest may be the word itself. */
     if (near == NULL || text_equal(near, word))
         return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
 
@@ -242,8 +246,9 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
 }
 
-/* Writes into `command` the shell command that starts one node of this run.  A program of the
- * gallery is unpacked first.  A command from a trace is replaced by the user's. */
+/* Writes into `command`, which has PROGRAM_COMMAND_BYTES, the shell command that starts one node
+ * of this run.  A program of the gallery is unpacked first.  A command from a trace is replaced by
+ * the user's. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
@@ -272,6 +277,9 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     }
 
     const char *folder = programs_launcher.folder, *name = program->name;
+    /* The command begins with the example's name.  In the shell commands below, each compiler
+     * writes to a file named by its shell's pid ($$), so no node runs a half-written program, and
+     * -S spares Python the import of `site`. */
     const char *arguments = wanted + strlen(name);
     if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
         snprintf(command, PROGRAM_COMMAND_BYTES,

@@ -76,6 +76,8 @@ static bool means_settings(const char *words) {
     if (gallery_find(words) != NULL || system_find(words) != NULL)
         return false;
 
+    /* A typo is no path or file name, is no installed program, and is close to a setting:
+     * text_nearest() returns NULL if none is. */
     return strpbrk(word.data, "/.") == NULL && !programs_on_path(word.data) &&
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
@@ -93,6 +95,7 @@ bool second_run_parse(struct settings *over, const char *words, struct statement
     }
 
     if (!settings_parse(over, rest, error)) {
+        /* The column counts from `rest`, but the caller shows `words`. */
         error->column += (uint32_t)(rest - words);
         return false;
     }
@@ -109,6 +112,8 @@ static uint32_t not_inherited(const struct trace_header *first, const struct set
     const struct builtin *system = system_find(all->programs.command);
     if (!settings_run_program(all))
         return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS;
+
+    /* Another built-in system has its own commands and time limits, in its file. */
     if (system != NULL && system != system_find(first->programs.command))
         return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
                1u << SETTING_OVERLAP;
@@ -185,7 +190,8 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
 void second_run_label(const struct second_run *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
-    all.break_none = all.broken.bits == 0; /* "break none" */
+    /* With this flag an empty set of broken rules is printed, as "break none". */
+    all.break_none = all.broken.bits == 0;
     const bool program = settings_run_program(&all);
 
     /* These are left out of the list.  The program is written first, without its keyword. */
@@ -263,12 +269,15 @@ void second_run_close(struct second_run *self) {
  * cut alike. */
 static void pair(const struct second_run *self, const struct state *second, uint8_t node,
                  uint8_t partner, struct partners *partners) {
-    /* Awake means alive and not stalled.  repeat() keeps `impaired`. */
+    /* Awake means alive and not stalled.  `impaired` is the nodes with a faulty link, disk or
+     * clock; repeat() keeps it. */
     const struct node_set healthy = set_minus(state_awake(second), self->impaired);
     const uint8_t old = partners->of[node];
     if (!set_has(healthy, old) || !set_has(healthy, partner))
         return;
 
+    /* Exchanging the two must leave every link as it is, in both directions.  state_reaches(state,
+     * a, b) tells whether the link from a to b works. */
     for (uint8_t i = 0; i < second->elect.nodes; i++) {
         uint8_t swapped = i == old ? partner : i;
         if (i == partner)
@@ -278,7 +287,8 @@ static void pair(const struct second_run *self, const struct state *second, uint
             return;
     }
 
-    /* The node that had this partner gets the old one. */
+    /* The node that had this partner gets the old one.  The search ends, because `of` is always a
+     * permutation. */
     uint8_t other = 0;
     while (partners->of[other] != partner)
         other++;
@@ -291,8 +301,12 @@ static void pair(const struct second_run *self, const struct state *second, uint
 struct partners second_run_partners(const struct second_run *self, const struct state *first,
                                     const struct state *second, int64_t now_us) {
     struct partners partners = self->partners;
+
+    /* This is now_us less self->behind_us.  Below, state_leader() is NODE_NONE if nobody leads; of
+     * several leaders it picks one, so the present partner may lead as well, and is then kept. */
     const int64_t its_us = second_run_time_us(self, now_us);
     const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
+
     for (uint8_t i = 0; i < second->elect.nodes; i++)
         pair(self, second, i, i, &partners);
     if (leader != NODE_NONE && its_leader != NODE_NONE &&
@@ -338,13 +352,21 @@ static void repeat(struct second_run *self, const struct history *first, struct 
     }
 
     partners_apply(&self->partners, command);
+
+    /* The 1 is the number of commands. */
     engine_submit(&self->session.engine, command, 1);
 
     /* Note which nodes now have a faulty link, disk or clock, for they must keep their partners.
-     * Such a command without an amount is a repair. */
+     * `fails` and `hangs` are of a disk, delay_us of a disk or a link, and ppm is the share of
+     * messages that a link loses, duplicates or reorders.  With none of these nor a drift, the
+     * command is a repair. */
     struct node_set who = command->who;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0;
+
+    /* The commands for links are cut, heal, delay, loss, duplicate and reorder.  One for all links
+     * (NODE_NONE) tells no nodes apart, and pair() compares cuts by itself.  These commands have
+     * no `who`, so repairing a link leaves its ends impaired. */
     if (command_affects_links(command->kind) && command->from < NODES_MAX &&
         command->to < NODES_MAX) {
         if (fault)
@@ -389,6 +411,9 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
         self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);
         if (self->followed == first->count || event.t_us > to_us)
             break;
+
+        /* Of a real system's commands, notes are not repeated.  A simulated run is first brought
+         * to the time of the command. */
         if (event.kind != EVENT_COMMAND || (real && event.command.kind == COMMAND_NOTE))
             continue;
         if (!real && !run_until(self, event.t_us, &budget))
@@ -397,6 +422,7 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
         repeat(self, first, &event);
     }
 
+    /* A real system has no limit: take the events that it has produced so far. */
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
@@ -404,6 +430,7 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
  * second starts over.  Returns false if it cannot go on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why) {
+    /* self->run is the id of the history that was followed so far, or 0 before the first turn. */
     if (self->run != 0 && self->run != first->run && !restart(self, why))
         return false;
 
@@ -412,6 +439,7 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     if (self->followed < first->first)
         return err_describe(why, false, "the beginning of the run is forgotten");
 
+    /* The dashboard draws again at once while this is false. */
     self->caught_up = catch_up(self, first, to_us);
     *why = self->session.info;
     return self->session.err == ERR_NONE;

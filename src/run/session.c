@@ -111,6 +111,7 @@ static void fold(struct session *self, const struct event *event, bool judged) {
 /* Starts the main player on this scenario, or on none if it is NULL.  The monitor learns which
  * violations and exits the scenario expects. */
 static void begin_playing(struct session *self, const struct scenario *scenario) {
+    /* With no lines, the player is done at once. */
     player_begin(&self->player, NULL, 0, &self->monitor.state, self->now_us);
     if (scenario == NULL)
         return;
@@ -144,6 +145,8 @@ static struct player *open_expect(struct session *self, const struct scenario_li
 
     struct session_expect *expect = &self->expect[slot];
     expect->line = *line;
+
+    /* Its time becomes "+0", so that it is due at once. */
     expect->line.relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
     player_begin(&expect->player, &expect->line, 1, &self->monitor.state, self->now_us);
@@ -161,6 +164,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         player_next(player, self->now_us, &action);
         if (action.kind == PLAYER_SUBMIT)
             engine_submit(&self->engine, action.command, action.command_count);
+        /* Go on after a submission, and after a line has got its background player. */
         else if (action.kind != PLAYER_BACKGROUND || open_expect(self, action.background) == NULL)
             break;
     }
@@ -182,6 +186,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
     }
 
     report_expectation(self, &action);
+    /* Ask the player again before time moves on. */
     *until_us = self->now_us;
     return true;
 }
@@ -195,6 +200,8 @@ static int64_t wind_down(struct session *self) {
     /* A real system's clients write all the time.  Reading back shows whether an acknowledged
      * write is lost. */
     const bool reads_back = self->header.has_clients && !self->recorded;
+
+    /* On the first call, note when the scenario was over. */
     if (self->over_us == TIME_NEVER) {
         self->over_us = self->now_us;
         if (reads_back)
@@ -226,6 +233,7 @@ static int64_t wind_down(struct session *self) {
         return self->now_us;
     }
 
+    /* True says that the run is complete, so the nodes may report that they are stuck. */
     engine_stop(&self->engine, true);
     return TIME_NEVER;
 }
@@ -242,6 +250,7 @@ static int64_t play(struct session *self) {
     if (self->engine.stopped)
         return TIME_NEVER;
 
+    /* A player with a reader waits for Enter between the pages of a lesson. */
     self->player.reader = self->interactive;
     bool plays = run_player(self, &self->player, &until_us);
 
@@ -271,6 +280,9 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     struct statement_error error;
     if (scenario != NULL && self->recorded)
         return err_describe(why, false, "cannot play a scenario on a recording");
+
+    /* scenario_suits() checks the lines against the run's subject and nodes.  It returns the
+     * number of errors that it has stored, here at most 1. */
     if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
         return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
@@ -293,7 +305,9 @@ bool session_expect(struct session *self, const struct statement *statement, str
     if (expect == NULL)
         return err_describe(why, false, "too many expectations are open: wait for one of them");
 
-    condition_forget_outages(&expect->watch, 0); /* asked by hand, it is about the whole run */
+    /* Asked by hand, it is about the whole run: outages count from time 0, and the longest so far
+     * is taken over.  Then the monitor learns which violations and exits are asked for. */
+    condition_forget_outages(&expect->watch, 0);
     expect->watch.outage = self->monitor.state.availability.longest;
     self->monitor.expected |= condition_expected(&statement->condition);
     self->monitor.may_end = set_or(self->monitor.may_end, condition_may_end(&statement->condition));
@@ -350,6 +364,7 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
         self->info = self->engine.info;
     }
 
+    /* err_exit_code() maps ERR_NONE to EXIT_HOLDS. */
     if (verdict->exit == EXIT_HOLDS)
         verdict->exit = err_exit_code(self->err);
     trace_file_end(&self->trace, verdict);
@@ -357,8 +372,9 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
     return answer;
 }
 
-/* Hands out the next judged event.  While none is pending, it lets the players act, and then
- * runs the engine until they must be asked again. */
+/* Hands out the next judged event.  While none is pending, it lets the players act, and then runs
+ * the engine until they must be asked again.  Without `wait`, it returns ENGINE_IDLE rather than
+ * block. */
 enum engine_answer session_next(struct session *self, bool wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = 0;
@@ -394,8 +410,10 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
             monitor_time(&self->monitor, self->now_us);
             break;
         case ENGINE_IDLE:
+            /* A simulator, unlike threads, makes no events between our calls, so its clock can be
+             * read now. */
             if (self->interactive && self->engine.sim != NULL)
-                self->now_us = engine_now_us(&self->engine); /* it cannot have run on */
+                self->now_us = engine_now_us(&self->engine);
             else
                 self->now_us = time_max(self->now_us, present_us);
             return ENGINE_IDLE;
@@ -432,6 +450,8 @@ enum err session_close(struct session *self) {
         (void)session_next(self, true, &event);
     engine_close(&self->engine);
     self->sink.put = NULL;
+
+    /* The session owns the trace's file, unless that is stdout. */
     if (self->file != NULL && self->file != stdout && fclose(self->file) != 0 &&
         self->err == ERR_NONE)
         self->err =
@@ -448,6 +468,7 @@ static void skip_players_to(struct session *self, const struct event *event) {
     struct player_action action;
     int64_t now_us = self->now_us;
 
+    /* A background player that has its result is done, and frees its slot. */
     for (int i = 0; i < self->expect_count; i++) {
         struct player *expect = &self->expect[i].player;
         player_next(expect, now_us, &action);
@@ -465,6 +486,8 @@ static void skip_players_to(struct session *self, const struct event *event) {
             (void)open_expect(self, action.background);
         if (action.kind != PLAYER_WAIT)
             continue;
+
+        /* Stop unless the player's next turn lies after now_us, and no later than the event. */
         if (action.until_us <= now_us || action.until_us > event->t_us)
             return;
 
@@ -485,6 +508,8 @@ static const struct scenario *scenario_of_branch(const struct session *self, int
 
     for (int i = 0; i < self->scenario->count; i++) {
         const enum statement_kind kind = self->scenario->line[i].statement.kind;
+        /* In the enum, the statements of lessons come last, from SAY on.  END is among them, but
+         * makes no lesson. */
         if (kind >= STATEMENT_SAY && kind != STATEMENT_END)
             return NULL;
     }
@@ -516,7 +541,9 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         const char *field = NULL;
 
         /* The simulator does not make these kinds; they are taken over as they were.  For the
-         * others, `field` names the first member that differs, or is "event" if nothing happens. */
+         * others, engine_retrace() sets `is` to what the simulator does in place of `was`.
+         * `field` names the first member that differs, is "event" if nothing happens, and is NULL
+         * if they agree.  reports_roles selects the members that the events of programs have. */
         if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && kind != EVENT_CLOCK)
             field = engine_retrace(&self->engine, &was, &is)
                         ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
@@ -562,6 +589,7 @@ bool session_renew(struct session *self) {
     if (engine->err != ERR_NONE || engine->stopped)
         return false;
 
+    /* `behind` is set if some lines had to be left for the next call. */
     engine->err = follow_read(engine->follow, &engine->behind, &engine->info);
     if (engine->err != ERR_NONE || !follow_is_due(engine->follow))
         return false;

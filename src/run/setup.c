@@ -84,8 +84,8 @@ static void clear(struct diagnostics *self, const char *source) {
     self->lines[0] = '\0';
 }
 
-/* Appends a line for an error or a warning.  The first error also sets self->exit and
- * self->first. */
+/* Appends a line for an error or a warning.  The first error also sets self->exit and self->first.
+ * `line` and `column` count from 1; a line of 0 means that there is no place in a file. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message) {
     const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
@@ -138,6 +138,8 @@ static void check_gallery(const struct scenario *scenario, struct diagnostics *d
                         scenario->program_column, SCENARIO_ONLY_GALLERY);
     if (line == 0)
         return;
+
+    /* An error's column counts from 1 within the value, which begins at `column` of the line. */
     if (!second_run_parse(&second, scenario->beside, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, line, column + error.column - 1, error.message);
     else if (!is_of_gallery(&second))
@@ -169,6 +171,8 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (!text_equal(diagnostics->source, WRITTEN_SOURCE))
         text_add_n(&name, base, (size_t)(end - base));
 
+    /* scenario_parse() returns how many errors it has stored.  It uses `name` only if the text
+     * gives none. */
     add_errors(diagnostics,
                scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
     if (diagnostics->exit == EXIT_HOLDS)
@@ -208,12 +212,16 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
 
     clear(diagnostics, path);
     size_t length;
+
+    /* `loaded` is one byte larger than a scenario may be, so that parse() notices a longer
+     * file. */
     const int code = setup_read(path, loaded, sizeof loaded, &length);
     if (code == EXIT_HOLDS)
         return parse(loaded, length, diagnostics);
 
     const char *reason = strerror(errno);
 
+    /* did_you_mean() gives "; did you mean `...`?", or "" if no name is close. */
     const char *names[100];
     int count = 0;
     for (; count < builtin_count && count < 100; count++)
@@ -234,6 +242,9 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
  * between its lines. */
 struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
     struct text text = text_in(loaded, sizeof loaded);
+
+    /* The separator is a newline if the argument has one, and otherwise `;`.  scenario_next_line()
+     * adds one line to the text, and returns where the next begins. */
     const char end = scenario_line_end(lines);
     for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
         at = scenario_next_line(at, end, &text);
@@ -289,6 +300,9 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
     for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {
         const struct scenario_line *line = &scenario->line[i];
         struct text warning = text_local(160);
+
+        /* command_warn() returns true, and writes the warning, only for a drift beyond the
+         * bound. */
         if (line->statement.kind != STATEMENT_COMMAND ||
             !command_warn(&line->statement.command, drift_ppm, &warning))
             continue;
@@ -374,7 +388,7 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     run->elect.nodes = all->nodes;
 
     /* The scenario's lines must name only these nodes and apply to this subject, and a program
-     * must exist. */
+     * must exist.  scenario_suits() returns how many errors it has stored. */
     if (scenario != NULL)
         add_errors(diagnostics, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_info[run->subject].speaks_node_protocol &&

@@ -70,7 +70,8 @@
 
 /* ---- adding up ------------------------------------------------------------------------------- */
 
-/* Counts the seeds of the shard: every `shards`-th of the range, beginning with the `shard`-th. */
+/* Counts the seeds of the shard: every `shards`-th of the range, beginning with the `shard`-th.
+ * `shard` counts from 1, and last_seed is included. */
 uint64_t sweep_seed_count(const struct sweep_request *request) {
     const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
     if (request->shard - 1 > span)
@@ -227,6 +228,7 @@ static void revive_and_kill_again(struct injector *self, uint8_t revived) {
     if (set_is_empty(live) || plan_is_full)
         return;
 
+    /* Choose a live node at random; half of the time the leader, if there is one, replaces it. */
     uint32_t nth = rng_below(&self->rng, set_count(live));
     uint8_t node = 0;
     while (!set_has(live, node) || nth-- > 0)
@@ -256,6 +258,8 @@ static int64_t inject(struct injector *self) {
     while (self->next < plan->count && plan->fault[self->next].at_us <= now_us) {
         const struct fault *fault = &plan->fault[self->next++];
         struct command command = fault->command;
+
+        /* If nobody leads, the command keeps the nodes that the plan has drawn for it. */
         const uint8_t leader = fault->at_leader ? state_leader(state, now_us) : NODE_NONE;
         if (leader != NODE_NONE)
             command.who = set_of(leader);
@@ -293,7 +297,10 @@ static void inject_to_end(struct injector *self) {
         /* The session returns to us at until_us.  It ends by itself, but not before for_us. */
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
         session->for_us = plan->end_us;
-        if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
+
+        /* After the last fault, run on until some node leads, or until just past the bound for
+         * that, so that the monitor sees it missed. */
+        if (!plan->as_done && session->now_us >= plan->calm_us) {
             if (set_is_empty(state_leaders(&session->monitor.state, session->now_us)))
                 session->for_us = plan->calm_us + plan_recovery_us(plan) + 1;
             else if (trial->recovered_us < 0)
@@ -302,6 +309,8 @@ static void inject_to_end(struct injector *self) {
 
         answer = session_next(session, true, &event);
         self->time_passed = answer == ENGINE_TIME;
+
+        /* The rest is for the STOP of a node that was to die in an answer. */
         if (answer != ENGINE_EVENT || event.kind != EVENT_STOP || !set_has(self->dying, event.node))
             continue;
 
@@ -311,6 +320,8 @@ static void inject_to_end(struct injector *self) {
 
         const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
         const int64_t at_us = event.t_us + rng_below(&self->rng, (uint32_t)span_us);
+
+        /* No fault may reach into the quiet time; the plan's cures revive what is still dead. */
         if (at_us < plan->calm_us)
             self->revive_us[event.node] = at_us;
     } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
@@ -411,6 +422,7 @@ static enum err write_trace(struct sweep_worker *self, const char *path, struct 
         return ERR_WRITE;
 
     trace_file_begin(&self->trace, &header, file);
+    /* The third argument is a sink that gets each event. */
     (void)trial_run(&self->trial, &self->plan, &self->sink);
     trace_file_end(&self->trace, &self->trial.monitor.verdict);
     const enum err err = output_close(file, path, info);
@@ -425,6 +437,7 @@ static enum err write_scenario(const struct sweep_worker *self, const char *path
                                struct err_info *info) {
     const struct fault_plan *plan = &self->scratch;
     const struct violation *violation = &self->trial.violation;
+    /* The "" stands for the version of ringleader, which a scenario does not record. */
     const struct trace_header header = plan_header(plan, "");
     struct text head = text_local(1200);
     struct settings settings;
@@ -501,6 +514,7 @@ static void describe_failure(struct sweep_worker *self) {
     /* The effort is counted in starts of a node for programs, and otherwise in runs.  `as_found`
      * is the user's wish not to shrink. */
     const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
+    /* This replaces *plan by a smaller one that still fails, and *violation by that one's. */
     if (!request->as_found)
         (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
 
@@ -584,6 +598,7 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
         early[work->early_count++] = (struct sweep_counts){ 0 };
     early[nth - work->counted] = counts;
 
+    /* Add the finished seeds at the front; an entry without runs is still being run. */
     while (work->early_count > 0 && early->runs > 0) {
         add_seed(work->sum, early);
         if (early->failed > 0 && !work->options->keep_going) {
@@ -634,10 +649,12 @@ static void *work_through_seeds(void *argument) {
     while (work->next < work->end && signals_pending() == 0) {
         const uint64_t nth = work->next++;
         pthread_mutex_unlock(&work->lock);
+        /* Make the random plan of this seed; request.plan has the options for all plans. */
         plan_draw(&self->plan, &sum->request.plan, sweep_nth_seed(&sum->request, nth));
         const bool holds = trial_run(&self->trial, &self->plan, NULL);
         pthread_mutex_lock(&work->lock);
 
+        /* ERR_NONE records nothing.  A real error leaves no seeds for any worker. */
         note_error(work, self->trial.err, &self->trial.info);
         if (self->trial.err != ERR_NONE)
             work->end = 0;
@@ -726,6 +743,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
         describe_failure(first);
     }
 
+    /* Erase the line of progress, if one may have been written. */
     if (work.shows_progress && (work.shown_us > 0 || first != NULL))
         fputs("\r\033[K", stderr);
 
@@ -734,6 +752,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
         add_seed(sum, &work.early[i]);
     free(work.early);
     free(workers);
+    /* Workers may have described more; the list is sorted, so the lowest seeds stay. */
     if (sum->described > DESCRIBED_MAX)
         sum->described = DESCRIBED_MAX;
 

@@ -171,6 +171,8 @@ static enum err write_call(const struct system_file *file, const char *command, 
     }
 
     text_addf(&text, " %s", verb);
+
+    /* The options are what the user wrote after the file's name; `version` takes none. */
     if (!text_equal(verb, "version"))
         text_add(&text, file->options);
     return err;
@@ -237,6 +239,8 @@ void systems_describe(const char *name, struct text *version, struct text *insta
     struct programs programs = { .system = "not installed" };
     struct system_file file;
     struct err_info info;
+
+    /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
     (void)find_file(name, &file);
     (void)find_version(&file, &programs, &info);
     text_add(version, programs.system);
@@ -253,6 +257,8 @@ static enum err read_default(const struct system_file *file, enum setting settin
     const char *second = strchr(value.data, ' '),
                *word = shipped && second != NULL ? second + 1 : value.data;
     struct statement_error error;
+
+    /* settings_set() parses one word as the setting's value, and returns false if it is bad. */
     if (word[0] == '\0' ||
         settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
         return ERR_NONE;
@@ -270,9 +276,12 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     struct system_file file;
     const bool has_file = find_file(programs->command, &file);
     const bool shipped = text_equal(programs->timeouts, "shipped");
+
+    /* There are clients if --client names one, or else if a system's file supplies them. */
     *has_clients = programs->client[0] != '\0' ? !text_equal(programs->client, "none") : has_file;
 
-    /* The system's own defaults: ours, until the file's head replaces them below. */
+    /* The system's own defaults: ours, until the file's head replaces them below.  With clients
+     * there is no default overlap, and 0 tells the monitor not to limit it. */
     struct settings own = { .nodes = NODES_DEFAULT,
                             .programs = { .failover_us = FAILOVER_US,
                                           .overlap_us = *has_clients ? 0 : OVERLAP_US } };
@@ -325,8 +334,12 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     struct system_config config = { .ports = "" };
     struct text path = text_in(config.path, sizeof config.path);
     struct system_file file;
+
+    /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
+     * command itself starts a member. */
     const char *given[JOB_COUNT] = { find_file(programs->command, &file) ? "" : programs->command,
                                      programs->state, programs->client, programs->client };
+
     add_path(&file, &path);
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
@@ -366,7 +379,9 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
               (long)getpid(), node_name(node), (long)getpid());
 
     /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
-     * and cannot fill the disk.  The status goes round the pipe. */
+     * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
+     * pipeline has the status of its last part, so the command's own goes round the pipe on
+     * descriptor 3, and becomes the argument of `exit`. */
     text_add_argument(&line,
                       "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
     text_add_char(&line, ' ');
@@ -388,6 +403,8 @@ void exec_job_close(struct exec_job *self) {
     if (self == NULL)
         return;
 
+    /* The pid is also the id of its group, or 0 if it has ended.  process_close() kills the job
+     * and resets the pid. */
     const pid_t group = self->process.pid;
     process_close(&self->process);
 

@@ -54,9 +54,12 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
     for (;;) {
         const char *line = NULL;
         size_t bytes = 0;
+
+        /* A caller that must not block sets no_wait. */
         if (self->no_wait && lines_wait(&self->lines))
             return ENGINE_IDLE;
 
+        /* The line comes with its newline, so 0 bytes are the end of the file. */
         *err = lines_next(&self->lines, &line, &bytes, info);
         if (*err != ERR_NONE)
             return ENGINE_FAILED;
@@ -80,8 +83,10 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
             return ENGINE_EVENT;
 
         /* Put the file and line into the message.  The line is torn if it has no newline and the
-         * parser ran out of text. */
+         * parser ran out of text: `column`, from 1, is where the JSON is broken. */
         (void)lines_refuse(&self->lines, column, info->text, info);
+
+        /* A torn line after the verdict is no sign of a run that was cut short, but an error. */
         return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
     }
 }
@@ -225,6 +230,8 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
 
     memset(self, 0, sizeof *self);
 
+    /* The first trace wins.  Anything else that has content cancels the guess at an empty
+     * trace. */
     *trace = empty_is_trace ? source->paths[0] : NULL;
     for (int i = 0; i < source->path_count; i++) {
         enum content content;
@@ -307,7 +314,8 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
     } else if (err == ERR_NONE) {
         close_logs(self);
 
-        /* Without a buffer no pipe is open, so the trace is a file. */
+        /* Without a buffer no pipe is open, so the trace is a file.  With several traces this
+         * source is for the first path. */
         if (self->lines.unread.data == NULL)
             return trace_source_open(self, source->paths[0], info);
         err = read_header(self, info); /* of a pipe that is open already */

@@ -47,6 +47,8 @@ static bool concerns(const struct event *event, uint8_t node) {
         return drop_table[event->reason].arrived ? event->node == node
                                                  : event->from == node || event->to == node;
     case EVENT_COMMAND:
+        /* `who` is the nodes that a command names, and `from` and `to` the ends of its link.  One
+         * with neither, such as a partition, is about all nodes. */
         return (set_is_empty(command->who) && command->from == NODE_NONE) ||
                set_has(command->who, node) || command->from == node || command->to == node;
     default:
@@ -73,10 +75,11 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
 }
 
 /* Searches forward or backward from `from` for the nearest event that is worth stopping at and
- * concerns the node.  Returns its number, or `end` if there is none. */
+ * concerns the node; NODE_NONE stands for any.  Returns its number, or `end` if there is none. */
 size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
                 enum why_steps steps) {
     static struct event event;
+    /* The sets of kinds that history_find() stops at.  NEWS is the turns, losses and refusals. */
     static const unsigned wanted[] = {
         [WHY_STEPS_TURNS] = HISTORY_TURNS,
         [WHY_STEPS_NOTABLE] = HISTORY_NEWS,
@@ -122,6 +125,9 @@ static size_t find_cause(const struct history *history, size_t number, const str
         /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
         if (cause->kind == EVENT_VOTE && cause->leader == cause->node)
             break;
+
+        /* A step begins with a timer (a skip, a pre-vote, or the ALARM that wakes a program) or
+         * with a message other than a HOPACK. */
         if (cause->kind == EVENT_SKIP || cause->kind == EVENT_PRE_VOTE ||
             cause->kind == EVENT_ALARM)
             return at;
@@ -156,10 +162,12 @@ static bool find_answer(const struct history *history, size_t number, const stru
         case EVENT_RELEASE:
             return true;
         case EVENT_ROLE:
+            /* Only rules 2 and 4 change a role in response to a message. */
             if (reason_table[answer->why].rule == 2 || reason_table[answer->why].rule == 4)
                 return true;
             break;
         case EVENT_SEND:
+            /* The node passes the message on. */
             if (same)
                 return true;
             break;
@@ -172,6 +180,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
         case EVENT_PRE_VOTE:
         case EVENT_SKIP:
         case EVENT_DELIVER:
+            /* These begin another step. */
             return false;
         default:
             break;
@@ -193,6 +202,9 @@ static bool find_sent(const struct history *history, size_t before, const struct
     for (size_t at = before; at > first;) {
         if (history_get(history, --at, sent)->kind != EVENT_SEND)
             continue;
+
+        /* An id of 0 identifies no message.  `skipped`, the neighbour that did not answer, shares
+         * its byte with `to`, so in a SEND it is the receiver. */
         if (!skip && about->id != 0 && sent->id == about->id)
             return true;
         if (skip && sent->message != MESSAGE_HOPACK && sent->from == about->node &&
@@ -211,6 +223,9 @@ static bool find_sent(const struct history *history, size_t before, const struct
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {
     static struct event first;
+
+    /* The next event must come before `event`, except for a DELIVER: that begins its own step, and
+     * the stepping down is recorded after it. */
     const size_t end = event->kind == EVENT_DELIVER ? history->count : number;
     if (cause + 1 >= end)
         return cause;
@@ -241,6 +256,7 @@ void why_look(const struct history *history, size_t number, struct why *out) {
     if (at != number)
         about.cause = &cause;
 
+    /* The message in question is the event's own, or else that of its cause. */
     const struct event *message =
         event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : about.cause;
     if (message != NULL && find_sent(history, number, message, &sent))

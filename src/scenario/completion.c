@@ -42,11 +42,15 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
 
     /* Settings are separated by commas, and only the last one matters. */
     const size_t from = settings ? word_start(text, cursor, ",") : 0;
+
+    /* The cursor's word begins after a blank or a sign that also separates words, as in `A B | C`,
+     * `A > B` or `quorum=none`. */
     *out =
         (struct completion_words){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
     if (memchr(text, '#', out->start) != NULL)
         return; /* the cursor is in a comment */
 
+    /* The reader sees only the text before that word; `nodes` is how many nodes there are. */
     reader_init(&in, text + from, out->start - from, nodes);
 
     /* Only what the reader wants matters, so the results are thrown away.  The 1 is a line

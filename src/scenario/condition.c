@@ -157,6 +157,7 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     if (!set_is_empty(out->who))
         return true;
 
+    /* who_words is `leader`, `all`, `others` and the like; the result is an index into it. */
     const int who = reader_choice(in, who_words, WHO_COUNT);
     if (who >= 0)
         out->words.who[WHO] = (uint8_t)(1u << who);
@@ -175,6 +176,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
         if (!reader_word(in, "in"))
             return true;
         in->named = SET_EMPTY; /* `leader A in A B` is fine */
+        /* This reads one or more names into `among`, and words into words.who[AMONG]. */
         return who_read(in, AMONG, &out->words, &out->among);
     case TAKES_ROLE:
         if (!read_who(in, true, out))
@@ -209,13 +211,18 @@ static bool read_arguments(struct reader *in, struct condition *out) {
  * `expect`, which alone may have `within`.  An `expect` needs one of the two, and `stable` needs
  * `for`.  `outage below`, `nothing lost` and `never leader` have rules of their own. */
 static bool read_span(struct reader *in, bool in_expect, struct condition *out) {
+    /* `outage below D` has no span: it is decided by its limit. */
     if (out->kind == CONDITION_OUTAGE)
         return true;
+
+    /* `nothing lost` may have `within`, and has a default. */
     if (out->kind == CONDITION_KEPT) {
         out->span = (struct duration){ 20000, DURATION_PROMISE }; /* 20 P, in thousandths */
         return !reader_word(in, "within") || reader_counted(in, &out->span);
     }
 
+    /* `never leader` without `for` keeps a span of 0, which means endless.  So `for 0` is
+     * refused. */
     if (out->kind == CONDITION_NEVER) {
         out->lasting = true;
         if (!reader_word(in, "for"))
@@ -249,6 +256,8 @@ bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
 
     /* `A leads` is another way to write `leader A`.  A node's name is one letter long. */
     uint8_t node;
+    /* `A leads` is another way to write `leader A`.  A node's name is one letter long, and the
+     * current word reaches from in->at to in->end. */
     if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
         return reader_fail(in);
 
@@ -266,6 +275,8 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     const bool read = condition_read(&in, false, &statement.condition) && reader_end(&in);
     *out = statement.condition;
     *error = in.error;
+
+    /* statement_check() refuses nodes that the run lacks, and words that stand for nobody. */
     return read && statement_check(&statement, nodes, error);
 }
 
@@ -273,6 +284,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
 void condition_print(const struct condition *self, struct text *out) {
     const enum condition_shape shape = rows[self->kind].shape;
     text_add(out, rows[self->kind].words);
+    /* who_print() puts a blank before each name or word, and adds nothing for an empty list. */
     who_print(self->who, self->words.who[WHO], out);
     if (is_given(self, AMONG)) {
         text_add(out, " in");
@@ -334,6 +346,8 @@ void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
  * to.  It does so only if none is remembered yet, and there is a word other than `all`. */
 void condition_pin(struct condition_watch *self, const struct unresolved *words,
                    const struct state *state, int64_t now_us) {
+    /* words->who has NODES_MAX lists, as a statement may have one for each group of a
+     * partition. */
     for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
         if ((words->who[i] & ~(1u << WHO_ALL)) != 0)
             self->first = state_leader(state, now_us);
@@ -347,6 +361,8 @@ static struct node_set resolve(const struct condition *self, int list,
                                int64_t now_us) {
     if (!is_given(self, list))
         return set_all(state->elect.nodes);
+
+    /* `leader` means whoever leads now; `next`, `others` and the like refer to the pinned one. */
     const struct who_context context = { &state->elect, state_leader(state, now_us), watch->first };
     return set_or(list == WHO ? self->who : self->among,
                   who_nodes(&context, self->words.who[list]));
@@ -365,10 +381,13 @@ static bool is_read_back(const struct condition_watch *watch, const struct state
 /* Returns the longest outage since watch->outages_from_us, including one that still goes on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
+    /* With clients, outages are the gaps between their successful writes. */
     if (state->has_clients)
         return state_write_outage(state, watch->outages_from_us, now_us);
 
     const struct availability availability = state_availability(state, now_us);
+
+    /* Somebody can act, so all outages have ended, and condition_event() has kept the longest. */
     if (!set_is_empty(availability.leaders))
         return watch->outage;
 
@@ -394,6 +413,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_LEADER:
         return !set_is_empty(set_and(leaders, who));
     case CONDITION_NO_LEADER:
+        /* A list whose words stand for nobody yet, for want of a leader, proves nothing. */
         return set_is_empty(leaders) && !set_is_empty(among);
     case CONDITION_NEVER:
         return set_is_empty(leaders); /* also while its words mean nobody */
@@ -417,6 +437,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return !set_is_empty(who);
     case CONDITION_TERM:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            /* A term may also carry a node's name, which term_number() strips.  TERM_NONE means
+             * that the node reports no term. */
             const uint32_t term = term_number(state->node[node].term);
             if (set_has(who, node) && term != TERM_NONE && term >= self->term)
                 found = set_with(found, node);
@@ -431,6 +453,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
                 continue; /* it has no lease, or one without an end */
             if (lease_us - now_us < limit_us)
                 return true;
+
+            /* The first moment at which less than the limit is left of this lease. */
             watch->again_us = time_min(watch->again_us, lease_us - limit_us + 1);
         }
         return false;
@@ -483,8 +507,9 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
         self->begun_us = now_us;
 
     /* It has held from since_us until now, so a stretch that is complete by now counts even if the
-     * condition has just become false.  Otherwise a new stretch may begin, with the current leader.
-     */
+     * condition has just become false.  Otherwise a new stretch may begin, with the current
+     * leader.  holds() is asked again because `stable` depends on self->leader.  time_plus()
+     * saturates, so TIME_NEVER stays TIME_NEVER. */
     int64_t true_us = time_plus(self->since_us, for_us);
     if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
@@ -532,6 +557,8 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
     if (met) {
         if (set_is_empty(silent))
             return;
+
+        /* Name them, unless all but the leaders are silent. */
         if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
             text_add(out, " (no node tells whom it follows)");
         else
@@ -543,6 +570,9 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
 
     if (set_is_empty(asked))
         text_add(out, "; nobody who is asked runs");
+
+    /* Keep those that tell whom they follow, and do not follow the leader.  A leader acknowledges
+     * itself. */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(silent, node) || state_acknowledged(state, node, now_us) == leader)
             asked = set_without(asked, node);
@@ -565,6 +595,7 @@ void condition_explain(const struct condition *self, const struct condition_watc
         if (!set_has(leaders, node))
             continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
+        /* This adds " in term 3", or nothing if the leader reports no term. */
         term_describe(" in ", state->node[node].lease_term, out);
     }
 
