@@ -126,6 +126,7 @@ __attribute__((format(printf, 2, 3))) static void note(struct system *self, cons
     text_vaddf(&text, format, arguments);
     va_end(arguments);
     command.note[strcspn(command.note, "#")] = '\0'; /* in a trace it would begin a comment */
+    /* For a note, ring_command() only emits the event. */
     ring_command(&self->host.sim.ring, &command);
 }
 
@@ -142,6 +143,7 @@ static struct clients *clients_of(struct system *self) {
 static bool send_frames(struct system *self, uint8_t from) {
     uint8_t frame[ETHERNET_BYTES + SANDBOX_MTU_BYTES];
     for (int i = 0; i < FRAMES_AT_ONCE && has_event_space(self); i++) {
+        /* The socket gives one whole frame a read, and fails at once if there is none. */
         const ssize_t length = read(self->node[from].packets, frame, sizeof frame);
         if (length < ETHERNET_BYTES)
             return false;
@@ -168,6 +170,7 @@ static bool send_frames(struct system *self, uint8_t from) {
                     .bytes = summary.bytes < UINT32_MAX ? (uint32_t)summary.bytes : UINT32_MAX,
                 };
                 memcpy(body.type, summary.name, sizeof body.type);
+                /* ring_send() applies the faults of the link; deliver() gets what arrives. */
                 (void)ring_send(ring, to, &message, &body);
             }
         }
@@ -215,8 +218,11 @@ static struct node_set with_role(const struct system *self, const char *role) {
  * the clients are to read their numbers back. */
 static void on_state(struct system *self, uint8_t id, const char *line) {
     struct host_node *node = &self->host.node[id];
+    /* What held before this line: it was the leader, and it was past "starting". */
     const bool led = reported_leads(&node->reported),
                started = !text_equal(node->reported.role, starting);
+    /* `fields` has a bit for each part of the state that is given; host_state() takes only
+     * those. */
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
@@ -227,13 +233,18 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
     const bool leads = strcasecmp(role, "leader") == 0 || strcasecmp(role, "master") == 0 ||
                        strcasecmp(role, "primary") == 0;
     text_copy(state.role, sizeof state.role, leads ? "leader" : role);
-    /* Numbers from TERM_NAMED (2^31) on would be taken for a term with a node's name. */
+    /* The term is optional.  Our terms use the numbers from TERM_NAMED (2^31) on to pack a
+     * number with a node's name, so a plain number that large is left out. */
     if (text_parse_uint(term, strlen(term), &number) && number < TERM_NAMED) {
         state.fields |= STATE_HAS_TERM;
         state.term = (uint32_t)number;
     }
 
-    /* A member that cannot answer follows no leader.  A state command may also never name any. */
+    /* Once any member's line has had a LEADER, a line without one means "follows nobody".  So
+     * does that of a member that cannot answer.  Otherwise the state command just does not tell.
+     * host_state() reads node->names_leader for `names_no_leader` in ROLE events, which says
+     * that this node does not tell whom it follows.  It only ever sets the flag, so we assign it
+     * here: it must be cleared again when "starting" is over. */
     self->names_leaders |= words == 3;
     node->names_leader =
         self->names_leaders || text_equal(role, starting) || text_equal(role, unknown);
@@ -242,6 +253,8 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
 
     state.leader = find_node(self, leader);
     host_state(&self->host, id, &state);
+    /* Read back if it has gained or lost the lead, or has entered or left "starting": `started`
+     * is "was not starting", so it equals "is starting now" exactly on such a change. */
     if (self->ready && (leads != led || started == text_equal(role, starting)))
         clients_want_read(clients_of(self));
 }
@@ -258,13 +271,15 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     if (text_starts(line, "state ")) {
         on_state(self, id, rest);
     } else if (text_starts(line, "wrote ")) {
+        /* "wrote yes [LEADER]" is an acknowledged write; LEADER is the node that took it. */
         clients_wrote(clients_of(self), id, text_equal(first, "yes"), find_node(self, second));
     } else if (text_starts(line, "read ")) {
-        /* Once a client has printed something that is not a number (a mistake), its reads do not
-         * count. */
+        /* "read whole" ends a read that had no error.  Once a client has printed something that
+         * is not a number (a mistake), its reads do not count. */
         clients_read(clients_of(self), id,
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
     } else if (!text_starts(line, "found ")) {
+        /* Any other line is an error.  The `false` below says that the member has not ended. */
         text_addf(&text, "%s%s", node_name(id), rest);
         if (text_starts(line, "note "))
             note(self, "%s", text.data);
@@ -273,8 +288,11 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         else
             host_error(&self->host, id, false, text.data);
     } else if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
+        /* "found NUMBER" passes on a line of a client's read.  A blank one is ignored. */
         clients_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
+        /* This emits an error that begins with the node's name, once in a run, and marks it in
+         * the node's `mistakes`. */
         host_report_mistake(&self->host, id, MISTAKE_LINE,
                             "'s client reads `%.60s`; expected one number a line", rest + 1);
     }
@@ -285,7 +303,8 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
 static bool receive(struct system *self, uint8_t id) {
     struct host *host = &self->host;
 
-    /* The last frames of a member go out before its exit is noticed. */
+    /* The last frames of a member go out before its exit is noticed: if its process has ended
+     * and frames may be left, come back for them first. */
     if (send_frames(self, id) && host->node[id].process.pid == 0)
         return true;
 
@@ -296,6 +315,8 @@ static bool receive(struct system *self, uint8_t id) {
         if (i == LINES_AT_ONCE || !has_event_space(self))
             return true;
 
+        /* PROCESS_ENDED comes only after all its lines were taken.  Besides a line, the other
+         * answers are that there is none for now, or that an overlong one was skipped. */
         const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
         if (got == PROCESS_ENDED)
             break;
@@ -306,7 +327,8 @@ static bool receive(struct system *self, uint8_t id) {
         on_line(self, id, text.data);
     }
 
-    /* It has exited.  A careful database does so when fsync fails. */
+    /* It has exited.  That is no error after a `shutdown`, or while its disk fails: a careful
+     * database exits when fsync fails. */
     const bool no_disk = self->node[id].disk_us == DISK_FAILS;
     if (no_disk)
         note(self, "%s exited while its disk was failing", node_name(id));
@@ -315,8 +337,10 @@ static bool receive(struct system *self, uint8_t id) {
         return false;
     }
 
+    /* A start command that succeeds this early has probably put the service in the background. */
     if (!self->ready && host->node[id].process.status == 0)
         note(self, NOTE_WARNING "a start command must stay in the foreground");
+    /* With NULL, the error says how the process itself has ended. */
     host_ended(host, id, NULL);
     return false;
 }
@@ -338,6 +362,7 @@ static void check_ready(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
     const int64_t newest_us = self->clients.newest_us;
+    /* Writes count as succeeding if one that was asked for in the last 3 s is acknowledged. */
     const bool writes = !self->host.header.has_clients ||
                         (newest_us > 0 && ring->now_us - newest_us < 3 * US_PER_S);
     self->ready = writes && set_count(with_role(self, "leader")) == 1 &&
@@ -352,6 +377,8 @@ static void check_ready(struct system *self) {
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
                   self->host.node[id].reported.role);
     text_add(&text, writes ? "" : "; no client says `yes`");
+    /* The message has space for one log, so the first member's stands for all.  The error is
+     * about no single node, and nothing has ended (`false`). */
     add_log(self, 0, &text);
     host_error(&self->host, NODE_NONE, false, text.data);
     self->start_us = TIME_NEVER;
@@ -389,6 +416,7 @@ static void note_time_of_day(struct system *self) {
         return;
 
     self->zero_us += moved_us;
+    /* `true` adds the year, and 3 is the number of decimals: 2026-12-23T22:03:11.500Z. */
     calendar_add_date(&date, day_us, true);
     calendar_add_time(&time, day_us, 3);
     note(self, "the time is %sT%sZ", date.data, time.data);
@@ -411,13 +439,16 @@ static void tick(struct system *self) {
              short_set(failed).data, log.data);
     }
 
+    /* The user's request lapses once no reading is wanted any more. */
     self->read_asked &= clients->wanted_us != 0;
     if (!self->ready)
         check_ready(self);
+    /* Of those that may read, these are the clients that are to begin now. */
     const struct node_set reads =
         clients_next_reads(clients, readers(self), with_role(self, "leader"));
 
-    /* While a cluster forms, nothing is promised. */
+    /* Clients write once no member is starting, and always after READY: while a cluster forms,
+     * nothing is promised. */
     const bool writes =
         self->host.header.has_clients && (self->ready || set_is_empty(with_role(self, starting)));
 
@@ -425,6 +456,7 @@ static void tick(struct system *self) {
         if (!ring_runs(ring, id))
             continue;
 
+        /* 0 means that this client is not to write now. */
         const size_t number = writes ? clients_next_write(clients, id) : 0;
         if (number != 0)
             send_line(self, id, text_temp("write %zu", number));
@@ -444,6 +476,8 @@ static void tick(struct system *self) {
 /* Freezes the members that are stalled, or all during a pause, and thaws the others. */
 static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
+    /* The pacer is also paused before time begins, which must not freeze the members.  paused_ns
+     * lets work() tell afterwards how long the pause was. */
     const bool paused = self->base.begun && self->base.pacer.paused;
     if (paused && self->paused_ns == 0)
         self->paused_ns = sys_real_ns();
@@ -474,6 +508,7 @@ static int64_t work(struct system *self) {
     self->paused_ns = 0;
     if (sim->ring.now_us >= self->tick_us)
         tick(self);
+    /* Each sim_step() does the next thing that is due, such as the arrival of a frame. */
     while (sim_next_us(sim) <= sim->ring.now_us && has_event_space(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
 
@@ -486,6 +521,7 @@ static int64_t work(struct system *self) {
     }
 
     cluster->broken |= self->host.no_memory || self->clients.no_memory;
+    /* Wake up at the pacer's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us =
         time_min(time_min(sim_next_us(sim), self->tick_us), cluster->pacer.limit_us);
     return more || next_us < sim->ring.now_us ? 0 : 1000 * (next_us - sim->ring.now_us);
@@ -496,6 +532,8 @@ static int64_t work(struct system *self) {
  * nanoseconds. */
 static int64_t run(struct task *task) {
     struct system *self = (struct system *)task->cluster;
+    /* fds[0] is the pipe that wakes the task.  The rest are the results of the last sleep, in
+     * the order of the task_watch() calls below; -1 keeps a place and is ignored by poll(). */
     for (int i = 0; i < 2 * self->nodes; i++)
         self->node[i / 2].more |= task->fds[1 + i].revents != 0;
     const int64_t wait_ns = work(self);
@@ -525,6 +563,7 @@ static void add_variable(struct text *out, const char *name, const char *value) 
  * lock: the thread touches nothing of a node that is dead. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     struct process *process = &self->host.node[id].process;
+    /* The commands and the path come from `config`; 2048 bytes are for the names and the rest. */
     struct text variables = text_local(sizeof self->config + 2048);
     struct text why = text_in(info->text, sizeof info->text);
     const struct short_text nodes = short_set(set_all(self->nodes)),
@@ -547,6 +586,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     };
     for (size_t i = 0; i < COUNT_OF(pairs); i++)
         add_variable(&variables, pairs[i][0], pairs[i][1]);
+    /* The service's commands, one for each job such as starting it or asking for its state. */
     for (int i = 0; i < JOB_COUNT; i++)
         add_variable(&variables, member_job_variables[i], self->config.command[i]);
 
@@ -554,6 +594,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     process->variables = variables.data;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
+    /* The list is on our stack, and was only borrowed for the start. */
     process->variables = NULL;
     if (err != ERR_NONE)
         return err;
@@ -613,6 +654,9 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (!set_has(who, id))
             continue;
+
+        /* With `false` the process is left running: end_members() ends it below, without the
+         * lock. */
         if (all || self->node[id].stopping)
             host_kill(&self->host, id, false);
         if (!self->base.ring->node[id].alive)
@@ -661,6 +705,8 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
     struct system *self = system_of(ring);
     struct system_node *node = &self->node[id];
     if (command->kind == COMMAND_DISK) {
+        /* disk_us is the delay of the disk: 0 if it works, TIME_NEVER if it hangs, and
+         * DISK_FAILS (-1) if it fails.  A dead member is told by start(). */
         node->disk_us = command->hangs   ? TIME_NEVER
                         : command->fails ? DISK_FAILS
                                          : command->delay_us;
@@ -711,6 +757,7 @@ static void close_system(struct ring *ring) {
         char folder[300];
         if (self->node[id].packets >= 0)
             close(self->node[id].packets);
+        /* process.folder is the number of the member's own folder within the launcher's. */
         snprintf(folder, sizeof folder, "%s/%u", self->host.launcher->folder,
                  self->host.node[id].process.folder);
         /* nftw() takes contents first, follows no links, stays on one file system, and keeps at
@@ -718,6 +765,7 @@ static void close_system(struct ring *ring) {
         (void)nftw(folder, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
     }
 
+    /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(&self->host, 0);
     free(self->clients.written);
 }
@@ -726,6 +774,7 @@ static void close_system(struct ring *ring) {
  * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
+    /* This fails only for lack of descriptors, and has then filled in *info. */
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
         return ERR_NO_FD;
 
@@ -740,6 +789,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (mkdir(self->shared, 0700) != 0)
         return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
 
+    /* If the user wants the logs kept, each member's stderr is appended to a file there. */
     const char *logs = self->host.header.log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
         char path[sizeof self->host.header.log_folder + 16];
@@ -770,8 +820,10 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     if (self == NULL)
         return cluster_no_memory(info);
 
+    /* The host runs this in a shell, where /proc/self would be the shell. */
     snprintf(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT, (long)getpid());
     host_init(&self->host, header, command, launcher);
+    /* Timers and the last line of stderr are handled as for nodes that are programs. */
     self->kind = (struct node_kind){
         .start = start,
         .stop = stop,
@@ -798,6 +850,7 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     if (err == ERR_NONE)
         *out = &self->base;
     else
+        /* This calls close_system(), and frees `self`, which begins with `base`. */
         cluster_close(&self->base);
 
     return err;

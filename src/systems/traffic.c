@@ -200,6 +200,7 @@ static struct packet_name read_redis(struct payload payload) {
     struct payload answer = payload;
     if (!payload.to_server && skip_past(&answer, BYTES("*3\r\n:"))) {
         if (starts(skip_lines(answer, 1), BYTES("$40\r"))) {
+            /* The epoch is on line 3, after the `:` that marks an integer. */
             return in_term(NAME(ELECTION("vote")), decimal(payload_from(skip_lines(answer, 3), 1)));
         }
         if (starts(skip_lines(answer, 1), BYTES("$1\r\n*"))) {
@@ -286,6 +287,7 @@ static struct packet_name read_etcd(struct payload payload) {
                 message = payload_from(message, fields[field]);
         }
 
+        /* Without the first six fields this 0x08 was mere data. */
         if (last < INDEX || fields[TO] == 0)
             continue; /* to nobody: it keeps the stream open */
         struct packet_name name = BY_TYPE(names, type);
@@ -300,7 +302,7 @@ static struct packet_name read_etcd(struct payload payload) {
         return best;
 
     /* etcd has a stream of its own for appends, in which a message of bare entries begins with
-     * the byte 1. */
+     * the byte 1 and a big-endian count.  The line before it is the size of the HTTP chunk. */
     const bool only_entries = starts(skip_lines(payload, 1), BYTES("\1\0\0\0"));
     return only_entries ? NAME(DATA("append")) : read_http(payload);
 }
@@ -355,6 +357,8 @@ static struct packet_name read_mongodb(struct payload payload) {
  * it may have come in a packet of its own. */
 static struct packet_name read_zookeeper_vote(struct payload payload) {
     enum { LOOKING = 0, LEADING = 2, VOTE_FORMAT = 2 };
+    /* A first number above the states LOOKING, FOLLOWING and LEADING is taken for the length,
+     * and skipped.  The version, at byte 36, then confirms that this is a notification. */
     if (payload_number(payload, 0, 4) > LEADING)
         payload = payload_from(payload, 4);
     if (payload_number(payload, 36, 4) != VOTE_FORMAT)
@@ -391,10 +395,12 @@ static struct packet_name read_zookeeper_quorum(struct payload payload) {
     while (payload.length >= 20) {
         const uint64_t type = payload_number(payload, 0, 4), bytes = payload_number(payload, 12, 4);
         struct packet_name name = BY_TYPE(names, type);
+        /* A ping and its answer have the same type; the leader is the server. */
         if (name.kind == PACKET_HEARTBEAT && payload.to_server)
             name = NAME(HEARTBEAT_ACK);
 
         name = in_term(name, payload_number(payload, 4, 4));
+        /* Skip the 16 bytes up to the data, and the data.  UINT32_MAX is the length -1. */
         payload = payload_from(payload_from(payload, 16), bytes == UINT32_MAX ? 0 : bytes);
         /* Only a request (type 1) has credentials, so anything else is not the start of a
          * message. */
@@ -464,6 +470,7 @@ _Static_assert(COUNT_OF(atoms) <= COUNT_OF((struct link_memory){ 0 }.atoms),
  * once; later only its place in a cache is sent, so the link remembers the places. */
 static struct packet_name read_erlang_message(struct payload header) {
     const size_t count = payload_number(header, 0, 1);
+    /* The flags take count / 2 + 1 bytes, after the byte of the count. */
     struct payload payload = payload_from(header, 2 + count / 2);
     char record[] = { 'R', 0 }; /* how the message refers to the best atom */
     size_t best = ATOM_TRUE;
@@ -479,11 +486,14 @@ static struct packet_name read_erlang_message(struct payload header) {
         payload = payload_from(payload, spelled ? 2 : 1);
 
         for (size_t a = 0; a < COUNT_OF(atoms); a++) {
+            /* Learn the place of an atom of ours when it is spelled, and forget it when another
+             * atom takes that place. */
             uint16_t *known = &payload.memory->atoms[a];
             if (length == atoms[a].length && starts(payload, atoms[a].text, length))
                 *known = place;
             else if (spelled && *known == place)
                 *known = 0;
+            /* Does the message have atom `a`?  The atom `true` is what grants a vote. */
             if (*known != place)
                 continue;
             if (a == ATOM_TRUE)
@@ -520,6 +530,8 @@ static struct packet_name read_erlang_message(struct payload header) {
 static struct packet_name read_erlang(struct payload payload) {
     struct packet_name best = BACKGROUND("data");
     for (struct payload rest = payload_from(payload, 4); skip_past(&rest, BYTES("\x83"));) {
+        /* `rest` begins after the byte 131, so the length begins 5 bytes before it.  The length
+         * counts that byte, too. */
         const uint64_t length = payload_number(payload, payload.length - rest.length - 5, 4);
         const bool whole = starts(rest, BYTES("D"));
         /* Any other byte 131 is mere data, so we ask for a plausible length, below 128 KB. */
@@ -585,6 +597,7 @@ bool traffic_init(struct traffic_namer *self, const char *ports) {
 
         at += digits + 1;
         const size_t length = strspn(at, letters);
+        /* The word must fit into port->word with its NUL, which the memset() has supplied. */
         if (number == 0 || number > UINT16_MAX || length == 0 || length >= EVENT_WORD_BYTES ||
             self->port_count == TRAFFIC_PORTS_MAX) {
             return false;
@@ -608,6 +621,8 @@ bool traffic_init(struct traffic_namer *self, const char *ports) {
  * TIME_NEVER. */
 static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t key,
                                           int64_t now_us, int64_t *ago_us) {
+    /* Entries fill from the front and are never freed, so the search ends at the key or at the
+     * first free entry.  Until then `entry` is the oldest so far. */
     struct traffic_recent *entry = table;
     for (size_t i = 1; i < TRAFFIC_RECENT_MAX && entry->key != key && entry->key != 0; i++) {
         if (table[i].key == key || table[i].key == 0 || table[i].seen_us < entry->seen_us) {
@@ -666,10 +681,13 @@ static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link
         return false;
 
     int64_t ago_us;
+    /* The two ports together are the key of the connection. */
     uint32_t *next =
         &cache_touch(link->connections, (uint32_t)payload_number(segment, 0, 4), now_us, &ago_us)
              ->value;
-    /* Sequence numbers wrap round, so a difference of up to 2^31 counts as being behind. */
+    /* `behind` is how many of these bytes were seen before, unless the connection is new to us
+     * or begins anew (SYN).  Sequence numbers wrap round, so a difference of up to 2^31 counts
+     * as being behind. */
     const uint32_t behind = *next - sequence;
     const bool repeats = ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
     const struct payload fresh = payload_from(data, repeats ? behind : 0);
@@ -681,6 +699,8 @@ static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link
     out->bytes = data.length;
     if (fresh.length > 0)
         return true;
+    /* Nothing in it is new, so it is named by its role in TCP.  What is left after RST and FIN
+     * is a SYN, with or without ACK. */
     if (data.length > 0)
         set_name(out, PACKET_BACKGROUND, "retransmission");
     else if ((flags & RST) != 0)
@@ -700,10 +720,12 @@ static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link
 static bool read_frame(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                        struct payload frame, struct packet *out) {
     enum { IPV4 = 0x800, ARP = 0x806, ICMP = 1, TCP = 6, UDP = 17, VRRP = 112 };
+    /* The Ethernet header has 14 bytes, of which the last two tell the type of the content. */
     struct payload ip = payload_from(frame, 14);
     *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
     if (payload_number(frame, 12, 2) == ARP) {
-        /* A node that takes over an address announces that by asking for the address itself. */
+        /* A node that takes over an address announces that by asking for the address itself.
+         * ARP has the sender's address at byte 14, and the one asked for at 24. */
         const bool for_itself = payload_number(ip, 14, 4) == payload_number(ip, 24, 4);
         if (for_itself)
             set_name(out, PACKET_ELECTION, "gratuitous ARP");
@@ -721,6 +743,7 @@ static bool read_frame(const struct traffic_namer *self, struct traffic_link *li
         ip.length = payload_number(ip, 2, 2); /* padding */
     const struct payload inner = payload_from(ip, (payload_number(ip, 0, 1) & 15) * 4);
     *out = (struct packet){ .transport = "ip", .bytes = inner.length };
+    /* 8 bytes are a header of UDP, ICMP or VRRP.  This also makes inner.data[2] safe below. */
     if (inner.length < 8)
         return false;
 
@@ -766,6 +789,8 @@ static bool is_regular(struct traffic_link *link, int64_t now_us, const struct p
     const uint32_t key = (uint32_t)packet->port << 16 | (uint32_t)packet->bytes;
     int64_t ago_us;
     struct traffic_recent *size = cache_touch(link->sizes, key, now_us, &ago_us);
+    /* The entry's value is the previous interval in ms, or 0.  A size that is new has ago_us
+     * TIME_NEVER, and so fails the upper limit. */
     const int64_t ms = ago_us / US_PER_MS, before_ms = size->value;
     if (ms < HEARTBEAT_MIN_MS || ms > HEARTBEAT_MAX_MS)
         return false;
@@ -780,6 +805,7 @@ static bool is_regular(struct traffic_link *link, int64_t now_us, const struct p
 static bool is_chosen(struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
                       const struct packet *packet, bool *routine) {
     enum packet_kind kind = packet->name.kind;
+    /* `key` is a hash of the port and the name, by which the link remembers what it has carried. */
     uint32_t key = packet->port;
     int64_t ago_us = 0; /* since the link last carried this name */
     if (kind == PACKET_UNNAMED) {
@@ -791,6 +817,8 @@ static bool is_chosen(struct traffic_namer *self, struct traffic_link *link, int
             key = key * 31 + (uint8_t)*at;
     }
 
+    /* An election message of another term, or for another server, is not a copy.  Background
+     * packets are not remembered: their ago_us stays 0, so they are never news. */
     if (kind == PACKET_ELECTION)
         key += packet->name.term + packet->name.number;
     if (kind != PACKET_BACKGROUND)
@@ -851,6 +879,7 @@ bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, ui
     else if (packet.name.word == NULL)
         text_addf(&name, "%u: %zu B", packet.port, packet.bytes);
     else
+        /* The label is cut so that the size still fits into out->name. */
         text_addf(&name, "%.14s: %zu B", packet.name.word, packet.bytes);
     if (packet.name.number != 0)
         text_addf(&name, " %u", packet.name.number);

@@ -11,6 +11,7 @@
  * Half of the buffer is free after that, so a byte is seldom moved.  Returns false without
  * memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
+    /* buffer_bytes() is end - begin.  `space` is the capacity that leaves half free. */
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0) {
         self->begin = 0;
@@ -50,6 +51,7 @@ bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out)
     if (buffer_bytes(self) == 0)
         return false;
 
+    /* Such a queue holds only whole events, in the order of time, so `begin` is aligned for one. */
     const struct event *first = (const void *)(self->data + self->begin);
     if (first->t_us > until_us)
         return false;

@@ -113,6 +113,9 @@ static void read_pipe(struct threads *self, uint8_t node) {
     struct frame frames[READ_FRAMES];
     ssize_t bytes;
 
+    /* Frames are written whole, so a read never ends within one.  An empty pipe gives -1, and
+     * only a full read can have left more.  ring_drop() reports a frame as lost, as an event of
+     * `node`. */
     do {
         bytes = read(channel->pipe[0], frames, sizeof frames);
         for (ssize_t i = 0; i < bytes / (ssize_t)sizeof *frames; i++) {
@@ -144,6 +147,8 @@ static int64_t node_work(struct task *task) {
 
     read_pipe(self, node);
     const int64_t frame_us = next_frame_us(channel);
+    /* Its timers are those of the election and, for a leader, its next write.  Each is
+     * TIME_NEVER if there is none, and may be in the past. */
     const int64_t timer_us =
         time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
     const int64_t next_us = time_min(frame_us, timer_us);
@@ -159,7 +164,8 @@ static int64_t node_work(struct task *task) {
     else
         ring_time(ring, node);
 
-    /* A leader's write is due now and then; the housekeeper delivers it to the shared resource. */
+    /* This sends a write only if the node leads and one is due.  The housekeeper delivers it to
+     * the shared resource, and must be woken to learn when it arrives. */
     ring_leader_write(ring, node);
     if (ring->write_count != writes_before)
         task_wake(&self->base.housekeeper);
@@ -175,6 +181,8 @@ static int64_t housekeeper_work(struct task *task) {
     const struct pacer *pacer = &self->base.pacer;
     struct ring *ring = &self->ring;
 
+    /* Both of these do only what is due.  ring_next_write_us() is when the oldest write on its
+     * way arrives, or TIME_NEVER. */
     ring_update_membership(ring);
     while (ring_next_write_us(ring) <= ring->now_us)
         ring_write_arrives(ring);
@@ -243,6 +251,8 @@ static void end_node(struct threads *self, uint8_t node) {
 static void change_lives(struct ring *ring, const struct command *command) {
     struct threads *self = threads_of(ring);
     for (uint8_t node = 0; node < ring->config.nodes && ring->err == ERR_NONE; node++) {
+        /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a dead
+         * node or reviving a live one does nothing. */
         const bool running = self->base.node[node].running;
         if (!set_has(command->who, node))
             continue;
@@ -298,6 +308,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE)
         err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
     if (err != ERR_NONE) {
+        /* This joins the threads, calls close_pipes(), and frees `self`. */
         cluster_close(&self->base);
         return err;
     }

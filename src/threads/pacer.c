@@ -67,6 +67,8 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
     if (self->paused)
         return self->cluster_us;
     if (gap_ns > PACER_GAP_NS) {
+        /* Moving the origin by the gap keeps cluster time where it was.  A running cluster reads
+         * the clock more often than PACER_GAP_NS (250 ms). */
         self->real_ns += gap_ns;
         self->left_out_ns += gap_ns;
     }
@@ -80,6 +82,8 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
         self->limit_us = TIME_NEVER;
     }
 
+    /* Move the origin to now: a paused pacer answers with cluster_us, and a distant origin would
+     * make the product in cluster_at() large. */
     if (self->paused || real_ns - self->real_ns > REBASE_NS) {
         self->cluster_us = now_us;
         self->real_ns = real_ns;
@@ -105,6 +109,8 @@ void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
 void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
                  int64_t real_ns) {
     rebase(self, real_ns);
+    /* The bounds keep a speed above 0, by which real_at() divides, and the products small.
+     * time_min() and time_max() serve for any int64_t. */
     self->permille = (uint32_t)time_min(time_max(permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->then = (uint32_t)time_min(time_max(then, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->change_us = change_us;
@@ -119,6 +125,7 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
 
     const int64_t from_us = self->paused ? self->cluster_us : self->limit_us;
     self->paused = false;
+    /* time_plus() saturates at TIME_NEVER, which would mean that there is no limit. */
     self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
 }
 

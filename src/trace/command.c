@@ -55,6 +55,7 @@ bool command_affects_links(enum command_kind kind) {
 
 /* Returns the kind of command that begins with this word, or COMMAND_COUNT if none does. */
 enum command_kind command_by_word(const char *word) {
+    /* disk_verbs is indexed by `hangs`: [0] is "free" and [1] is "hang". */
     if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
         return COMMAND_DISK;
     enum command_kind kind = 0;
@@ -113,6 +114,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
     /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
     const bool counted = open->delay.unit != DURATION_US;
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
+    /* A disk that hangs or works is written with its verb: "hang disk A", "free disk A". */
     if (shape == SHAPE_DISK && !command->fails && !slow)
         text_addf(out, "%s ", disk_verbs[command->hangs].word);
 
@@ -146,7 +148,8 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
-    /* The link comes last, unless the command applies to all links. */
+    /* The link comes last, unless the command applies to all links.  Each end is either a node,
+     * or NODE_NONE with a word in open->who[0] (from) or open->who[1] (to). */
     if (!links || (command->from == NODE_NONE && open->who[0] == 0))
         return;
 
@@ -212,6 +215,7 @@ static bool read_delay(struct reader *in, struct command *out, struct unresolved
     struct duration delay;
     if (open == NULL)
         return reader_duration(in, &out->delay_us);
+    /* reader_counted() takes "200ms", which has the unit DURATION_US, as well as "2P". */
     if (!reader_counted(in, &delay))
         return false;
     if (delay.unit == DURATION_US)
@@ -240,6 +244,8 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     case SHAPE_TEXT:
         return reader_text(in, out->note, sizeof out->note);
     case SHAPE_MESSAGE:
+        /* reader_object() copies the rest of the line, which must be a JSON object with a
+         * "type". */
         return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
     case SHAPE_WHO:
         if (!who_read(in, 0, open, &out->who))
@@ -250,12 +256,15 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
             out->mid_write = reader_word(in, midway);
         return true;
     case SHAPE_GROUPS:
+        /* Groups are separated by "|".  out->group has NODES_MAX places, and command_read() has
+         * set group_count to 0. */
         do {
             if (!who_read(in, out->group_count, open, &out->group[out->group_count]))
                 return false;
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
+        /* The text tells the user what was expected, and the two numbers are the bounds. */
         if (!who_read(in, 0, open, &out->who) ||
             !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
                         DRIFT_STATEMENT_PPM_MAX, &ppm))

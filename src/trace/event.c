@@ -60,6 +60,8 @@ static void describe_message(const struct event *event, struct text *out) {
 
     text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
               message_table[event->message].words, node_name(event->origin));
+    /* In the built-in election only heartbeats and releases are shown with a term.  `votes`
+     * holds the voters of a heartbeat, or the nodes that have passed a pre-vote on. */
     if (heartbeat || event->message == MESSAGE_RELEASE)
         text_addf(out, ", term %u", event->term);
     if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
@@ -71,6 +73,8 @@ static void describe_message(const struct event *event, struct text *out) {
 
 /* Writes that a message arrived and was ignored, or was lost on its way, and why. */
 static void describe_drop(const struct event *event, struct text *out) {
+    /* `arrived` marks the reasons for which the built-in election itself refuses a message or
+     * gives it up, as opposed to a loss in the network or at a dead node. */
     if (drop_table[event->reason].arrived) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
@@ -142,6 +146,7 @@ static void describe_role(const struct event *event, struct rule_set broken, str
 static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
+    /* voted_for means something only together with a term. */
     if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
         return;
 
@@ -218,6 +223,7 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
         describe_role(event, broken, out);
         return;
     case EVENT_FOLLOW:
+        /* A program may follow no leader: node_name() gives "nobody" for NODE_NONE. */
         text_addf(out, "%s follows %s", node, node_name(event->leader));
         term_describe(" in ", event->term, out);
         if (event->explanation[0] != '\0')

@@ -222,6 +222,7 @@ const char *event_difference(const struct event *a, const struct event *b, bool 
     for (const struct json_field *field = event_fields(a->kind, programs); field->name != NULL;
          field++) {
         const size_t at = field->offset;
+        /* Members are compared as bytes, so the unused rest of a text must be zero in both. */
         if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq))
             continue;
         if (memcmp((const char *)a + at, (const char *)b + at, field->bytes) != 0)
@@ -237,6 +238,7 @@ const char *event_difference(const struct event *a, const struct event *b, bool 
 /* Writes a JSON string, after a comma unless it begins a list or object or follows a colon.
  * Bytes that are not UTF-8 become '?', so that no text gets too long to be read back. */
 static void write_string(struct text *out, const char *string) {
+    /* The caller has written at least the opening "{", so there is a last character. */
     if (strchr("{[:", out->data[out->length - 1]) == NULL)
         text_add_char(out, ',');
     text_add_char(out, '"');
@@ -252,6 +254,10 @@ static void write_string(struct text *out, const char *string) {
         string += plain;
         if (*string == '"' || *string == '\\')
             text_add_char(out, '\\');
+
+        /* text_character() is 0 for bytes that are not UTF-8; it stops at the NUL, so it needs
+         * no limit.  text_add_visible() adds one character, as \uXXXX if it is a control or
+         * invisible, and returns how many bytes of its argument that took: 1 for "?". */
         if (*string != '\0')
             string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
     }
@@ -273,6 +279,7 @@ static void write_nodes(struct text *out, const char *prefix, struct node_set se
 static void write_list(const struct json_field *field, const void *record,
                        const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
+    /* The record is an event for FIELD_CHANGES, the only type that uses this. */
     const struct event *event = record;
     text_add_char(out, '[');
     if (field->type == FIELD_SET)
@@ -288,6 +295,7 @@ static void write_list(const struct json_field *field, const void *record,
             write_string(out, rule_table[rule].name);
     }
 
+    /* The remaining types have one item for each node. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
         if (field->type == FIELD_NODES)
             write_string(out, node_name(i));
@@ -318,6 +326,7 @@ static void write_object(const struct json_field *fields, const void *record,
 static void write_value(const struct json_field *field, const void *record, int64_t number,
                         const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
+    /* Each of these two is used only for its own type: FIELD_TYPES and FIELD_TERM. */
     const struct trace_verdict *verdict = record;
     const uint32_t term = (uint32_t)number;
 
@@ -335,6 +344,8 @@ static void write_value(const struct json_field *field, const void *record, int6
             text_add_int(out, number);
         break;
     case FIELD_TERM:
+        /* A "named" term packs a number with a node that breaks ties, or with NODE_NONE.  It is
+         * written as a list of the two. */
         if (term == TERM_NONE)
             text_add(out, "null");
         else if (!term_is_named(term))
@@ -432,6 +443,8 @@ void jsonl_write_event(const struct event *event, const struct trace_header *hea
 void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
                          struct text *out) {
     text_add(out, "{\"type\":\"verdict\"");
+    /* names_messages is 0 for the built-in election, whose kinds of message are fixed, and 1 for
+     * subjects with types of their own. */
     write_object(verdict_fields[subject_info[header->subject].names_messages], verdict, header,
                  out);
 }
@@ -488,6 +501,8 @@ static void fail_value(struct json_parser *parser, const char *name, const char 
  * this records the problem.  It relies on the order of enum field_type. */
 static bool check_type(struct json_parser *parser, const struct json_field *field,
                        const char *value) {
+    /* In that order come: integers, FIELD_BOOL, strings up to FIELD_SEED, objects, and lists
+     * from FIELD_SET on.  Each test below overrides the one before. */
     enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
     if (field->type <= FIELD_SEED)
         type = JSON_STRING;
@@ -538,6 +553,7 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
     if (json_type_of(value) != JSON_LIST)
         return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
+    /* Take the first two items of the list; json_next() returns false at its end. */
     if (!json_next(&value, &number) || !json_next(&value, &name)) {
         fail(parser, "`%s` must be a number, or a number and a name", parser->field->name);
         return 0;
@@ -574,9 +590,13 @@ static void read_item(struct json_parser *parser, const char *item, void *record
         if (set_has(parser->ring, node))
             fail(parser, "`%s` must name each node once", name);
         else
+            /* The nodes so far are distinct, so their count is the next place, and below
+             * NODES_MAX. */
             header->ring[set_count(parser->ring)] = node;
         parser->ring = set_with(parser->ring, node);
     } else if (type == FIELD_RULES) {
+        /* RULE_COUNT means that no rule has this name; rule_break() returns the set with one
+         * more. */
         const enum rule rule = rule_by_name(item);
         if (rule == RULE_COUNT)
             fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
@@ -667,6 +687,7 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
     case FIELD_NUMBER_OR_NULL:
         return read_integer(parser, value, 0, TIME_NEVER - 1);
     case FIELD_BOOL:
+        /* The syntax has been checked, so the first letter tells `true` from `false`. */
         return *value == 't';
     case FIELD_WORD:
         for (int64_t i = 0; i < field->max; i++) {
@@ -678,6 +699,7 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
                  read_string(parser, value));
         return 0;
     default:
+        /* FIELD_NODE, or FIELD_NODE_OR_NULL with a name. */
         return read_node(parser, read_string(parser, value));
     }
 }
@@ -693,6 +715,7 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
     /* The types up to FIELD_WORD are stored as integers, in the size of their member. */
     if (field->type <= FIELD_WORD) {
         const int64_t number = read_number(parser, value);
+        /* FIELD_VERSION has no member: its size is 0, and nothing is stored. */
         if (field->bytes == sizeof(uint8_t))
             *(uint8_t *)at = (uint8_t)number;
         if (field->bytes == sizeof(uint32_t))
@@ -714,6 +737,7 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
         if (text.cut)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
+        /* The command's nodes must be among those of the trace.  `at` is a struct command. */
         if (!command_parse(read_string(parser, value), parser->nodes, at))
             fail(parser, "field `%s` is `%.80s`, which is not a statement", field->name,
                  parser->string);
@@ -751,6 +775,7 @@ static void read_object(struct json_parser *parser, const char *object,
                 continue;
         }
 
+        /* This limits a table to 32 rows. */
         const uint32_t bit = UINT32_C(1) << (field - fields);
         if ((seen & bit) != 0)
             fail(parser, "field `%s` is there twice", field->name);
@@ -780,6 +805,7 @@ static const char *read_tag(struct json_parser *parser, const char *object, cons
 static bool is_of_earlier_version(const char *header) {
     const char *value = json_find(header, "v");
     int64_t version;
+    /* json_integer() is true only for an integer within the two bounds. */
     return value != NULL && json_integer(value, 1, SCHEMA - 1, &version);
 }
 
@@ -801,11 +827,13 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     parser->logs = json_find(object, "logs") != NULL;
     read_object(parser, object, parser->logs ? log_header_fields : header_fields, out);
     if (parser->logs) {
+        /* logs.clock is the member by whose clock the times are told. */
         if (parser->members != parser->nodes)
             fail(parser, "`members` must name each node once");
         if (out->logs.clock >= parser->nodes)
             fail(parser, "`clock_of` must be one of the nodes");
         if (!parser->failed)
+            /* This sets the subject, and fills in a ring and timers, which logs do not have. */
             header_of_logs(out, parser->nodes);
 
         return;
@@ -816,12 +844,15 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     if (parser->failed)
         return;
 
+    /* timers_derive() keeps the given timers and computes the others.  The ranges in
+     * header_fields and the checks above meet what it and elect_ring() require. */
     struct elect_config *elect = &out->elect;
     const struct timers given = elect->timers;
     elect_ring(elect, out->ring, elect->nodes);
     elect->timers = timers_derive(elect->nodes, elect->policy, &given);
 
-    /* A trace does not name its subject: the fields that it has tell. */
+    /* A trace does not name its subject: the fields that it has tell.  The built-in election has
+     * no command to run, and only a real system has a choice of timeouts. */
     if (out->programs.command[0] == '\0')
         out->subject = SUBJECT_BUILTIN;
     else if (out->programs.timeouts[0] == '\0')
@@ -851,6 +882,7 @@ static void read_event(struct json_parser *parser, const char *object, bool prog
     if (parser->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
         fail(parser, "a trace of logs has only `log` and `violation`");
     memset(out, 0, sizeof *out);
+    /* An optional field that is missing keeps these values: 0, or NODE_NONE for the node. */
     out->node = NODE_NONE;
     read_object(parser, object, event_fields(kind, programs), out);
     if (programs && kind == EVENT_ROLE)
@@ -870,6 +902,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
     size_t wrong;
     *column = 1;
 
+    /* `wrong` is the offset of the first bad byte, or `length` if the line ends too early. */
     if (!json_check(line, length, &wrong)) {
         *column = (int)wrong + 1;
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",

@@ -62,6 +62,8 @@ void header_of_logs(struct trace_header *self, uint8_t members) {
 
     self->subject = SUBJECT_LOGS;
     self->has_clients = false;
+    /* timers_derive() fills in a default for each timer that is 0.  It refuses a single node,
+     * which logs may have, so it is given NODES_MAX. */
     self->elect = (struct elect_config){
         .nodes = members,
         .policy = QUORUM_NONE,
@@ -116,6 +118,7 @@ static void update_member(struct logs_state *self, const struct event *event) {
         status == MEMBER_ELECTED || status == MEMBER_LEADER || status == MEMBER_HEARSAY;
     const bool joins =
         status == MEMBER_STARTED || status == MEMBER_FOLLOWER || status == MEMBER_CANDIDATE;
+    /* LOGGED_TWO_ACT says that this member and the other one provably can both act. */
     if (what == LOGGED_TWO_ACT && event->other_member < NODES_MAX)
         self->two_act = set_with(set_of(event->node), event->other_member);
     /* LOGGED_VANISHES means that no log says what became of the member, and LOGGED_LOG_ENDS that
@@ -126,18 +129,22 @@ static void update_member(struct logs_state *self, const struct event *event) {
 
     if (changes && leads)
         self->term = event->term_after;
+    /* After a new role or leader, the term that we know may be stale.  term_logged tells the
+     * display that it is not: the member leads, or a line has named its present term. */
     if ((changes && joins) || what == LOGGED_FOLLOWS)
         member->term_logged = false;
     if (leads || (event->term != TERM_NONE && event->term == event->term_after))
         member->term_logged = true;
     if (changes)
         member->since_us = event->t_us;
+    /* `was` is shown as the last known status of a member whose status is unknown. */
     if (status != MEMBER_UNKNOWN)
         member->was = status;
 
     member->status = status;
     member->cut_off = event->logged.cut_off;
 
+    /* While somebody can act, it is known who leads. */
     self->accounted |= !set_is_empty(logs_actors(self));
     /* The pair that was proven to act at once is forgotten when either can no longer act. */
     if (!set_is_empty(set_minus(self->two_act, logs_actors(self))))
@@ -176,6 +183,7 @@ void logs_state_event(struct state *state, const struct event *event) {
         note_alive(self, event->node, event->t_us);
 
     note_alive(self, event->from, event->t_us);
+    /* The event is about no single member. */
     if (event->node >= state->elect.nodes)
         return;
 
@@ -185,6 +193,7 @@ void logs_state_event(struct state *state, const struct event *event) {
      * An actor has a lease without an end; that of a powerless leader ended when it became so. */
     struct state_node *node = &state->node[event->node];
     const enum member_status status = event->logged.status;
+    /* Each of these three is the first news of a new leader. */
     state->elections += what == LOGGED_LEADS || what == LOGGED_ELECTED || what == LOGGED_HEARSAY;
     node->started = true;
     node->live = status != MEMBER_STOPPED && status != MEMBER_DEAD;
@@ -251,6 +260,7 @@ void duration_range_describe(struct duration_range range, struct text *out) {
     }
 
     int64_t most_us = (range.most_us + grain_us - 1) / grain_us * grain_us;
+    /* Ends within half a grain become their middle, rounded to the nearest grain. */
     if (range.most_us - range.least_us <= grain_us / 2) {
         most_us = (range.least_us + range.most_us + grain_us) / 2 / grain_us * grain_us;
         least_us = most_us;
@@ -294,9 +304,11 @@ void logged_describe(const struct trace_header *header, const struct names *name
 
     for (; *at != '\0'; at++) {
         if (*at == '[' && !named) {
+            /* Skip the optional part.  Every "[" in the table has its "]". */
             at = strchr(at, ']');
         } else if (*at == '@') {
             text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "somebody");
+            /* A line that a watcher wrote tells what the watcher did, not the member itself. */
             if (event->logged.watcher && !event->logged.inferred)
                 text_add(out, "'s watcher");
         } else if (*at == '$') {
@@ -324,6 +336,7 @@ int64_t logs_local_us(const struct logs_header *logs, int64_t t_us) {
 }
 
 void logs_add_date(const struct logs_header *logs, int64_t t_us, struct text *out) {
+    /* logs->dated says that the logs tell the year; without it the date is like "Dec 23". */
     calendar_add_date(out, logs_local_us(logs, t_us), logs->dated);
 }
 
@@ -358,6 +371,9 @@ bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other
  * the event is inferred or uncertain by more than a second, else with a space. */
 void logged_add_time(const struct logs_header *logs, const struct event *event, struct text *out) {
     const bool logged = event->kind == EVENT_LOG, inferred = logged && event->logged.inferred;
+    /* Any other event is a violation.  It has no range, and is given whole seconds without a
+     * "~".  Tenths are shown for a doubt of up to two of them, and milliseconds for a logged
+     * time with a doubt of a few. */
     const int64_t doubt_us = logged ? event->latest_us - event->earliest_us : US_PER_S;
     int digits = doubt_us <= 200 * US_PER_MS ? 1 : 0;
     if (doubt_us <= 5 * US_PER_MS && !inferred)
@@ -374,6 +390,8 @@ void logged_add_span(const struct logs_header *logs, const struct event *event, 
     if (event->kind != EVENT_LOG || event->latest_us - event->earliest_us <= US_PER_MS)
         return;
 
+    /* A span below 0.2 s gets milliseconds, a longer one tenths.  logs_add_time() rounds down,
+     * so adding just under one unit rounds the later end up. */
     const int digits = event->latest_us - event->earliest_us < US_PER_S / 5 ? 3 : 1;
     const int64_t ends_us[] = { event->earliest_us,
                                 event->latest_us + (digits == 1 ? US_PER_S / 10 : US_PER_MS) - 1 };
@@ -421,6 +439,7 @@ static int64_t parse_time_of_day(const char *at) {
     if (hours < 0 || minutes < 0 || seconds < 0)
         return -1;
 
+    /* The decimals: the first follows a ".", and each is worth a tenth of the one before. */
     int64_t us = (hours * 3600 + minutes * 60 + seconds) * US_PER_S, unit_us = US_PER_S;
     for (int digit = take_number(&at, '.', 1, 9); digit >= 0;
          digit = take_number(&at, '\0', 1, 9)) {
@@ -439,6 +458,7 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
     date.year = take_number(&at, '\0', 4, 9999);
     date.month = take_number(&at, '-', 2, 12);
     date.day = take_number(&at, '-', 2, 31);
+    /* Unless a whole date and a separator are there, the string is read anew as a time alone. */
     const bool dated =
         date.year > 0 && date.month > 0 && date.day > 0 && (*at == 'T' || *at == ' ');
     const int64_t of_day_us = parse_time_of_day(dated ? at + 1 : string);
