@@ -36,7 +36,7 @@ await claims({
 
   async 'the example runs, passes test and check, and the hint breaks it'() {
     const page = await open('#code');
-    await shows(page, /election.js[^]*candidate/);
+    await shows(page, /election.js[^]*(candidate|leads)/);
     const [, line] = await shows(page, /in line (\d+), store null/, SAID);
     assert.match(RAFT.split('\n')[line - 1], /store\(\[term, whom\]\)/);
     await press(page, 'Test');

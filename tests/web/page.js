@@ -17,7 +17,11 @@ const tap = (page, word) => page.getByRole('button', { name: word }).last().tap(
 const focused = page => page.evaluate(() => document.activeElement.id);
 const paper = page =>
   page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
-const clock = async page => Number((await shows(page, /([\d.]+) s *\n/))[1]);
+// The clock in the title, in seconds.  It reads "12.3 s", and after a minute "1:03.6".
+async function clock(page) {
+  const [, time] = await shows(page, /^[^\n]* ([\d:]+\.\d+)( s)? *\n/);
+  return time.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0);
+}
 
 async function swipe(page, [fromX, fromY], [toX, toY]) {
   const chromium = await page.context().newCDPSession(page);
@@ -103,9 +107,11 @@ await claims({
     await tap(page, 'back');
     await shows(page, 'PAST');
     assert.deepEqual(await places(), before);
-    const line = await page.getByText('✂').last().boundingBox();
-    await swipe(page, [200, line.y + 5], [10, line.y + 5]);
-    await shows(page, /^(?![^]*C leads)[^]*PAST/);
+    await until('a swipe along the timeline', async () => { // its row moves with the text below it
+      const line = await page.getByText('✂').last().boundingBox();
+      if (line !== null) await swipe(page, [200, line.y + 5], [10, line.y + 5]);
+      return /^(?![^]*C leads)[^]*PAST/.test(await text(page));
+    });
     await tap(page, 'why?');
     await shows(page, '─ why');
     await page.keyboard.press('?');
