@@ -115,6 +115,7 @@ static bool read_keys(struct reader *in) {
 static bool read_text(struct reader *in, bool bare) {
     if (reader_quoted(in, step.text, sizeof step.text))
         return true;
+    /* in->failed tells a malformed quoted text, which is an error, from one without quotes. */
     return (!in->failed && bare && reader_text(in, step.text, sizeof step.text)) || reader_fail(in);
 }
 
@@ -178,6 +179,7 @@ static bool read_size(struct reader *in) {
 /* Reads one statement into `step`.  Rows and columns count from 1 in the file, and from 0 there. */
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
+    /* Try each statement's word in turn; if none matches, `kind` ends as KINDS. */
     step = (struct script_step){ 0, reader_column(in), .timeout_us = script.timeout_us };
     while (step.kind < KINDS && !reader_word(in, statements[step.kind].word))
         step.kind++;
@@ -189,6 +191,8 @@ static bool read_statement(struct reader *in) {
     case PASTE:
         return read_typed(in);
     case CLICK:
+        /* reader_starts() only looks at the next character.  reader_int() takes the words for
+         * its error, and the least and greatest value. */
         if (reader_starts(in, "\""))
             return read_text(in, false);
         if (!reader_int(in, "a row of the screen", 1, CELLS_ROWS_MAX, &row) ||
@@ -249,6 +253,7 @@ static void go_to_start(const char *bytes, size_t length) {
  * first wrong line with *error set.  With a terminal, the screen cannot be written to stdout. */
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
+    /* setup_read() stops at SCRIPT_BYTES_MAX, so a file of that length may have been cut off. */
     if (length >= SCRIPT_BYTES_MAX) {
         *error = (struct statement_error){ .column = 1 };
         text_format(error->message, sizeof error->message, "the file is larger than %d bytes",
@@ -326,6 +331,7 @@ static bool write_screen(struct dashboard *d, const char *path) {
     }
 
     enum picture_format format = PICTURE_TEXT;
+    /* An unknown extension leaves the format as it is. */
     picture_format(path, &format);
     /* A script may be hostile: the file must be new, below the working directory (`true`), and
      * not reached through a link.  output_close_new() is false for a file that did not open. */
@@ -374,6 +380,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     case SCREEN:
         return !d->changed && write_screen(d, step.text);
     case RESIZE:
+        /* The frame loop draws at this size from now on; 0 means the terminal's. */
         d->script_rows = step.row;
         d->script_cols = step.col;
         key.code = CODE_RESIZE;
@@ -388,6 +395,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         key.code = codes[step.pressed++];
     }
 
+    /* dispatch_key() handles it like a key from the keyboard.  Waits press none. */
     if (key.code != CODE_NONE)
         dispatch_key(d, &key);
     return true;
@@ -396,6 +404,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
 /* Plays the script until a step has to wait.  At its end the keyboard takes over; a failure ends
  * the dashboard. */
 void script_play(struct dashboard *d) {
+    /* The limit lets the frame loop draw and take signals during a long run of keys. */
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
         /* A recording has no present; there the time that passes is that of the playback. */
         const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
@@ -414,6 +423,7 @@ void script_play(struct dashboard *d) {
         if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us))
             break;
 
+        /* A statement with several keys stays the current one until its last is pressed. */
         step.playing = step.pressed < step.keys;
     }
 

@@ -75,6 +75,8 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     if (text_equal(word, "back")) {
         int64_t t_us = 0;
         size_t count = 0;
+        /* The moment is a time and the number of events up to it, as one instant may have
+         * several. */
         if (!actions_read_moment(d, in, &t_us, &count))
             return false;
         past_go_to_event(d, t_us, count);
@@ -97,20 +99,24 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         const int code = code_by_name(name, length);
         /* The node that was selected when the key was pressed; it may be left out. */
         reader_node(in, &d->selected);
+        /* press_again() is false unless a lesson waits for this key. */
         if (code == CODE_NONE || !press_again(d, code))
             return reader_fail_with(in, "no lesson waits for this key");
     } else if (text_equal(word, "return")) {
+        /* Close all sheets and dialogs, and do what Enter does on a detour. */
         page_home(d);
         if (!press_enter_on_detour(d))
             return reader_fail_with(in, "there is no lesson to return to");
     } else if (text_equal(word, "play")) {
         if (!reader_text(in, rest, TYPED_BYTES))
             return reader_fail(in);
+        /* This and worlds_choose() below leave the reason for a failure in d->answer. */
         if (!library_play(d, rest))
             return reader_fail_with(in, d->answer);
     } else if (text_equal(word, "stop")) {
         library_stop(d);
     } else { /* beside */
+        /* The settings in which the second world differs from the first. */
         struct settings over;
         struct statement_error error;
         if (reader_word(in, "off"))
@@ -147,6 +153,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     if (!statement_check(&statement, d->view->nodes, &error) ||
         !statement_suits(&statement, &d->view->header, &error))
         return reader_fail_with(in, error.message);
+    /* prompt_expect() starts to watch for the condition, or says in d->answer why it cannot. */
     if (statement.kind == STATEMENT_EXPECT)
         return submit_batch(d, in) &&
                (prompt_expect(d, &statement) || reader_fail_with(in, d->answer));
@@ -156,6 +163,8 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     /* Resolve words such as `leader` and `others` by who leads at the moment that is shown. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = { &d->view->state->elect, leader, leader };
+    /* A statement becomes one command, or one for each link; none if it names nobody, as
+     * `leader` does while there is none. */
     const int count = statement_commands(&statement, &whom, commands);
     if (count == 0)
         return reader_fail_with(in, "it matches no node at that time");
@@ -173,10 +182,13 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
 static bool do_line(struct dashboard *d, struct reader *in) {
     static const char *const words[] = { "back",   "view", "branch", "press",
                                          "return", "play", "stop",   "beside" };
+    /* Only blanks or a comment are left.  The line may already have failed, as when it is too
+     * long. */
     if (!reader_more(in))
         return !in->failed;
 
     for (size_t i = 0; i < COUNT_OF(words); i++) {
+        /* reader_is() only looks at the word, and reader_end() fails unless the line ends there. */
         if (!reader_is(in, words[i]))
             continue;
         return submit_batch(d, in) && reader_word(in, words[i]) && do_word(d, words[i], in) &&
@@ -201,11 +213,14 @@ static bool do_line(struct dashboard *d, struct reader *in) {
 static bool must_wait(struct dashboard *d, struct reader *in) {
     struct duration time;
     bool relative;
+    /* A time begins with one of these characters; reader_starts() consumes nothing. */
     if (!reader_starts(in, "0123456789+."))
         return false;
     if (!reader_time(in, &time, &relative))
         return reader_fail(in);
 
+    /* Each timed line comes here twice.  The first visit sets `timed`, submits the commands of
+     * the instant that ends, and sets the target; the second clears it, and the line is done. */
     d->seek.timed = !d->seek.timed;
     if (!d->seek.timed || !submit_batch(d, in))
         return false;
@@ -241,6 +256,8 @@ void seek_stop(struct dashboard *d, bool pause) {
     d->seek.to_us = 0;
     intake_events(d); /* the rest of this instant */
     d->seek.active = false;
+    /* Give the engine the user's speed again.  answer_begin() clears the answer "on the way
+     * ...". */
     speed_apply(d);
     speed_set_paused(d, pause || d->playhead->past || d->lesson.holds);
     answer_begin(d, false);
@@ -254,6 +271,7 @@ static void do_instant(struct dashboard *d) {
     struct reader in;
     do {
         struct text text = text_in(line, sizeof line);
+        /* Copy one line into `text`.  `rest` moves past it only once its time has come. */
         const char *next = scenario_next_line(d->seek.rest, d->seek.end, &text);
         reader_init(&in, line, text.length, d->view->nodes);
         if (text.cut)
@@ -269,6 +287,7 @@ static void do_instant(struct dashboard *d) {
 
     seek_stop(d, true);
     answer_refuse(d, "stopped at line %d of --do: %s", d->seek.lines, in.error.message);
+    /* The time for which an answer is shown counts from answered_us. */
     d->answered_us += ERROR_US;
 }
 
@@ -287,6 +306,7 @@ static void step(struct dashboard *d) {
     if (d->ended || !d->up_to_date)
         return;
 
+    /* Without --at, the moment is the one that the last line has left on the screen. */
     const int64_t at_us = given->at_text != NULL ? given->at_us : d->now_us;
     d->seek.to_us = 0; /* stay at the present, of whichever branch */
     if (*d->seek.rest != '\0') {
@@ -294,10 +314,12 @@ static void step(struct dashboard *d) {
     } else if (at_us > d->present_us) {
         d->seek.to_us = at_us;
     } else {
+        /* The moment has been reached or passed.  history_until() counts the events up to it. */
         if (at_us != d->now_us)
             past_go_to_event(d, at_us, history_until(&d->playhead->history, at_us));
 
         seek_stop(d, given->at_text != NULL);
+        /* link_mark() is the digest that a link made now would have. */
         if (given->mark == NULL || text_equal(given->mark, link_mark(d).data))
             return;
 
@@ -328,8 +350,11 @@ void seek_begin(struct dashboard *d) {
         return;
     }
 
+    /* scenario_line_end() returns a newline if the lines have one, and else ';'. */
     const char *lines = given->do_lines != NULL ? given->do_lines : "";
     d->seek = (struct seek){ .active = true, .rest = lines, .end = scenario_line_end(lines) };
+    /* Until the user presses a key, lessons that the link finishes do not count as progress
+     * (`borrowed`).  The hints for beginners (first_start) are not shown. */
     d->actions.borrowed = true;
     d->first_start = false;
     seek_continue(d);

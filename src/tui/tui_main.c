@@ -81,6 +81,7 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     }
 
     if (options->recorded) {
+        /* Open the trace only to learn whether it can be read. */
         const enum err err = trace_source_take(&source, &options->trace_source, &info);
         if (err != ERR_NONE)
             return setup_fail(err, &info);
@@ -144,6 +145,7 @@ static int open_outputs(const struct tui_options *options) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL)
             return setup_fail(ERR_WRITE, &info);
+        /* From now on the session writes its events to this file. */
         session_write(&session, file);
     }
 
@@ -160,6 +162,7 @@ static int show_session(const char *warning) {
     const struct tui_options *options = &next.options;
     struct err_info info;
     int64_t at_us = options->at_us;
+    /* The pipe on stdin brings the recording, so stdin is replaced by the terminal for the keys. */
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
     /* If --at is a time of day, trace_source_moment() converts it to the time of the run. */
@@ -175,6 +178,7 @@ static int show_session(const char *warning) {
     if (!loop_open(&dashboard, &session, &next))
         return setup_fail(ERR_NO_MEMORY, NULL);
 
+    /* loop_run() returns when the dashboard is over, with the terminal restored. */
     code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
     loop_close(&dashboard);
     return code;
@@ -203,6 +207,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
         return setup_fail(session.err, &session.info);
 
     const int shown = show_session(warning);
+    /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = setup_fail(session_close(&session), &session.info);
     if (shown != EXIT_HOLDS)
@@ -216,6 +221,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
  * shows one run after another until the user leaves.  Returns the exit code. */
 int tui_main(const struct tui_options *options) {
     const bool out = isatty(STDOUT_FILENO) != 0;
+    /* If a recording is piped in, keys are read from stdout's terminal instead. */
     const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
     const bool no_terminal = options->no_terminal;
     const char *keys = options->keys;
@@ -226,6 +232,8 @@ int tui_main(const struct tui_options *options) {
 
     int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
 
+    /* Add the user's configuration file to a copy of the options; its first mistake goes into
+     * `warning`.  The file of progress says which lessons the user has finished. */
     static struct tui_options with_config;
     char warning[ANSWER_BYTES] = "";
     with_config = *options;
@@ -233,6 +241,8 @@ int tui_main(const struct tui_options *options) {
         config_read(&with_config, warning); /* a script must always do the same */
     progress_read(&with_config);
 
+    /* Describe the first run in `next`, and open the file of --notes.  Both print their own
+     * errors. */
     if (code == EXIT_HOLDS)
         code = next_first(&next, &with_config);
     if (code == EXIT_HOLDS)
@@ -245,12 +255,17 @@ int tui_main(const struct tui_options *options) {
         next.begins = false;
         const int shown = show_run(scenario, warning);
         free(scenario);
+        /* A signal decides the exit code; otherwise the most important one of all runs does. */
         code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
         goes_on = next.begins && shown <= EXIT_VIOLATED; /* even after a violation with --strict */
     }
 
     free(next.scenario);
+    /* If the user has asked for a `:link`, print its command line now that the screen is
+     * restored. */
     link_print(stdout);
+    /* After a failure of the environment, such as a failed write, a second error is not
+     * reported. */
     if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const enum err err = output_close(cast.file, options->record, &info);
@@ -290,6 +305,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
      * afterwards keeps that view, but has it drawn as the present. */
     past_go_to(d, trace_source_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
+    /* Clear the answer line.  Without --size, the screen has the usual 80x24. */
     answer_begin(d, false);
     d->rows = options->rows > 0 ? options->rows : 24;
     d->cols = options->cols > 0 ? options->cols : 80;
@@ -305,6 +321,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
  * Returns the exit code. */
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
+    /* `interactive`: we take the events and end the session, instead of its running by itself. */
     const struct session_options opening = { .trace_source = &options->trace_source,
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };

@@ -86,7 +86,8 @@ static struct story_step *find(struct story *self, enum story_kind kind, uint8_t
     return NULL;
 }
 
-/* Returns the newest step if it is of this kind and the incident is not over, else NULL. */
+/* Returns the newest step if it is of this kind and the incident is not over, else NULL.  An
+ * incident that is not over has at least one step. */
 static struct story_step *newest(struct story *self, enum story_kind kind) {
     return !self->over && self->step[self->count - 1].kind == kind ? &self->step[self->count - 1]
                                                                    : NULL;
@@ -229,14 +230,19 @@ static void on_command(struct story *self, const struct state *before, const str
     const bool disk = command->kind == COMMAND_DISK &&
                       (command->hangs || !set_is_empty(set_and(command->who, before->hung_disks)));
     const bool fault =
+        /* The commands that affect links are cut and heal, and the faults of messages, such as
+         * delay and loss.  The amount is the delay, or the rate or drift in ppm; 0 ends the
+         * fault. */
         !cut && (command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
     const bool ends_fault = fault && command_amount(command) == 0;
+    /* state_reflects(): the command would change nothing, as its effect is in place. */
     if (!(cut || disk || fault) || state_reflects(before, command))
         return;
     if (ends_fault && self->over)
         return; /* the fault did no harm */
 
-    /* Commands of one kind in a row are one step, which names a link only if all name the same. */
+    /* Cuts in a row are one step, and so are heals, and faults of one kind; the step names a
+     * link only if all name the same.  A disk command is never merged: each gets its own step. */
     enum story_kind kind = STORY_FAULT;
     if (cut)
         kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
@@ -254,6 +260,7 @@ static void on_command(struct story *self, const struct state *before, const str
         step->to = command->to;
     }
 
+    /* Keep what the sentence needs, as of the newest command: the sides, or the fault's amount. */
     step->who = set_or(step->who, command->who);
     if (cut)
         step->side_count = cuts_sides(&cuts, step->side);
@@ -274,6 +281,7 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
     const struct story_step *known = find(self, STORY_LAPSE, node, true);
     if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node)))
         return;
+    /* It has been told since the last cause.  Without a term, two lapses cannot be told apart. */
     if (known != NULL && (term == 0 || known->term == term))
         return;
 
@@ -285,6 +293,7 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
  * in early_loss, until the next lease clears it. */
 static void on_drop(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->origin;
+    /* `origin` is the node that started the message; NODE_NONE is above every node's number. */
     if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes)
         return;
     if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled)
@@ -314,6 +323,8 @@ static void on_pre_vote(struct story *self, const struct state *before, const st
         state_is_quorum(before, state_connected(before)))
         return;
 
+    /* Look among the steps since the last cause for a pre-vote that has this node already, or
+     * that is the very last step.  Only a second try counts as a repeat. */
     for (int i = self->count - 1; i >= 0 && !story_step_is_cause(&self->step[i]); i--) {
         struct story_step *step = &self->step[i];
         const bool again = set_has(step->who, event->node);
@@ -351,6 +362,7 @@ static void on_role(struct story *self, const struct state *before, const struct
         /* Its own clock may end the lease before the cluster's does. */
         if (state_leads(before, node, event->t_us))
             add_lapse(self, before, node, event->t_us);
+        /* Let the lapse's range of events include this change of role. */
         struct story_step *lapse = self->over ? NULL : find(self, STORY_LAPSE, node, true);
         if (lapse != NULL)
             lapse->last = before->events;
@@ -383,10 +395,12 @@ static void on_program_role(struct story *self, const struct state *before,
  * step. */
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
     struct story_step *lead = find(self, STORY_LEAD, event->node, true);
+    /* A lease shows that an earlier lost heartbeat did no harm. */
     self->early_loss.times = 0;
     if (!before->node[event->node].led) {
         extend(self, before, STORY_ASK, event->node);
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
+        /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
     }
 
@@ -400,6 +414,9 @@ static void on_follow(struct story *self, const struct state *before, const stru
     const uint8_t leader = event->leader;
     if (self->over || leader == event->node || leader >= before->elect.nodes)
         return;
+
+    /* A program that names the same leader again says nothing new.  A vote counts as following
+     * only if it is for a node that leads already, and that the voter did not yet acknowledge. */
     if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader)
         return;
     if (event->kind == EVENT_VOTE &&
@@ -408,6 +425,7 @@ static void on_follow(struct story *self, const struct state *before, const stru
         return;
 
     struct story_step *step = add_or_repeat(self, before, STORY_FOLLOW, event->t_us, leader);
+    /* A new step begins with its own node, the leader, in `who`; that is to list only followers. */
     step->who = set_with(set_without(step->who, leader), event->node);
 }
 
@@ -459,6 +477,7 @@ static void on_violation(struct story *self, const struct state *before,
  * leader, and is connected to a quorum. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const struct state_node *voter = &state->node[node];
+    /* `voted` is whom it voted for in its `term`, and so whom the promise was to. */
     if (self->over || !voter->live || voter->stalled || voter->voted == node ||
         voter->voted == NODE_NONE)
         return;
@@ -487,6 +506,7 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
     if (!set_is_empty(largest) && state_is_quorum(state, largest))
         return;
 
+    /* Date the step like the one before it, not by the end of the wait. */
     const int64_t since_us = self->step[self->count - 1].last_us;
     story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->largest_side = set_count(largest);
 }
@@ -509,7 +529,9 @@ static bool is_steady_program(const struct story *self, const struct state *stat
             return false;
     }
 
-    /* A real system may take the time of a failover, P, to notice a fault. */
+    /* A real system may take the time of a failover, P, to notice a fault.  So it must have
+     * started up (writes_ready(), at ready_us) and have no cut, and then P must pass, unless the
+     * last cause was before the start-up ended. */
     if (subject_info[state->subject].runs_in_real_time) {
         return writes_ready(&state->writes) && !cuts_any(&state->cuts) &&
                (caused_us < state->writes.ready_us ||
@@ -531,6 +553,8 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
                   own_us = state->elect.timers.lease_us;
+    /* The lease's length in the cluster's time is own_us * PPM_PER_ONE / rate_ppm, computed in
+     * two parts so that it cannot overflow. */
     const int64_t lease_us =
         own_us / rate_ppm * PPM_PER_ONE + own_us % rate_ppm * PPM_PER_ONE / rate_ppm;
     const int64_t sent_us = state->node[leader].lease_us - lease_us;
@@ -555,6 +579,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders), leader = set_first(leaders);
+    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
     const bool lasts = leaders_conflict(state->availability.leaders) &&
                        now_us - state->availability.since_us > POLL_US;
     if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
@@ -585,12 +610,14 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 /* Adds what time alone has done between the last event and now_us: leases and promises end.  It
  * visits each instant at which one does. */
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
+    /* Log files have no leases or promises; story_logged() makes their steps. */
     if (subject_info[state->subject].has_log_events)
         return;
 
     int64_t t_us = state->now_us;
     settle(self, state, t_us);
     for (;;) {
+        /* The next instant after t_us at which time alone changes the state, or TIME_NEVER. */
         t_us = state_next_change(state, t_us);
         if (t_us > now_us || t_us == TIME_NEVER)
             break;
@@ -629,6 +656,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         on_drop(self, before, event);
     if (event->kind == EVENT_VIOLATION)
         on_violation(self, before, event);
+    /* The remaining events matter only if they belong to a node. */
     if (event->node >= before->elect.nodes)
         return;
 
@@ -640,6 +668,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         add_end(self, before, event);
         break;
     case EVENT_ERROR:
+        /* `ended`: the program has exited.  Otherwise it has broken the node protocol. */
         if (event->ended)
             add_end(self, before, event);
         else
@@ -675,6 +704,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         add_damage(self, before, event, STORY_LOST)->lost_writes += event->write_count;
         break;
     case EVENT_WRITE:
+        /* A write that the resource did not accept was stopped by fencing. */
         if (!event->accepted)
             add_damage(self, before, event, STORY_REFUSED);
         break;
@@ -763,6 +793,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
     switch (step->kind) {
     case STORY_KILL:
     case STORY_STALL:
+        /* add_cause() noted a term only if the node led.  With several nodes, "it" would be
+         * unclear. */
         if (step->term != 0 && step->times == 1)
             expand(": it led*", step, false, out);
         break;
@@ -776,6 +808,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
             text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
         break;
     case STORY_PRE_VOTE:
+        /* Each repeat is a node's second try; they are called "again and again" once the step
+         * has happened more often than it has nodes. */
         text_add(out, step->times <= count ? " for election" : " again and again");
         break;
     case STORY_ASK:
@@ -805,6 +839,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
 void story_step_describe(const struct story_step *step, bool brief, struct text *out) {
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);
+    /* An empty full sentence means that the brief one serves for both.  Where that is empty as
+     * well, the switch writes it all. */
     expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
 
     switch (step->kind) {
@@ -832,6 +868,8 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
         text_add(out, property_info[step->property].breach);
         break;
     case STORY_LOGGED:
+        /* The number of the event, counted from 1.  To show its text, callers use
+         * logged_describe(). */
         text_addf(out, "event %lu", (unsigned long)step->first + 1);
         break;
     default:
@@ -872,6 +910,7 @@ void story_logged(struct story *self, const struct state *before, const struct e
         struct story_step *step = &self->step[i];
         if (step->weight == WEIGHT_MARK)
             break;
+        /* The same means the same kind of line, from the same member, about the same other one. */
         if (step->logged_kind != event->logged.what || step->node != event->node ||
             step->other_member != event->other_member)
             continue;

@@ -83,13 +83,16 @@ static bool open_wrong(struct dashboard *d) {
     search->count = dashboard_shown_events(d);
     search->t_us = d->now_us;
 
-    /* If the last event is a fault that has had no effect yet, start before it. */
+    /* If the last event is a fault on nodes that has had no effect yet, start before it:
+     * state_reflects() is true once the effect shows.  Events before past->first have been
+     * dropped; EVENT_START merely stands for "no command". */
     struct event last = { .kind = EVENT_START };
     if (search->count > search->past->first)
         (void)history_get(search->past, search->count - 1, &last);
     if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
         search->count -= !state_reflects(d->view->state, &last.command);
 
+    /* dashboard_present() is the run's newest view, even while the past is shown. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const int64_t first_us = dashboard_present(d)->property[i].first_us;
         if (first_us != TIME_PAST && first_us <= d->now_us)
@@ -114,8 +117,10 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
     struct text plan = text_in(state.plan, sizeof state.plan);
     struct command note = command_for(COMMAND_NOTE, SET_EMPTY);
     fault_search_describe(search, &plan);
+    /* A long plan is cut short so that it fits into the note. */
     text_format(note.note, sizeof note.note, "what if: %.150s%s", plan.data,
                 plan.length > 150 ? "..." : "");
+
     /* Go to where the search began, so that the note forks the run there.  The plan was found
      * without the scenario, so that is stopped, unless it is a lesson being read. */
     past_go_to_event(d, search->t_us, search->count);
@@ -142,6 +147,8 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
 
     if (search->silent)
         act_on_ring(d, &note, 1); /* the judges notice a timeout only at an event */
+    /* Report the first property that is violated now and was not before.  The new branch is the
+     * last one, so the count of branches is its number. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (d->view->property[i].first_us == TIME_PAST || (search->ignored >> i & 1) != 0)
             continue;
@@ -165,6 +172,9 @@ bool wrong_continue(struct dashboard *d) {
     /* Shrinking gets extra time. */
     const bool late =
         spent_us >= SEARCH_US + (search->stage == FAULT_SEARCH_SHRINKING ? SHRINK_US : 0);
+
+    /* Try plans until the turn is used up.  clock_is_still(): real time is simulated, so the
+     * work done so far is measured against the time spent instead. */
     while (!late && search->stage < FAULT_SEARCH_FOUND &&
            (clock_is_still() ? (int64_t)search->work < spent_us : clock_now_us() < until_us))
         fault_search_try(search);
@@ -172,6 +182,7 @@ bool wrong_continue(struct dashboard *d) {
     /* Have the screen drawn again. */
     d->changed = true;
     state.over = late || search->stage >= FAULT_SEARCH_FOUND;
+    /* In both of these stages there is a plan, though perhaps not the shortest. */
     if (state.over &&
         (search->stage == FAULT_SEARCH_SHRINKING || search->stage == FAULT_SEARCH_FOUND))
         make_branch(d, search);
@@ -195,6 +206,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     else
         text_add(&says, "None so far: the time was too short to try every first step.");
 
+    /* The sheet is to be no higher than its lines. */
     sheet->shrinks = true;
     sheet_line(sheet, search->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
     if (search->stage == FAULT_SEARCH_FAILED)
@@ -202,6 +214,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (search->ignored != 0)
         sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
 
+    /* make_branch() has set `detail` if the branch shows the violation. */
     if (state.detail[0] != '\0') {
         sheet_line(sheet, STYLE_PLAIN, state.detail);
         sheet_line(sheet, STYLE_DIM, "This is a new branch. Esc, then y asks why; Left goes back.");

@@ -66,6 +66,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     if (!output_close_new(out, file, &info))
         return answer_refuse(d, "%s", info.text);
 
+    /* answer_begin() empties the answer and returns it to be filled; `false`: it is no error. */
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
@@ -79,6 +80,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
 /* Handles the key w: in a browser it makes a link, and else it saves a scenario under a new
  * name. */
 void save_by_key(struct dashboard *d) {
+    /* link_to_page() is false outside a browser, and if there is no link. */
     if (!link_to_page(d))
         save_scenario(d, "");
 }
@@ -89,6 +91,7 @@ bool save_screen(struct dashboard *d, const char *path) {
     char file[PATH_BYTES];
     enum picture_format format;
     name_file(path, ".svg", file);
+    /* picture_format() derives the format from the extension, and is false for an unknown one. */
     if (!picture_format(file, &format))
         return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
 

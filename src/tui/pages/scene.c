@@ -36,6 +36,8 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     for (uint8_t i = 0; i < view->nodes; i++)
         out->status[i] = state_status(view->state, i, out->now_us);
 
+    /* The rows for the bars of writes.  stage.fits: the remaining rows hold the drawing of a
+     * ring; otherwise the nodes are shown as a list. */
     const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
     stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
     out->rect = rect;
@@ -53,6 +55,8 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     for (uint8_t i = 0; i < NODES_MAX; i++)
         out->in_first[partners.of[i]] = i;
 
+    /* Begin with the cuts in force.  links_commands() stores what the open dialog would do and
+     * returns the number of commands; each is renamed to this world's nodes and applied. */
     out->cuts = view->state->cuts;
     for (int i = 0, count = links_commands(d, planned); i < count; i++) {
         partners_apply(&partners, &planned[i]);

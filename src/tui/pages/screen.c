@@ -120,6 +120,7 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
 /* Divides the screen into its rows.  A browser gives those of the footer to the message; a
  * projector gives that of the timeline to the page. */
 void screen_layout(const struct dashboard *d, struct layout *out) {
+    /* lesson_pane_rows() is 0 if no lesson is shown. */
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
     if (IN_BROWSER)
         out->message.rows += out->footer.rows; /* it has buttons instead */
@@ -137,16 +138,19 @@ void screen_layout(const struct dashboard *d, struct layout *out) {
 void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = d->cells;
+    /* Pages index their arrays of nodes by the selected one. */
     REQUIRE(d->selected < d->view->nodes);
 
     cells_clear(cells, d->rows, d->cols);
     screen_layout(d, &layout);
+    /* Keys that change the cluster are refused while it cannot be seen (dashboard.c). */
     d->too_small = layout.too_small;
 
     if (layout.too_small) {
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
                       d->rows, IN_BROWSER ? "" : "; q quits");
+        /* The reason why a key was refused takes the place of the size. */
         const bool refused = d->answer_bad && d->answer[0] != '\0';
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
                    refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);

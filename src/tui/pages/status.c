@@ -97,6 +97,8 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     struct text names = text_local(STRIP_TEXT_BYTES);
     int broken = 0;
 
+    /* `broken` counts those met so far, up to and including this one when its name is written.
+     * The third is written as "...", and later ones not at all. */
     for (int i = 0; i < RULE_COUNT; i++) {
         if (!rule_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
             continue;
@@ -197,6 +199,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
 /* Adds the counts to the status line: the votes needed, the live nodes, and either the clients'
  * writes or the longest time without a leader. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
+    /* Shorter times without a leader are not worth mentioning. */
     enum { OUTAGE_MIN_US = 100000 };
     const struct state *state = d->view->state;
     const struct elect_config *elect = &d->view->header.elect;
@@ -261,6 +264,8 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     int count = 0, first = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const struct view_property *property = &view->property[i];
+        /* Skip those that have held and, if there are unexpected violations, those that were
+         * only violated as expected. */
         if (property->first_us == TIME_PAST || (!expected && property->unexpected == 0))
             continue;
         if (count++ == 0 || property->first_us < view->property[first].first_us)
@@ -291,6 +296,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
 void status_draw_world(const struct scene *self, struct rect rect) {
     enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
     const struct dashboard *d = self->d;
+    /* A scene of the first world has the dashboard's own view. */
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
@@ -316,6 +322,8 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         text_add(out, "; y says why");
     if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
         return;
+    /* The user cannot act on a recording, a read-only or finished run, or the present from the
+     * past. */
     if (!d->live || d->readonly || d->ended || d->playhead->past)
         return;
 
@@ -380,6 +388,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
     struct summary summary, other;
     situation_summarize(view->state, d->now_us, &summary);
+    /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
     if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
         const struct state *state = second_run_view(d->second, d->now_us)->state;
@@ -426,6 +435,8 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     /* The answer to a key replaces the sentence, but a mere echo does not hide bad news. */
     struct text sentence = text_local(240);
     const enum style style = explain(d, &sentence);
+    /* An echo (answer_echo) only repeats the command that was given.  An error (answer_bad) is
+     * always shown. */
     const bool bad_news =
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
     if (d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news))

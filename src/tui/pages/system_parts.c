@@ -44,6 +44,7 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
         return STYLE_WARN;
     }
 
+    /* headline_describe() adds the usual lines on who leads, and returns their style. */
     if (stopped_us == 0 || leaders_conflict(self->availability.leaders))
         return headline_describe(self, out);
 
@@ -128,6 +129,8 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
     const struct writes *writes = &d->view->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
     const bool lost = writes->lost > 0;
+    /* The weights put these below who leads (20 in status.c).  Lost writes outrank the verdict
+     * (13 or 15), whereas a count without losses gives way to a violation. */
     if (stopped_us > 0)
         strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
                   (long)(stopped_us / US_PER_S));

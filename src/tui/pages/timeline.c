@@ -47,6 +47,7 @@ static int64_t timeline_us(int col) {
 static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     static const int steps_s[] = { 10, 20, 30, 60, 120, 180, 300, 600, 1200, 1800, 3600 };
     int64_t span_us = 0;
+    /* A recording that is fully read grows no more.  The span is never 0, even for an empty run. */
     if (!d->live && !d->reading)
         return time_max(end_us, 1);
 
@@ -58,6 +59,8 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
 /* Writes the length of each fold into the middle of its run of slashes, where it fits: "//3
  * d//". */
 static void label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
+    /* A run is the columns from `from` to before `col`.  The loop goes one column past the line,
+     * where cells_at() returns 0, to end a run that reaches the edge. */
     for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
         if (cells_at(cells, rect, 0, col) == '/')
             continue;
@@ -122,14 +125,20 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     }
 
     label_folds(folds, rect, cells);
+    /* `forgotten` counts the columns of dropped history, at the left end.  They are labelled if
+     * one of them stays visible on each side of the word. */
     if (forgotten > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
+
     if (d->playhead->past)
         cells_mark(cells, rect, 0, playhead, 1, true);
+
+    /* Make the columns up to the run's end clickable; a click calls timeline_go() with `col`. */
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
+    /* The share of the file that has been read, in thousandths. */
     const uint32_t read_permille = d->session->engine.read_permille;
     struct short_text label = words_duration(folds_real_us(folds, line.span_us));
     if (d->reading)

@@ -36,6 +36,7 @@ const char *code_name(int code) {
 
 /* Returns the code of the key whose name is these `length` bytes, or CODE_NONE if there is none. */
 int code_by_name(const char *name, size_t length) {
+    /* A printable character is its own name and code; "^A" to "^_" are the control characters. */
     if (length == 1 && *name > ' ' && *name <= '~')
         return *name;
     if (length == 2 && *name == '^' && name[1] >= 'A' && name[1] <= '_')

@@ -73,6 +73,8 @@ static struct {
 /* Translates a style of this theme into the attributes and the colour pair of curses.  Each
  * style has a pair of its own, so no change of theme can use them up. */
 static void define_style(enum style style, enum theme theme) {
+    /* The look has the attributes and the colours for as many colours as the terminal has
+     * (`depth`). */
     const struct theme_look look = theme_look(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
 
@@ -85,6 +87,7 @@ static void define_style(enum style style, enum theme theme) {
     if (look.attributes & THEME_UNDERLINE)
         rendition.attributes |= A_UNDERLINE;
 
+    /* Pair 0 is fixed to the terminal's default colours, so those of the styles begin at 1. */
     if (look.fg != THEME_DEFAULT || look.bg != THEME_DEFAULT) {
         rendition.colour_pair = (short)(1 + style);
         init_pair(rendition.colour_pair, look.fg, look.bg);
@@ -130,6 +133,8 @@ static void draw_cell(const struct cell *cell, int row, int col) {
     if (col + width > COLS)
         text[0] = L' '; /* the terminal's edge cuts it in half */
 
+    /* Reverse video on a style that is already reversed cancels out, so that a mark always
+     * shows. */
     const struct rendition rendition = renditions[cell->style];
     const attr_t attributes = rendition.attributes ^ (cell->reverse ? A_REVERSE : A_NORMAL);
 
@@ -176,7 +181,9 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
         last[col] = cells[col];
     }
 
-    /* Most terminals that call themselves `ansi` do not wrap as early as its terminfo says. */
+    /* After foreign text at the row's end the cursor's place is uncertain.  So it is if terminfo
+     * says that the last column wraps at once: most terminals that call themselves `ansi` do not
+     * wrap as early as that. */
     if (follows_foreign || terminfo_wraps_at_once())
         anchor_cursor(row);
 }
@@ -198,6 +205,8 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (!has_terminal)
         return true;
 
+    /* is_waiting: bytes are still queued.  output_queue_send() writes what the terminal takes
+     * now. */
     if (output_queue_is_waiting())
         output_queue_send(tty_output_fd());
     if (output_queue_is_waiting())
@@ -332,11 +341,13 @@ bool display_is_unicode(void) {
  * queued output.  Returns whether keys may be waiting.  If real time is simulated, as for a
  * script without a terminal, it advances that clock instead of sleeping. */
 bool display_wait(int ms) {
+    /* Without a terminal no key can end the wait, so it is kept short. */
     if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))
         ms = WAIT_MS_MAX;
     const bool is_simulated = !has_terminal && clock_is_still();
 
     enum { KEYS, OUTPUT, SIGNALS };
+    /* poll() ignores an entry whose descriptor is -1. */
     struct pollfd wait[] = {
         [KEYS] = { .fd = has_terminal ? STDIN_FILENO : -1, .events = POLLIN },
         [OUTPUT] = { .fd = output_queue_is_waiting() ? tty_output_fd() : -1, .events = POLLOUT },

@@ -27,6 +27,7 @@ static int empty_reads;
 
 /* Makes curses report keys, clicks, the wheel and pastes at once and without blocking. */
 void keyboard_open(void) {
+    /* Curses has read the user's own $ESCDELAY, if there is one. */
     if (getenv("ESCDELAY") == NULL)
         set_escdelay(ESCAPE_DELAY_MS);
     noecho();
@@ -77,6 +78,7 @@ static struct term_key mouse_key(void) {
 
 /* Returns our code for a key of curses.  ASCII stays as it is; an unknown key is CODE_OTHER. */
 static int code_of(int key) {
+    /* FUNCTION_KEYS pairs each of our codes for arrows and the like with its constant in curses. */
     switch (key) {
 #define X(symbol, name, curses)                                                                    \
     case curses:                                                                                   \

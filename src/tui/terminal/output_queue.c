@@ -112,6 +112,7 @@ void output_queue_send(int fd) {
     sent_bytes += taken;
     /* After a full chunk the file may hold more. */
     is_waiting = taken < count || count == CHUNK_BYTES;
+    /* Start the file over now and then, or it would grow with every frame. */
     if (!is_waiting && sent_bytes >= REWIND_BYTES)
         output_queue_clear();
 }

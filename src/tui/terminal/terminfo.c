@@ -48,6 +48,7 @@ static void queue_capability(const char *capability) {
 
     static char bytes[256];
     expansion = text_in(bytes, sizeof bytes);
+    /* The 1 is the number of lines affected, which only scales the delays. */
     tputs(capability, 1, add_to_expansion);
     output_queue_add(bytes);
 }
@@ -79,8 +80,10 @@ static SCREEN *new_screen(void) {
  * that a signal handler can give the terminal back.  Returns false if they are too long.  This
  * comes before the colours are started, or entering again would reset the user's palette. */
 static bool record_sequences(struct terminfo_sequences *sequences) {
+    /* A terminal that moves its cursor with ESC [ is taken to know the other ECMA-48 modes. */
     const bool follows_ecma_48 = text_starts(cursor_address, "\033[");
 
+    /* Switch on the modes for keys and the mouse, and hide the cursor: that is part of entering. */
     keyboard_open();
     curs_set(0);
     refresh();
@@ -143,6 +146,7 @@ enum depth terminfo_start_colours(int pairs) {
     const char *no_color = getenv("NO_COLOR");
     if (no_color != NULL && no_color[0] != '\0')
         return DEPTH_MONO;
+    /* The themes need the 8 basic colours.  Pair 0 is reserved, so one more pair is needed. */
     if (!has_colors() || max_colors < 8 || max_pairs <= pairs)
         return DEPTH_MONO;
 

@@ -35,6 +35,8 @@ static int reopen_stdout(int flags) {
     flags |= O_NOCTTY | O_CLOEXEC;
 
     int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, flags) : -1;
+
+    /* tcgetsid() succeeds only if stdout is our controlling terminal, which /dev/tty names. */
     if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0)
         fd = open("/dev/tty", flags);
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
@@ -80,6 +82,7 @@ void tty_take(void) {
     raw.c_oflag &= ~(tcflag_t)OPOST;          /* curses moves straight down with \n */
     raw.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
     raw.c_lflag |= NOFLSH; /* Ctrl-Z does not cut a sequence short */
+    /* A read returns as soon as there is one byte, without a timer. */
     raw.c_cc[VMIN] = 1;
     raw.c_cc[VTIME] = 0;
 
@@ -100,6 +103,8 @@ static void write_leave_sequence(void) {
 
     for (const char *rest = leave_bytes; *rest != '\0';) {
         const int ready = poll(&wait, 1, LEAVE_TIMEOUT_MS);
+        /* A timeout.  The flush may discard the part of the sequence already written, so start
+         * again. */
         if (ready == 0) {
             if (discarded || tcflush(output_fd, TCOFLUSH) != 0)
                 return;
@@ -163,6 +168,7 @@ bool tty_is_unicode(void) {
         return utf8;
     }
 
+    /* The first of these that is set names the locale, as in POSIX. */
     const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
     for (size_t i = 0; i < COUNT_OF(variables); i++) {
         const char *name = getenv(variables[i]);

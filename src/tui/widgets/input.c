@@ -32,6 +32,7 @@ bool input_type(struct dashboard *d, int code) {
     if (code < ' ' || code > '~')
         return true;
 
+    /* The range from the cursor to the cursor is empty, so this only inserts. */
     line_replace(line, line->cursor, &(char){ (char)code }, 1);
     on_change(d);
     return true;
@@ -60,6 +61,8 @@ static void edit(struct dashboard *d) {
         break;
     case CODE_DELETE:
     case CONTROL('D'):
+        /* line_replace() with "" deletes from `from` up to the cursor, so step over the
+         * character first. */
         line->cursor += !at_end;
         line_replace(line, from, "", 0);
         break;

@@ -82,7 +82,8 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
         }
     }
 
-    /* On a full page, the keys that open the other pages work, too. */
+    /* On a full page, the keys that open the other pages work, too.  For logs they are rows of
+     * full_keys instead.  A page whose key has no help has no such key. */
     for (int i = 0; full && !logs && set->pages[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
         if (set->pages[i]->key.help != NULL)
@@ -117,6 +118,7 @@ int keymap_in_help(const struct page_set *set, const struct page *page,
     int count = 0;
 
     for (int i = 0; i < all; i++) {
+        /* A row without help is only another word in the footer for a key, or an alias. */
         if (out[i]->help != NULL)
             out[count++] = out[i];
     }
@@ -182,10 +184,13 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_CAN_RESUME:
         return has_clock && d->branch->paused && !d->lesson.holds;
     case IF_CAN_STEP:
+        /* A step needs a simulated clock that stands still.  If a lesson holds it, the step is
+         * offered only where the lesson's page waits for the key ".". */
         return has_clock && !subject_info[state->subject].runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
                                 : d->branch->paused);
     case IF_CAN_BRANCH:
+        /* That returns the reason why the run cannot fork, or NULL. */
         return dashboard_why_no_branch(d) == NULL;
     case IF_CAN_RESIGN:
         return state_leader(state, d->now_us) != NODE_NONE &&
@@ -219,7 +224,8 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
         return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
-        /* In the past, the shared keys for faults leave the footer to the keys of time. */
+        /* In the past, the shared keys for faults leave the footer to the keys of time.  A
+         * page's own keys have rank 0, and stay. */
         if (dashboard_why_not_act(d) != NULL || (d->playhead->past && key->rank != 0))
             return CODE_NONE;
     }

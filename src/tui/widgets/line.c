@@ -19,6 +19,8 @@ void line_set(struct line *self, const char *text) {
  * cursor behind them.  It does nothing if the line would get too long. */
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
+    /* TYPED_BYTES is the size of self->text, with the final NUL.  The move below includes that
+     * NUL. */
     if (end + behind >= TYPED_BYTES)
         return;
 
@@ -43,6 +45,7 @@ int line_draw(const struct line *self, char glyph, int error_at, struct rect rec
                   i >= error_at ? STYLE_ERROR : STYLE_PLAIN);
     }
 
+    /* The cursor is one cell in reverse video. */
     cells_mark(cells, rect, 0, 2 + self->cursor - first, 1, true);
     return first;
 }

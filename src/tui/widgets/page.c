@@ -37,6 +37,7 @@ const struct page *page_full(const struct dashboard *d) {
         if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name))
             return *page;
     }
+    /* d->page_name is only ever set to the name of a full page of the set. */
     UNREACHABLE();
 }
 
