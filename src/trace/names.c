@@ -30,6 +30,9 @@ static void spell(struct spelling *out, const char *name) {
     out->count = 0;
     size_t at = 0;
 
+    /* text_character() is the length of a character in bytes.  It would be 0 for invalid UTF-8,
+     * but text_addf() has made the text printable.  An offset fits into 8 bits, as NAME_BYTES is
+     * 64. */
     for (; at < text.length; at += text_character(out->text + at, SIZE_MAX)) {
         out->at[out->count++] = (uint8_t)at;
     }
@@ -70,6 +73,7 @@ static struct common common_of(const struct spelling *names, int count, int cols
     if (longest <= cols || count < 2)
         return common;
 
+    /* The suffix must begin with a separator, so that no word is cut in two. */
     common.tail = shared_length(names, count, true, 1);
     while (common.tail > 0 && !is_separator(letter(names, names->count - common.tail)))
         common.tail--;
@@ -103,8 +107,10 @@ enum abbreviation { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
  * "#3", with the last digit of `number`. */
 static void abbreviate(struct text *out, const struct spelling *name, struct common common,
                        int cols, enum abbreviation style, int number) {
+    /* `space` is what the "…" for a dropped prefix leaves of the columns. */
     const int end = name->count - common.tail, space = cols - (common.head > 0);
     if (style == NUMBERED) {
+        /* Two columns go to "#3".  With at most 10 nodes, the last digits all differ. */
         add_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
         text_addf(out, "#%d", number % 10);
     } else if (end - common.head <= space) {
@@ -117,6 +123,8 @@ static void abbreviate(struct text *out, const struct spelling *name, struct com
         add_part(out, name, common.head, common.head + space - 1);
         text_add(out, "…");
     } else {
+        /* KEEP_END and KEEP_BOTH: the `first` characters of the whole name, "…", and as much of
+         * its end as fits. */
         const int first = style == KEEP_BOTH ? (cols - 1) / 2 : 0;
         add_part(out, name, 0, first);
         text_add(out, "…");
@@ -143,6 +151,7 @@ void names_fit(struct names *out, const struct trace_header *header, int cols) {
     const int count = header->elect.nodes;
     REQUIRE(count >= 1);
 
+    /* NAME_COLS_MIN is 3: one character and "#3". */
     if (cols < NAME_COLS_MIN)
         cols = NAME_COLS_MIN;
     memset(out, 0, sizeof *out);
@@ -177,6 +186,7 @@ void names_add(struct text *out, const struct names *self, struct node_set set) 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(set, node))
             continue;
+        /* Nothing comes before the first name, " and " before the last, and else ", ". */
         text_add_separator(out, index++, set_count(set), " and ");
         text_add(out, self->of[node]);
     }

@@ -21,6 +21,8 @@ enum property property_by_name(const char *name) {
  * each subject.  Some properties also need a quorum, which the built-in election lacks with
  * QUORUM_NONE. */
 bool property_applies(enum property property, enum subject subject, enum quorum_policy policy) {
+    /* NEEDS_QUORUM is a flag above the subjects' bits.  Only the built-in election
+     * has_known_quorum; for other subjects `policy` means nothing. */
     const unsigned runs = property_info[property].runs;
     const bool lacks_quorum = subject_info[subject].has_known_quorum && policy == QUORUM_NONE;
     if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum)

@@ -7,6 +7,7 @@
 
 /* Returns a term as "3", or as "3/B" if it has the name of a node. */
 struct short_text short_term(uint32_t term) {
+    /* Both parts are packed into `term`; term_name() is NODE_NONE for a plain number. */
     if (term_name(term) == NODE_NONE)
         return short_format("%u", term_number(term));
     return short_format("%u/%s", term_number(term), node_name(term_name(term)));

@@ -69,8 +69,11 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
                 leaders = set_with(leaders, span->node);
         }
 
+        /* leaders_conflict() means more than one. */
         if (leaders_conflict(leaders))
             cost->two_us += next_us - cost->until_us;
+        /* If some node's writes are not lost, this stretch is durable up to its last
+         * microsecond, and ends any pause before it. */
         if (!set_is_empty(set_minus(writers, losers))) {
             count_pause(cost);
             cost->kept_us = next_us - 1;
@@ -97,6 +100,7 @@ struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_
         return cost;
     if (from_us <= self->past.until_us)
         cost = self->past;
+    /* Forget a longest pause that was over by from_us. */
     if (cost.pause_from_us + cost.pause_us <= from_us)
         cost.pause_us = 0;
     if (until_us > self->last_us && writes_stopped_us(self, until_us) == 0)
@@ -172,10 +176,12 @@ void writes_event(struct writes *self, const struct event *event) {
         self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
     }
 
+    /* An answer tells up to which time the writes have been checked. */
     if (event->kind == EVENT_READ)
         self->checked_us = event->checked_until_us;
     if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
         self->asked_us = event->t_us;
+    /* The event of a trace may name no node. */
     if ((event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST) ||
         event->node >= NODES_MAX)
         return;
@@ -187,6 +193,7 @@ void writes_event(struct writes *self, const struct event *event) {
         node->acknowledged += event->write_count;
         self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
+        /* A node's lost_span reaches from its first lost write to its last. */
         if (node->lost == 0)
             node->lost_span = span_of(event);
         widen(&node->lost_span, span_of(event));
@@ -214,6 +221,7 @@ struct short_text short_count(uint64_t count) {
 
 /* Returns a time rounded to tenths of a second: "16.0 s". */
 struct short_text short_seconds(int64_t us) {
+    /* Count in steps of 50 ms, so that half a tenth rounds up. */
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
     struct short_text out;
     text_format(out.data, sizeof out.data, "%lld.%d s", (long long)(tenths / 10),

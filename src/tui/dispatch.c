@@ -40,6 +40,8 @@ static bool paste_takes(struct dashboard *d, int code) {
     static int64_t until_us = TIME_PAST;
     static bool blank; /* a line break is waiting to become a blank */
     const bool breaks = code == CODE_ENTER || code == CODE_TAB;
+    /* The terminal sends PASTE_BEGIN and PASTE_END round a paste.  Each character extends
+     * until_us; any other key, such as an arrow, is not part of the paste. */
     const bool goes_on = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
     if (code != CODE_PASTE_BEGIN && !goes_on)
         return false;
@@ -78,6 +80,7 @@ static void click_at(struct dashboard *d, int row, int col) {
         return;
     }
 
+    /* Index 0 stands for the full page, below all others.  click() is true if it took the click. */
     for (int i = d->on_top_count; i >= 0; i--) {
         const struct page *page = i > 0 ? d->on_top[i - 1] : page_full(d);
         if (page->click != NULL && page->click(d, click))
@@ -86,6 +89,7 @@ static void click_at(struct dashboard *d, int row, int col) {
 
     if (click.on == CLICK_NODE)
         d->selected = (uint8_t)click.number;
+    /* For CLICK_TIME, `number` is a column of the timeline. */
     if (click.on == CLICK_TIME)
         timeline_go(d, click.number);
 
@@ -119,15 +123,18 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         d->actions.borrowed = false;
     }
     if (code != CODE_RESIZE && d->seek.active)
-        seek_stop(d, true);
+        seek_stop(d, true); /* true: the clock stops there */
     d->changed = true;
     if (paste_takes(d, code))
         return;
 
+    /* A remote control's buttons do what they do on the main page, whatever is shown.  `true`
+     * includes the keys that all pages share. */
     const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
     const struct key *key =
         is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
-    /* Clear the last answer, unless the key only redraws the screen. */
+    /* Clear the last answer (`false`: the empty one is no refusal), unless the key only redraws
+     * the screen. */
     if (key == NULL || key->press != key_redraw)
         answer_begin(d, false);
 

@@ -84,11 +84,13 @@ static struct {
  * violation if that is 0.  While that place is not read yet, opening_us stays for another try. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
+        /* It is false if no violation has been read so far. */
         if (!playhead_before_violation(d->playhead))
             return;
         answer_with(d, "the step before things go wrong: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
         playhead_to(d->playhead, loop.opening_us);
+        /* last_us is the time of the last event that has been read. */
         if (d->reading && d->playhead->last_us <= loop.opening_us)
             return;
     }
@@ -104,6 +106,7 @@ static void take_keys(struct dashboard *d) {
     static struct term_key keys[KEYS_PER_TURN];
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
+        /* CODE_NONE: no key is waiting.  CODE_LOST: the terminal is gone, which sets d->over. */
         keys[count] = display_read();
         if (keys[count].code == CODE_LOST)
             dashboard_end_by_signal(d, SIGHUP);
@@ -124,6 +127,7 @@ static void take_keys(struct dashboard *d) {
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
 
+    /* A size of 0 was not given. */
     if (d->next->given->rows > 0)
         d->rows = d->next->given->rows;
     if (d->next->given->cols > 0)
@@ -172,6 +176,7 @@ static int wait_ms(const struct dashboard *d) {
     if (loop.searching && !clock_is_still())
         return 0;
 
+    /* Below 1000 permille is slow motion. */
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
     if (d->changed || loop.unpainted)
@@ -184,20 +189,25 @@ static int wait_ms(const struct dashboard *d) {
 
     if (d->playhead->playing)
         due_us = time_min(due_us, d->played_us + frame_us);
+    /* A script (--keys) goes on once in each turn, so turns must keep coming. */
     if (d->scripted)
         due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
     if (due_us == TIME_NEVER)
         return -1;
 
+    /* Round up, so as not to wake before it is due. */
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
 /* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
  * script and the search for a counterexample go on. */
 static void turn(struct dashboard *d) {
+    /* It returns true if there are keys to read. */
     const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
 
+    /* `ending` is the number of a signal that ends the program, or 0.  `stop` is ^Z, and
+     * `continued` says that the process runs again after it was stopped. */
     const struct display_signals signals = display_take_signals();
     if (signals.ending != 0)
         dashboard_end_by_signal(d, signals.ending);
@@ -210,6 +220,8 @@ static void turn(struct dashboard *d) {
     if (d->over)
         return;
 
+    /* Take new events: from a recording's file, by seeking, or from the running cluster.  A
+     * recording that is read to its end has no more. */
     if (d->reading) {
         intake_events(d);
         go_to_opening(d);
@@ -226,10 +238,12 @@ static void turn(struct dashboard *d) {
     /* Write the speaker's notes, and note a finished lesson as done. */
     playlist_follow(d);
 
+    /* Clear an answer that has had its time. */
     if (d->real_us >= answer_ends_us(d))
         answer_begin(d, false);
     if (!d->over)
         draw(d);
+    /* A script's keys wait until the moment that is sought has been reached. */
     if (!d->seek.active)
         script_play(d);
 
@@ -244,6 +258,7 @@ static void turn(struct dashboard *d) {
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     static struct cells cells; /* only the part that is in use takes memory */
     const struct tui_options *options = &next->options;
+    /* script_rows is the first of the members that outlive a run. */
     memset(d, 0, offsetof(struct dashboard, script_rows));
     d->cells = &cells;
     memset(&loop, 0, sizeof loop);
@@ -254,6 +269,8 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->branches.count = 1;
     d->next = next;
 
+    /* Later runs keep what the user has switched to.  theme_chosen keeps a browser's own theme
+     * from overriding this one. */
     if (next->number == 1) {
         d->theme = options->has_theme ? options->theme : THEME_DARK;
         if (options->no_color)
@@ -282,6 +299,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     /* Beyond this many bytes the history drops its oldest events. */
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
+    /* Send the session's events to the history, and give the engine its speed. */
     playhead_follow(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
@@ -338,9 +356,12 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     /* The caller prints the session's error and takes the exit code from it; EXIT_HOLDS is 0. */
     if (d->session->err != ERR_NONE)
         return EXIT_HOLDS;
+    /* signals_pending() is the number of a signal that has asked the program to end, or 0.  As
+     * in a shell, the exit code is then 128 plus that number. */
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
 
+    /* setup_fail() prints the error and returns its exit code. */
     const enum err err = display_open(!d->next->given->no_terminal, &info);
     if (err != ERR_NONE)
         return setup_fail(err, &info);
@@ -352,6 +373,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     d->played_us = clock_now_us();
     d->real_us = d->played_us;
     d->answered_us = d->played_us;
+    /* Let the first frame be drawn at once. */
     d->drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;
@@ -369,6 +391,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     if (d->next->two_worlds && !worlds_toggle(d))
         menu_worlds(d);
     actions_begin(d);
+    /* Apply --view and --node, or set out for the moment that the command line names. */
     seek_begin(d);
     draw(d);
 
@@ -378,6 +401,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     /* A signal may have made a write fail before the loop saw it. */
     dashboard_end_by_signal(d, display_take_signals().ending);
     display_close();
+    /* A script that has failed can say why only now that the terminal is restored. */
     script_report(d);
     return d->code;
 }

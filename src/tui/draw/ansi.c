@@ -30,10 +30,12 @@ _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
 static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {
+    /* By convention, a NO_COLOR that is not empty turns colours off. */
     const char *no_color = getenv("NO_COLOR");
     const enum depth depth = no_color != NULL && no_color[0] != '\0' ? DEPTH_MONO : DEPTH_256;
     const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
 
+    /* SGR 0 resets everything; 38;5 and 48;5 select the text's and the background's colour. */
     text_add(out, "\033[0");
     if (look.attributes & THEME_BOLD)
         text_add(out, ";1");
@@ -88,9 +90,11 @@ static void update_row(const struct cast *self, const struct cell *line, int row
         const struct cell *cell = &line[col];
         if (cell_look(cell) != look || !differs(cell, &self->cell[row][col]))
             continue;
+        /* A wide character is written with its left half. */
         if (cell->rune == RUNE_RIGHT_HALF)
             continue;
 
+        /* After foreign text the cursor is trusted only if more foreign text follows directly. */
         const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
         if (after_foreign && (cursor < col || !cell_is_foreign(cell)))
             cursor = -1;
@@ -130,6 +134,7 @@ static void clear_screen(struct cast *self, const struct cells *cells, enum them
             self->cell[row][col] = (struct cell){ .rune = ' ' };
     }
 
+    /* Reset the colours, move the cursor home, and erase from there on. */
     text_add(out, "\033[0m\033[H\033[J");
 }
 
@@ -157,6 +162,7 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
         for (int row = 0; row < rows; row++) {
             if ((changed[row] >> look & 1) == 0)
                 continue;
+            /* The look is selected once, before its first changed row. */
             if (out->length == before)
                 add_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, look, out);
@@ -172,6 +178,7 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
 /* Writes one event of an asciicast: `kind` is 'o' for output, or 'r' for a new size. */
 static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
     const long long us = now_us - self->start_us;
+    /* A JSON array: seconds since the first frame, the kind, and the data as a quoted string. */
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
     print_quoted(self->file, data);
     fputs("]\n", self->file);
@@ -185,6 +192,7 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
     struct text text = text_in(bytes, sizeof bytes);
     const bool resized = self->rows != cells->rows || self->cols != cells->cols;
 
+    /* `rows` is 0 until the first frame, which therefore also counts as resized. */
     if (self->rows == 0) {
         self->start_us = now_us;
         fprintf(self->file,

@@ -17,6 +17,8 @@
 /* Returns whether the cell holds text whose width terminals may disagree about: anything but
  * Latin letters and the symbols that we draw with, or a character with combining marks. */
 bool cell_is_foreign(const struct cell *cell) {
+    /* The combining marks begin at U+0300.  U+2000 to U+27FF has punctuation, arrows, box
+     * characters and shapes. */
     const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
     const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800; /* all our glyphs */
     return cell->mark[0] != 0 || !(latin || symbol);
@@ -71,7 +73,7 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
     col += clip.col;
     struct cell *cell = &self->cell[row][col];
 
-    /* Never leave half a wide character. */
+    /* Never leave half a wide character.  A right half is never in column 0, so cell[-1] exists. */
     if (cell->rune == RUNE_RIGHT_HALF)
         cell[-1] = (struct cell){ ' ', .style = cell[-1].style };
     if (col + 1 < self->cols && cell[1].rune == RUNE_RIGHT_HALF)
@@ -130,6 +132,8 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         } else if (width == 1) {
             base = put(self, clip, row, col, rune, style);
         } else {
+            /* The right cell comes first, to learn whether it is clipped.  It is marked as a
+             * half only at the end, or put() would take it for the rest of an older character. */
             struct cell *right = put(self, clip, row, col + 1, ' ', style);
             base = put(self, clip, row, col, right != NULL ? rune : ' ', style);
             if (right == NULL)

@@ -41,6 +41,7 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
         cells_put(cells, rect, 0, last, U'╮', style);
     }
 
+    /* The title begins in column 2.  cells_text() returns its width, so `used` is where it ends. */
     const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
                                     *title != '\0' ? text_temp(" %s ", title) : "");
     /* `right` needs a blank on each side, and two columns of the line behind it. */
@@ -96,7 +97,8 @@ void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int 
     if (space <= 0)
         return;
     if (text[text_fit(text, space)] != '\0') {
-        /* It is cut after a word, unless too little would be left. */
+        /* It is cut after a word, unless that would fill no more than two thirds of the space.
+         * One column is kept for the ellipsis. */
         const char *cut = text + text_fit(text, space - 1), *word = cut;
         while (word > text && word[-1] != ' ')
             word--;
@@ -105,6 +107,7 @@ void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int 
 
         const int end = col + text_columns(text) - text_columns(cut);
         cells_put(cells, clip, row, end, U'…', style);
+        /* The whole text is drawn below, but clipped before the ellipsis. */
         clip.cols = end;
     }
 
@@ -122,7 +125,8 @@ int draw_wrap(const char *text, int cols, const char **rest) {
         if (blank > 0)
             end = blank;
 
-        /* A character that is wider than a whole line gets a line anyway. */
+        /* A character that is wider than a whole line gets a line anyway.  text_character() is
+         * its length in bytes, or 0 for invalid UTF-8, of which one byte is taken. */
         if (end == 0)
             end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
     }
@@ -147,6 +151,7 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         char buffer[CELLS_ROW_BYTES];
         struct text line = text_in(buffer, sizeof buffer);
         text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
+        /* The last row gets all the remaining text, so that it is cut with an ellipsis. */
         draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.data : text);
     }
 

@@ -8,6 +8,8 @@
 /* Writes a piece of text, on a new row if it does not fit into this one, and leaves `gap`
  * columns behind it.  Without cells it only advances, which counts the rows. */
 void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
+    /* pen_break() does nothing in an empty row, so a piece wider than the rectangle stays there,
+     * and draw_text_cut() ends it with an ellipsis. */
     if (self->col + text_columns(piece) > self->rect.cols)
         pen_break(self);
     if (self->cells != NULL)

@@ -72,6 +72,7 @@ static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
         if (stroke == NULL || stroke->width != width)
             continue;
 
+        /* The first such character opens the element. */
         if (!any) {
             fprintf(out, "<path stroke=\"#%06x\"", piece->ink);
             if (piece->attributes & THEME_DIM)
@@ -83,6 +84,7 @@ static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
 
         any = true;
         const int first = i, x = piece->x + i * CELL_WIDTH;
+        /* A horizontal line runs through the middle of the row: 9.5 of its 19 pixels. */
         if (rune == U'─' || rune == U'━') {
             while (i + 1 < piece->count && piece->cell[i + 1].rune == rune)
                 i++;
@@ -116,7 +118,8 @@ static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE
 
     struct text text = text_local(CELLS_ROW_BYTES);
     for (int i = from; i < end; i++) {
-        /* Browsers collapse several blanks, but not no-break spaces. */
+        /* Browsers collapse several blanks, but not no-break spaces.  A stroke also leaves a
+         * blank.  cell[i - 1] exists, because cell[from] is text. */
         if (!is_text(&cell[i]))
             text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
         else if (cell[i].rune == '<')
@@ -207,10 +210,12 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
                     piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
         }
 
+        /* These are all the widths that `strokes` has. */
         write_strokes(&piece, 1, out);
         write_strokes(&piece, 3, out);
         write_strokes(&piece, CELL_WIDTH, out);
         write_text(&piece, theme_ink(theme, plain), out);
+        /* Go on behind the piece; the loop adds the last 1. */
         at += piece.count - 1;
     }
 
@@ -237,6 +242,7 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
  * one. */
 bool picture_format(const char *path, enum picture_format *out) {
     const char *dot = strrchr(path, '.');
+    /* A dot that begins the file's name, as in ".svg", is no extension. */
     if (dot == NULL || dot == path || dot[-1] == '/')
         return false;
     if (text_equal(dot, ".txt"))

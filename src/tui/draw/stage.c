@@ -64,9 +64,12 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stag
         .side = (nodes - 1) / 2,
         .cols = clamp(cols * (wide ? 25 : 31) / 100 / 2 * 2, PANEL_COLS_MIN, PANEL_COLS_MAX),
     };
+    /* In a wide shape the top and bottom panels share their tiers with side panels.  There are
+     * always at least two tiers, as a ring has two nodes or more, and a wide one six. */
     out->tiers = wide ? out->side : 1 + out->side + out->bottom;
     if (out->slim)
         out->cols = SLIM_PANEL_COLS;
+    /* The fullest tier must hold its panels and the links beside them. */
     if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN)
         return false;
 
@@ -74,6 +77,7 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stag
     if (out->slim && rows >= out->tiers * PANEL_ROWS_MAX + (out->tiers - 1) * SLIM_TALL_GAP)
         out->rows = PANEL_ROWS_MAX;
 
+    /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim. */
     for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
         out->gap = (rows - out->tiers * out->rows) / (out->tiers - 1);
         if (out->gap >= (out->slim ? SLIM_GAP_MIN : out->rows - 1))
@@ -107,6 +111,8 @@ static void place_path(struct rect ring, struct stage *out) {
     out->first[0] = 0;
 
     for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
+        /* The edges are numbered clockwise from EDGE_TOP, 0.  Turn where the next step would
+         * leave the rectangle. */
         const bool corner = !is_in(ring, row + down[edge], col + right[edge]);
         if (corner)
             edge = (edge + 1) % 4;
@@ -129,6 +135,8 @@ static struct rect centred(struct rect in, int row, int rows, int cols) {
 /* Places the headline, an empty row and the story in the middle of the ring, and below them the
  * latest events if there is much space. */
 static void place_block(struct rect middle, struct stage *out) {
+    /* `story` and `headline` are heights in rows, and `block` is both with the empty row.  The
+     * story is left out if it has too few rows, and the headline shrinks to one. */
     const int space = middle.rows - HEADLINE_LINES - 1;
     const int story = space < STORY_ROWS_MIN ? 0 : clamp(space, 0, STORY_ROWS_MAX);
     const int cols = middle.cols >= STORY_COLS ? STORY_COLS : SHORT_STORY_COLS;
@@ -148,6 +156,9 @@ static void place_in_gaps(const struct stage_shape *shape, int cols, struct stag
     /* The texts keep five or six columns away from the ring's sides. */
     struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
                         cols - 2 * out->inset - (shape->slim ? 10 : 11) };
+    /* A gap too low for the whole headline and an empty row on each side gets one line of it.  A
+     * slim ring of two tiers has only one gap, for both texts.  Otherwise the story goes into
+     * the second gap, if there is one. */
     if (gap.rows < HEADLINE_LINES + 2) {
         out->headline = centred(gap, (gap.rows - 1) / 2, 1, gap.cols);
     } else if (shape->slim && shape->tiers < 3) {
@@ -183,6 +194,7 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     const int top = (rows - drop - shape.rows) / 2, centre = (cols - shape.cols) / 2;
     out->panel[0] = (struct rect){ top, centre, shape.rows, shape.cols };
 
+    /* Place i is on the right side, and place nodes - i opposite it on the left. */
     for (int i = 1; i <= shape.side; i++) {
         const int row = top + (shape.wide ? i - 1 : i) * step;
         out->panel[i] = (struct rect){ row, cols - shape.cols, shape.rows, shape.cols };
@@ -198,7 +210,8 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     for (int place = 0; place < nodes; place++)
         out->cut[place] = (out->first[place] + out->first[place + 1]) / 2;
 
-    /* The middle is the space between the panels, less a margin of one cell. */
+    /* The middle is the space between the panels, less a margin of one cell.  It ends above the
+     * bottom panel, or without one above the ring's lower edge. */
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
     const struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
     if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)
@@ -220,6 +233,7 @@ void stage_along(const struct stage *self, int from, int to, bool clockwise, uns
     out->first_cut = -1;
     out->last_cut = -1;
     for (int place = from; place != to; out->links++) {
+        /* Going backwards takes the link that ends at this place, and its cells in reverse. */
         const int link = clockwise ? place : (place + self->nodes - 1) % self->nodes;
         const int first = self->first[link], last = self->first[link + 1] - 1;
 
@@ -227,6 +241,7 @@ void stage_along(const struct stage *self, int from, int to, bool clockwise, uns
             const int at = clockwise ? first + i : last - i;
             if (at == self->cut[link] && (cut_links >> link & 1) != 0)
                 out->last_cut = out->count;
+            /* Both are indices in out->cell, and stay -1 until a cut is passed. */
             if (out->first_cut < 0)
                 out->first_cut = out->last_cut;
             out->cell[out->count++] = self->path[at];
@@ -252,6 +267,7 @@ static struct stage_cell anchor(struct rect panel, int i) {
 static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_route *out) {
     const int rows = b.row - a.row, cols = b.col - a.col;
     const int steps = abs(cols) > 2 * abs(rows) ? abs(cols) : 2 * abs(rows);
+    /* Adding half of the divisor, away from zero, rounds to the nearest cell. */
     const int whole = steps > 0 ? steps : 1, half = whole / 2;
 
     for (out->count = 0; out->count <= steps; out->count++) {
@@ -267,12 +283,15 @@ static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_ro
  * is behind a text, on the ring's sides, or hidden by a panel or the stage's edge. */
 static int cost_of(const struct stage *self, const struct stage_route *line) {
     enum { BEHIND_TEXT = 4, ON_RING = 20, HIDDEN = 1000 };
+    /* `all` encloses the panels: panel 1 touches the right edge, and panel nodes / 2 is in the
+     * last tier.  With two nodes, panel 1 is centred, and `all` ends at its right side. */
     const struct rect top = self->panel[0], right = self->panel[1];
     const struct rect bottom = self->panel[self->nodes / 2];
     const struct rect all = { top.row, 0, bottom.row + bottom.rows - top.row,
                               right.col + right.cols };
 
-    /* Where most headlines and the first steps of most stories are. */
+    /* Where most headlines and the first steps of most stories are.  The sizes are estimates,
+     * and only affect which line looks best. */
     const struct rect headline = { self->headline.row,
                                    self->headline.col + (self->headline.cols - 22) / 2,
                                    self->headline.rows, 22 };
@@ -311,11 +330,13 @@ void stage_across(const struct stage *self, int from, int to, struct stage_route
             continue;
 
         least = cost;
+        /* best[0] is the anchor at `from`; `a` is that at the lower place. */
         best[!forward] = a;
         best[forward] = b;
     }
 
     trace_line(best[0], best[1], out);
+    /* A straight line uses no link of the ring, and so passes no cut. */
     out->links = 0;
     out->first_cut = -1;
     out->last_cut = -1;

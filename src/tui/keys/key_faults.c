@@ -95,6 +95,7 @@ void key_isolate(struct dashboard *d) {
     for (uint8_t other = 0; other < d->view->nodes; other++) {
         if (other == d->selected)
             continue;
+        /* A heal with `from` and `to` restores only the link between these two. */
         heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
     }
 
@@ -137,9 +138,12 @@ void key_undo(struct dashboard *d) {
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
+    /* `false`: the answer is no refusal. */
     struct text answer = answer_begin(d, false);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
+    /* A kill is repaired by one `revive`, whose `who` has the nodes.  What a real system's
+     * members return as is their own affair. */
     if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");

@@ -37,6 +37,7 @@ void key_act_again(struct dashboard *d) {
     /* If nothing plays any more, the act was under way if it has shown a page, or if the player
      * no longer has its lines.  While it plays, the page's number (`step`, from 1) decides. */
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
+    /* player_page() fills in the current page, and is false if no scenario is playing. */
     if (player_page(player, d->present_us, &page))
         under_way = page.line_count > 0 && page.step > 1;
 
@@ -45,11 +46,12 @@ void key_act_again(struct dashboard *d) {
     else if (place.count > 0 || !dashboard_shows_lesson(d))
         key_playlist(d);
     else
-        next_again(d, NULL);
+        next_again(d, NULL); /* with the same seed; NULL changes no setting */
 }
 
 /* Handles Enter when no page of a lesson has taken it: begins the next act if that is waiting. */
 void key_read_on(struct dashboard *d) {
+    /* The playlist waits when nothing plays, so that Enter would begin its next scenario. */
     if (playlist_waits(d)) {
         playlist_begin_at(d, playlist_place(d).at + 1);
         return;
@@ -62,5 +64,6 @@ void key_read_on(struct dashboard *d) {
 }
 
 void key_notes(struct dashboard *d) {
+    /* `rehearsal` shows the speaker's notes on the screen. */
     d->rehearsal = !d->rehearsal;
 }

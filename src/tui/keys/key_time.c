@@ -33,6 +33,8 @@
 void key_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
                                        SPEED_MAX_PERMILLE };
+    /* `now` is the actual speed, also if it is automatic.  `slower` and `faster` stay 0 if the
+     * list has none, whereas speed_set() takes 0 for automatic. */
     const uint32_t now = speed_now(d);
     uint32_t slower = 0, faster = 0;
 
@@ -59,6 +61,8 @@ void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
+    /* The jump starts at the playhead, or at present_us if the past is not shown.  It is false
+     * if there is nowhere to go. */
     if (playhead_jump(d->playhead, to, forward, d->present_us))
         dashboard_update_view(d);
     else if (!forward)
@@ -77,6 +81,7 @@ void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
     if (head->past) {
         head->playing = !head->playing;
+        /* t_us is the playhead's time, and last_us that of the last event. */
         if (head->playing && head->recorded && head->t_us >= head->last_us)
             playhead_to(head, 0);
         /* The playback counts real time from here. */
@@ -94,6 +99,8 @@ void key_pause(struct dashboard *d) {
 
 /* Lets the paused clock run for one step.  In the past it goes one event forward. */
 void key_step(struct dashboard *d) {
+    /* d->key is '.', which key_jump() takes for one event forward.  A lesson's page that holds
+     * the clock still allows a step if it asks for this key. */
     if (d->playhead->past) {
         key_jump(d);
     } else if (subject_info[d->session->header.subject].runs_in_real_time) {

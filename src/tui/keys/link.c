@@ -43,9 +43,12 @@ static void add_option(struct text *out, const char *name, const char *value) {
 /* Appends the option --do, unless it would be empty.  Its lines are all that the user has done,
  * and then those that restore the moment, the second world and the state of the open pages. */
 static void add_do(const struct dashboard *d, struct text *out) {
+    /* Space for the actions, and for a line each for the moment, the world and two pages. */
     static char bytes[ACTIONS_BYTES + 4 * ACTION_BYTES];
     struct text lines = text_in(bytes, sizeof bytes);
     text_add(&lines, d->actions.bytes);
+    /* This adds the present time with a blank, and a `back` line if the past is shown.
+     * actions_add_world() adds a `beside` line only if one is needed. */
     actions_add_now(d, &lines);
     const size_t timed = lines.length;
     actions_add_world(d, &lines);
@@ -70,6 +73,8 @@ static void add_do(const struct dashboard *d, struct text *out) {
 /* Appends the arguments of `ringleader tui` that show this moment again: scenario, settings,
  * view, actions and time.  Returns NULL, or why there can be no link. */
 const char *link_write(const struct dashboard *d, struct text *out) {
+    /* `source` is the scenario's file or name, and NULL if there is none or if its text was
+     * given with --scenario; that text is `written`. */
     const char *source = next_source(d->next), *written = d->next->given->scenario_text;
     if (d->branches.branch[0].session->recorded)
         return "no link: this is a recording; ringleader replay --at shows a moment of it";
@@ -95,6 +100,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (d->actions.world[0] != '\0')
         add_option(out, "beside", d->actions.world);
 
+    /* Defaults are left out: the home page, node A, and speed 0, which is automatic.  After
+     * `looked` even the home page must be named. */
     if (!dashboard_is_home(d) || d->actions.looked)
         add_option(out, "view", d->page_name);
     if (d->selected != 0)
@@ -107,12 +114,15 @@ const char *link_write(const struct dashboard *d, struct text *out) {
         text_add(out, " --readonly");
 
     add_do(d, out);
+    /* In the past, the lines of --do already end at the right moment. */
     if (!d->playhead->past)
         add_option(out, "at", actions_time(d->present_us).data);
+    /* The program comes last, as " -- ./raft"; nothing is printed for the built-in election. */
     settings_print_program(&settings, out);
     /* The built-in election was chosen explicitly, which must override a scenario's program. */
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");
+    /* A text is `cut` if it has overflowed its buffer. */
     if (!d->actions.text.cut && !out->cut)
         return NULL;
 
@@ -136,6 +146,7 @@ bool link_to_page(const struct dashboard *d) {
 void link_show(struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
     const char *why_not = link_write(d, &text);
+    /* A link runs in the simulator, so it repeats only a simulated run exactly. */
     const bool exact = d->branches.branch[0].session->header.engine == ENGINE_SIM;
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);

@@ -60,6 +60,8 @@ static bool lesson_key(struct dashboard *d, int *code) {
     struct text ignored = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0)
         return false;
+    /* lesson_off_track() is true if the screen differs from what the lesson expects; its
+     * description of how is not needed here. */
     if (*code != CODE_ENTER || !lesson_off_track(d, &ignored))
         return lesson_takes(d, code);
 
@@ -118,6 +120,7 @@ bool press_again(struct dashboard *d, int code) {
 
     const struct key *key = keymap_find(d, code);
     bool replays = key != NULL && (key->flags & (KEY_ACTS | KEY_REPLAYS)) != 0;
+    /* A page's `key` is the one that opens it.  The list of pages ends with NULL. */
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++)
         replays |= key == &(*page)->key && (*page)->kind == PAGE_FULL;
     if (replays)

@@ -12,6 +12,7 @@ void suspend_process(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
     if (pauses)
         speed_set_paused(d, true);
+    /* This restores the terminal, and returns only when the process is continued. */
     display_suspend();
     if (pauses)
         speed_set_paused(d, false);

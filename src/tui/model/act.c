@@ -38,12 +38,15 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     const bool may_submit =
         in_lesson ? lesson_before_act(d, commands, count) : !forks || branches_fork(d, commands);
     if (!may_submit) {
+        /* Nothing was done, so take the noted lines back. */
         actions_truncate(d, noted);
         return false;
     }
 
     engine_submit(&d->session->engine, commands, count);
 
+    /* The answer names the first command, unless a lesson has answered already.  Users count
+     * branches from 1, so the new one has the number `count`. */
     struct text command = text_local(ANSWER_BYTES);
     command_print(commands, &command);
     if (forks) {

@@ -60,6 +60,8 @@ void actions_add_now(const struct dashboard *d, struct text *out) {
 /* Appends the settings that are given in `over`, separated by commas as --beside takes them. */
 static void add_settings(struct text *out, const struct settings *over) {
     const size_t begin = out->length;
+    /* The loop skips SETTING_PROGRAM at its own index, and takes it in one extra round at the
+     * end. */
     for (unsigned i = 0; i <= SETTING_COUNT; i++) { /* a program comes last: it takes the rest */
         const enum setting setting = i < SETTING_COUNT ? (enum setting)i : SETTING_PROGRAM;
         if (i == SETTING_PROGRAM || !settings_have(over, setting))
@@ -98,6 +100,7 @@ void actions_begin(struct dashboard *d) {
 /* Notes a line at the moment that is shown.  Outside a detour it also remembers where the list
  * ended, so that a detour that begins with this line can be taken out again. */
 void actions_note(struct dashboard *d, const char *line) {
+    /* detour.branches is 0 outside a detour. */
     if (d->lesson.detour.branches == 0)
         d->actions.before_detour = d->actions.text.length;
     actions_add_now(d, &d->actions.text);
@@ -110,9 +113,11 @@ void actions_note(struct dashboard *d, const char *line) {
 void actions_note_look(struct dashboard *d) {
     struct text *text = &d->actions.text, chosen = text_local(BESIDE_BYTES);
     const size_t before = text->length;
+    /* An empty line notes only the moment. */
     actions_note(d, "");
     const size_t timed = text->length;
 
+    /* Once `looked` is set, even the home page must be named. */
     if (!dashboard_is_home(d) || d->actions.looked)
         actions_add(text, text_temp("view %s", d->page_name));
     if (d->second == NULL)
@@ -120,6 +125,8 @@ void actions_note_look(struct dashboard *d) {
     if (chosen.length > 0)
         actions_add(text, text_temp("beside %s", chosen.data));
 
+    /* Set `looked` before actions_add_world(), which reads it: after the lines above it must
+     * restore the second world as it is now. */
     d->actions.looked |= text->length > timed;
     actions_add_world(d, text);
     if (text->length > timed)
@@ -151,16 +158,19 @@ bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *
         return reader_fail(in);
     if (*t_us > d->present_us)
         return reader_fail_with(in, "that time has not come yet");
+    /* history_from_us() is the oldest time that the history still has. */
     if (*t_us < history_from_us(history))
         return reader_fail_with(in, "that time is forgotten");
 
     *count = history_until(history, *t_us);
     /* `most` events happened at exactly t_us; no more than these can be taken off. */
     const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
+    /* "-3" is read as a negative number from -most to 0, so `less` is never positive. */
     if (reader_starts(in, "-") && !reader_int(in, "a number of events", -most, 0, &less))
         return reader_fail_with(in, "fewer events happened at that time");
 
     *count -= (size_t)-less;
+    /* It fails if anything else follows on the line. */
     return reader_end(in);
 }
 
@@ -171,6 +181,8 @@ bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *nu
     size_t count = 0;
     if (!actions_read_moment(d, in, &t_us, &count))
         return false;
+    /* Events are numbered from 0.  With no event before the moment, this wraps round to
+     * SIZE_MAX, which no history has. */
     *number = count - 1;
     return true;
 }

@@ -57,6 +57,7 @@ void branches_show(struct dashboard *d, int to) {
     if (d->playhead->past)
         d->story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
+    /* Give this branch's engine its speed, and let it run unless the user had paused it. */
     speed_apply(d);
     engine_pause(&d->session->engine, d->branch->paused);
     dashboard_update_view(d);
@@ -88,6 +89,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     const struct playhead *from = d->playhead;
     const size_t count = dashboard_shown_events(d);
     const int to = d->branches.count;
+    /* dashboard_why_no_branch() is NULL if the run can fork at this moment. */
     if (dashboard_why_no_branch(d) != NULL)
         return answer_refuse(d, "%s", dashboard_why_no_branch(d));
     if (to == BRANCHES_MAX)
@@ -97,6 +99,8 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     if (session == NULL)
         return answer_refuse(d, "no branch: out of memory");
 
+    /* The new branch runs if the picture was moving: by playback in the past, or else by the
+     * clock. */
     struct branch *branch = &d->branches.branch[d->branches.count++];
     *branch = (struct branch){ .session = session,
                                .parent = d->branches.at,
@@ -109,6 +113,8 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     /* session_fork() simulates the first `count` events again, and fails unless they repeat
      * exactly.  Its reason is in session->info. */
     const bool forked = session_fork(session, d->session, &from->history, count, d->now_us);
+    /* `false`: a branch is live, and no recording.  On failure, dropping to `to` branches frees
+     * this one. */
     if (!forked || branch->command_log == NULL ||
         !playhead_open(&branch->playhead, &session->header, false)) {
         answer_refuse(d, "%s", forked ? "no branch: out of memory" : session->info.text);
@@ -117,6 +123,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
     }
 
     branch->playhead.history.bytes_max = from->history.bytes_max;
+    /* Copy the shared events.  The command log gets each with the cluster as it is after it. */
     for (size_t i = 0; i < count; i++) {
         struct event event;
         playhead_add(&branch->playhead, history_get(&from->history, i, &event));
@@ -133,6 +140,7 @@ bool branches_fork(struct dashboard *d, const struct command *did) {
 void branches_choose(struct dashboard *d, int to) {
     if (to == d->branches.at)
         return;
+    /* Users count branches from 1. */
     actions_note(d, text_temp("branch %d", to + 1));
     branches_show(d, to);
 }

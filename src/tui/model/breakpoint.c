@@ -26,6 +26,8 @@
 static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
     self->active = true;
     self->checked_us = now_us;
+    /* condition_watch() starts the watch afresh.  already_us is TIME_NEVER if the condition is
+     * false now. */
     condition_watch(&self->watch, state);
     self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
 }
@@ -65,6 +67,7 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
         return false;
     }
 
+    /* state->now_us is the time of the last event; the state says nothing about earlier times. */
     int64_t at_us = time_max(state->now_us, self->checked_us);
     for (; self->active && at_us <= now_us;
          at_us = condition_again_us(&self->watch, state, at_us)) {
