@@ -93,6 +93,8 @@ static void put_text(const struct panel *panel, enum style style, const char *te
 static void put_pair(const struct panel *panel, const char *label, enum style style,
                      const char *figure) {
     put_text(panel, STYLE_PLAIN, label);
+    /* At least one blank stays between them.  draw_text_right() takes the column before which
+     * the text ends. */
     if (text_columns(label) + text_columns(figure) < panel->line.cols)
         draw_text_right(panel->scene->cells, panel->line, 0, panel->line.cols, style, figure);
 }
@@ -123,6 +125,8 @@ static void put_term(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct elect_config *elect = &scene->view->header.elect;
     const struct state_node *node = panel->state;
+    /* In the built-in election a leader listens too, for its own heartbeat to come back round
+     * the ring.  A program does only while it follows a known leader. */
     const bool listens = scene->programs
                              ? panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE
                              : panel->runs && panel->status != STATUS_CANDIDATE;
@@ -141,6 +145,7 @@ static void put_term(const struct panel *panel) {
     else if (panel->status == STATUS_CANDIDATE)
         text_add(&label, "asks");
 
+    /* With TIME_PAST nothing is shown on the right, and with TIME_NEVER nothing is overdue. */
     const char *word = "for";
     int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
     if (listens && subject_info[scene->view->header.subject]
@@ -183,10 +188,13 @@ static void put_vote(const struct panel *panel) {
         put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
                   STYLE_BAR, promise_us, timers->promise_us);
     } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
+        /* `voters` have voted for it in its term, itself included.  state_votes() counts those
+         * of them that are members.  The line reads "2 of 5 votes   ●●○". */
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         put_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
                  figure_dots(state_votes(scene->state, voters), scene->need).data);
     } else if (panel->status != STATUS_DOWN || voted != NODE_NONE) {
+        /* A dead node that has never voted has no vote to keep, and its line stays empty. */
         put_text(panel, STYLE_PLAIN, otherwise[panel->status]);
     }
 }
@@ -226,6 +234,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return brief ? "\"I lead!\"" : "\"I am the leader!\"";
     if (panel->status == STATUS_CANDIDATE)
         return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
+    /* "unknown" is the role recorded for a node that gave no answer when asked. */
     if (is_polled && text_equal(panel->report->role, "unknown"))
         return "does not answer";
     /* `silent`: its reports never name a leader. */
@@ -256,6 +265,8 @@ static const char *gist_of(const char *error) {
 static void put_report(const struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
+    /* The report's texts are "" if there is none.  `stored` is what survives a restart.  Its
+     * buffer has a fixed size, so gist_of() may look at the second byte of an empty error. */
     const char *gist = gist_of(report->error);
     if (report->error[0] != '\0')
         put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
@@ -325,6 +336,8 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     const enum style style = look_of_status[panel->status].style;
     const bool selected = scene->d->selected == scene->in_first[panel->node];
     const char *role = status_word(panel->status);
+    /* A running program is shown with its own word for its role, and as a follower until it has
+     * reported one. */
     if (panel->status == STATUS_LAPSED)
         role = "no lease";
     else if (scene->programs && panel->runs)
@@ -332,6 +345,7 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     else if (panel->status == STATUS_CANDIDATE || panel->status == STATUS_PRE_CANDIDATE)
         role = "candidate";
 
+    /* `names` is "" unless the nodes have names besides their letters. */
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
         name = header_name(&scene->view->header, panel->node);
@@ -364,6 +378,7 @@ static struct node_set members_of(const struct scene *self, int side) {
 /* Formats the label " CDE · 3 of 5 ", or if `brief` " CDE 3/5 ": the nodes of a side and how
  * many of all votes they have.  In the partition dialog the digit of its group comes first. */
 static struct short_text side_label(const struct scene *self, int side, bool brief) {
+    /* state_voters() are the nodes whose votes count: the membership, or else all. */
     const struct node_set members = members_of(self, side), voters = state_voters(self->state);
     /* links_group[] has the dialog's group of each node, from 0; the keys count from 1. */
     const char *key = page_on_top(self->d) != &partition_page
@@ -378,7 +393,8 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
  * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
-    /* The leaders that can act now: they are awake and their lease runs. */
+    /* The leaders that can act now: they are awake and their lease runs.  More than one is a
+     * conflict.  writes_ready() is false only while a real system starts up. */
     const struct node_set leaders = scene->availability.leaders;
     if (leaders_conflict(leaders) && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
@@ -394,6 +410,8 @@ static enum style frame_style(const struct panel *panel, int side) {
 /* Draws a node's panel at its place on the ring: the frame (dashed if it is down), the heading,
  * the label of its side in a partition, and as many lines as fit. */
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
+    /* scene_place() is the node's position on the ring.  The stage has a panel for each
+     * position, which scene_rect() moves to its place on the screen. */
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
     /* Every node is on exactly one side. */
@@ -404,6 +422,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const enum style frame = frame_style(&panel, side);
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     draw_erase(self->cells, outer);
+    /* `true` asks for all four edges; the two texts of the top edge stay empty. */
     draw_frame(self->cells, outer, true, frame, "", "");
 
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {

@@ -59,6 +59,7 @@ static void put(const struct scene *self, struct stage_cell at, uint32_t rune, e
 static void draw_cut(const struct scene *self, int place, bool forward_ok, bool back_ok) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     const struct stage *stage = &self->stage;
+    /* The index in `path` of the cell that is set aside for this link's scissors. */
     const int cut = stage->cut[place];
     const struct stage_cell at = stage->path[cut];
 
@@ -117,6 +118,9 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
                          struct stage_route *out) {
     const struct stage *stage = &self->stage;
     const int from = scene_place(self, flight->from), to = scene_place(self, flight->to);
+    /* stage_along() takes the direction (true: clockwise) and a mask of the links that are cut,
+     * and notes where the route passes their scissors.  For a program ~0u marks every link, so
+     * that place_message() knows where to stop a message that is cut off. */
     if (self->programs) {
         const bool clockwise = (from + 1) % stage->nodes == to;
         if (clockwise || (to + 1) % stage->nodes == from)
@@ -141,6 +145,7 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     stage_along(stage, from, to, false, cut_back, &back);
     const bool whole = out->first_cut < 0; /* the route has no cut */
     const bool back_whole = back.first_cut < 0;
+    /* `links` is the number of links that a route passes. */
     if (whole == back_whole ? back.links < out->links : back_whole)
         *out = back;
 }
@@ -156,6 +161,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     /* A hop takes less than READABLE_US of real time. */
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
+    /* A message is not drawn if one of its ends is no node of the ring, if it goes to its sender
+     * and so has no route, or if it only acknowledges a hop. */
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
         return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
@@ -175,6 +182,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const bool cut_off =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
+    /* A program's route across the middle has no scissors, so its message stops half way. */
     int stop = reason == DROP_LOSS || (cut_off && self->programs) ? end / 2 : end;
     if (cut_off && route->first_cut > 0)
         stop = route->first_cut - 1;
@@ -194,7 +202,9 @@ static bool place_message(const struct scene *self, const struct state_flight *f
         out->style = look_of_status[self->status[flight->from]].style;
 
     if (!out->dead) {
-        /* It may arrive although both ways round are cut; then it is hidden between the cuts. */
+        /* It may arrive although both ways round are cut; then it is hidden between the cuts.  A
+         * program's cuts are only possible ones (see choose_route()), and one that stops short
+         * never gets to them.  Without a cut, last_cut is -1 and the last test holds. */
         return self->programs || stop < end || out->at < route->first_cut ||
                out->at > route->last_cut;
     }
@@ -219,6 +229,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
  * in one more on each side?  Two texts that touch would be read as one. */
 static bool is_clear(const struct scene *self, int row, int col, int cols) {
     for (int i = col - 1; i <= col + cols; i++) {
+        /* Outside the scene this is 0, which is not clear.  Box drawing ends just before '▀'. */
         const uint32_t rune = cells_at(self->cells, self->rect, row, i);
         if (rune != ' ' && rune != U'·' && (rune < U'─' || rune >= U'▀'))
             return false;
@@ -232,6 +243,8 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
     struct stage_cell last = message->route.cell[message->at];
     for (int i = message->at - 1; i >= 0; i--) {
         const struct stage_cell at = message->route.cell[i];
+        /* EDGE_NONE is a cell off the ring.  There a dot goes into each new row, or else into
+         * every third column, with two clear cells on each side. */
         if (at.edge != EDGE_NONE) {
             if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1))
                 return;
@@ -255,12 +268,16 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
     const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
     const int margin = self->programs; /* a built-in message may touch the panel it leaves */
     for (int i = 0; i <= 2 * reach; i++) {
+        /* The offsets from the centre are 0, -1, 1, -2, 2 and so on.  Neither end of the label
+         * may lie on a node's panel, which is drawn later and would cover it. */
         const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
         if (!is_clear(self, at.row, col, cols) ||
             stage_is_panel(&self->stage, at.row, col - margin) ||
             stage_is_panel(&self->stage, at.row, col + cols - 1 + margin))
             continue;
 
+        /* `large` counts as 1: a blank row above and below, and a blank column on each side, all
+         * in reverse video. */
         for (int row = at.row - large; row <= at.row + large; row++) {
             if (!is_clear(self, row, col, cols))
                 continue;
@@ -297,6 +314,7 @@ static bool is_heartbeat(const struct scene *self, const struct state_flight *fl
  * skipped unless its being routine equals `routine`, so that the caller can draw in two passes. */
 static void draw_message(const struct scene *self, const struct state_flight *flight,
                          enum drop_reason reason, bool routine) {
+    /* Static only because its route is large; nothing is kept between calls. */
     static struct ring_message message;
     /* view_is_routine(): its type is frequent, and its sender's role has not changed. */
     message.routine = self->programs &&
@@ -320,6 +338,8 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     const char *label = self->programs
                             ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
                             : text_temp("%s %s", glyph, node_name(flight->origin));
+    /* A heartbeat collects votes on its way round.  Show them as dots, one for each that is
+     * needed, or if that does not fit as a count out of all nodes that may vote. */
     if (!self->programs && flight->message == MESSAGE_HEARTBEAT && self->need > 0) {
         const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).data);
         const char *digits =

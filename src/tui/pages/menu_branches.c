@@ -27,6 +27,7 @@
 static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     const struct branch *branch = &d->branches.branch[i];
     const struct playhead *playhead = &branch->playhead;
+    /* The state after the branch's newest event, and its leader with the highest term, if any. */
     const struct state *end = history_newest(&playhead->history)->state;
     const uint8_t leader = state_leader(end, playhead->last_us);
     struct text name = text_local(64), help = text_local(ANSWER_BYTES);
@@ -43,6 +44,7 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
 
     text_addf(&help, "up to %s: ", words_clock(playhead->last_us).data);
     text_addf(&help, leader == NODE_NONE ? "no leader" : "%s leads", node_name(leader));
+    /* lease_term is the term in which it leads; TERM_NONE if a program reports no terms. */
     if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)
         text_addf(&help, " term %s", short_term(end->node[leader].lease_term).data);
     /* broken[] counts the violations of each property. */
@@ -66,6 +68,7 @@ void menu_branches(struct dashboard *d) {
         return;
     }
 
+    /* Row i is branch i, as on_choice() expects.  NULL: the menu cannot be searched. */
     struct menu *menu = menu_open(d, "branches (choose where to continue)", on_choice, NULL);
     for (int i = 0; i < branches->count; i++)
         add_branch(d, menu, i);
@@ -73,7 +76,8 @@ void menu_branches(struct dashboard *d) {
     if (branches->count > 1)
         return;
 
-    /* It returns why the run cannot fork at the moment shown, or NULL if it can. */
+    /* With only one branch, a note says how to make another.  This call returns why the run
+     * cannot fork at the moment shown, or NULL if it can. */
     const char *why_not = dashboard_why_no_branch(d);
     if (why_not == NULL)
         why_not = "go back with , and act there: the run branches";

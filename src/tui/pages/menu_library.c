@@ -44,6 +44,7 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
         menu_add(menu, scenario->section, "")->kind = MENU_HEADING;
 
     *section = scenario->section;
+    /* menu->count is the index of the row that is added next. */
     text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
     menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
     return true;
@@ -68,6 +69,7 @@ static void add_own_files(struct menu *menu, const char *search) {
             setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
             continue;
 
+        /* Keep the first line if it is a comment, and else nothing; the title follows the "# ". */
         line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
         const struct builtin scenario = { path, text_temp("%s", line + strspn(line, "# ")),
                                           .section = "your files" };
@@ -95,6 +97,8 @@ static void fill(struct menu *menu, const char *search) {
         if (IN_BROWSER && text_equal(builtins[i].section, "exercises"))
             continue; /* they need `ringleader grade`, which a browser lacks */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
+        /* Without a search, the row that was just added is this scenario's.  Row 0 is a heading,
+         * so 0 can stand for "none yet". */
         if (at == 0 && !done && *search == '\0')
             at = menu->count - 1;
     }
@@ -102,6 +106,7 @@ static void fill(struct menu *menu, const char *search) {
     add_own_files(menu, search);
     if (menu->count == 0)
         menu_add(menu, "no match", "")->kind = MENU_NOTE;
+    /* Else row 1, below the first heading; or row 0 if the note is all there is. */
     menu->at = at > 0 ? at : menu->count > 1;
 }
 
@@ -123,6 +128,7 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
 
 /* Opens the menu of elections: the built-in one, then the listed algorithms of the gallery. */
 void menu_elections(struct dashboard *d) {
+    /* NULL: the menu cannot be searched.  choose_election() relies on the order of the rows. */
     struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
                                   choose_election, NULL);
     menu_add(menu, "ringleader",

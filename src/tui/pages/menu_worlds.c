@@ -26,6 +26,8 @@
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
+    /* second_run_parse() fills in `over`, and returns true on success.  The names are our own,
+     * so its error is not looked at. */
     if (menu->at == menu->count - 1)
         prompt_begin(d, "beside ");
     else if (second_run_parse(&over, menu->row[menu->at].name, &error))
@@ -35,6 +37,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
 /* Opens the menu.  Beside a real system it offers the other real systems; else the quorum rules
  * of the built-in election and the gallery's algorithms. */
 void menu_worlds(struct dashboard *d) {
+    /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
     if (d->session->header.subject == SUBJECT_SYSTEM) {

@@ -109,6 +109,8 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
  * own lease has lapsed, or a dash for nobody.  Returns the style of that text. */
 static enum style add_leader(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state_node *member = &d->view->state->node[node];
+    /* Itself if it leads, else the node that it still follows, or NODE_NONE.  So a live node in
+     * the role of leader that does not acknowledge itself has lost its lease. */
     const uint8_t leader = state_acknowledged(d->view->state, node, d->now_us);
     const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
     const bool lapsed =
@@ -142,6 +144,8 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
     if (field == LEADER)
         return add_leader(d, node, out);
     if (field == HEARD) {
+        /* Only a live follower of another node has heard a leader; heartbeat_us is when it last
+         * did. */
         if (member->live && member->follows != NODE_NONE && member->follows != node &&
             member->heartbeat_us != TIME_PAST)
             text_add(out, words_duration(time_minus(d->now_us, member->heartbeat_us)).data);
@@ -161,6 +165,7 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
         return STYLE_LEADER;
     }
 
+    /* state_lapsed() are the nodes whose role is leader although their lease is over. */
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {
         text_add(out, "over");
         return STYLE_WARN;
@@ -182,6 +187,7 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
         cells_put(cells, rect, 0, 0, U'✂', back ? STYLE_WARN : STYLE_CUT);
     else if (!back)
         cells_put(cells, rect, 0, 0, U'→', STYLE_WARN);
+    /* delay_us is the extra delay that a fault has put on this link. */
     else if (state->delay_us[from][to] > 0)
         cells_put(cells, rect, 0, 0, '~', STYLE_WARN);
     else
@@ -228,6 +234,7 @@ static void draw_row(const struct dashboard *d, const struct columns *table, uin
         cells_text(cells, rect, 0, table->col[field], style, text.length > 0 ? text.data : "–");
     }
 
+    /* A click anywhere in the row refers to this node. */
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
 
@@ -256,6 +263,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     if (rect.rows >= 4)
         row = draw_lines(cells, rect, row, STYLE_PLAIN, beliefs.means);
     row = draw_lines(cells, rect, row, STYLE_PLAIN, text_temp("groups: %s", beliefs.groups));
+    /* The empty row is spent only if two are left below it, for the link and the legend. */
     if (airy && row < rect.rows - 2)
         row++;
 
@@ -301,7 +309,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
-    /* With a spare row there is a title; a whole box takes two, and must leave one more. */
+    /* With a spare row there is a title; a whole box takes two, and must leave one more.
+     * draw_frame() draws only the top edge unless its third argument is true, and returns the
+     * inside.  layout->boxed says that the screen is large enough for boxes. */
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           "who believes what", "");

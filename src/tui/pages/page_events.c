@@ -62,6 +62,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
         else
             text_add(out, short_set(line->to).data);
     } else {
+        /* Only two kinds are sent directly: a pre-vote, and a heartbeat (the ring's token). */
         text_addf(out, "%s asks the others directly: %s", node_name(event->from),
                   event->message == MESSAGE_PRE_VOTE ? "round the ring nobody was elected"
                                                      : "the ring has failed its last token");
@@ -73,6 +74,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
+    /* text_find() ignores case, and is negative if there is no match. */
     if (filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0')
         return strchr(text.data, filter[0]) != NULL;
     return text_find(text.data, text.length, filter) >= 0;
@@ -95,6 +97,8 @@ const struct event_list *events_matching(const struct view *view, const char *fi
 
 /* Is this line's event one of those that make up the picked step of the story? */
 static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
+    /* A `seq` of 0 is an event without a number.  A step's `first` and `last` are the numbers of
+     * its events, both inclusive. */
     if (!d->story_cursor.picked || line->event.seq == 0)
         return false;
     const struct story_step *step = &d->story_cursor.story.step[d->story_cursor.at];
@@ -123,6 +127,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                        glyph.style == STYLE_DIM; /* these also colour the words */
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
+    /* The line's event is the first of `times` like ones, and last_us the time of the last. */
     if (line->times > 1)
         text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).data);
 
@@ -132,6 +137,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
         draw_lines(cells, words, row, whole ? glyph.style : STYLE_PLAIN, text.data);
     }
 
+    /* The rows that the text wraps into, without the two margins. */
     return draw_wrapped_rows(text.data, words.cols - 2);
 }
 
@@ -172,7 +178,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                filtered = at->search.length > 0;
     struct text note = text_local(TYPED_BYTES + 64);
 
-    /* new lines must not move old ones that are being read */
+    /* New lines must not move old ones that are being read.  With a filter it is not known how
+     * many of them match.  If the count has gone down, as after a jump into the past, the
+     * unsigned difference is huge and is ignored. */
     const uint64_t added = d->view->notable_count - seen;
     if (at->top > 0 && !filtered && added <= VIEW_NOTABLE_MAX)
         at->top += (int)added;
@@ -193,6 +201,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
     if (top > 0)
         text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
+    /* This draws the frame, with the title and the note in it, and returns the inside. */
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
     if (logs)
         logs_draw_list(d, list, top, rect, cells);

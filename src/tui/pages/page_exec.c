@@ -31,6 +31,7 @@ static struct {
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
+    /* exec_job_status() does not wait: it is -1 until the command has ended. */
     if (state.status < 0)
         state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
@@ -57,6 +58,8 @@ static const struct page exec_page = {
  * output.  Returns false only if the line is malformed, so that the prompt offers it for
  * correction; other failures are just reported. */
 bool exec_command(struct dashboard *d, const char *line) {
+    /* Clearing that bit makes a letter a capital.  Any other character gives a number that is
+     * too large for a node, and fails the test in `named`. */
     const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
     /* why_not begins as the general reason why no key can act on the cluster, or NULL; the more
      * specific reasons below replace it.  A node's name is a single letter. */
@@ -68,6 +71,9 @@ bool exec_command(struct dashboard *d, const char *line) {
     if (text_starts(command, "-- "))
         command += 3;
 
+    /* PAGE_ADVICE tells a browser's user how to get the full program.  worlds_second() is the
+     * cluster that runs beside this one for comparison, or NULL.  Pausing the clock freezes the
+     * nodes of a real system, so that none could answer. */
     if (IN_BROWSER)
         why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!subject_info[d->view->header.subject].has_sandbox)
@@ -86,6 +92,7 @@ bool exec_command(struct dashboard *d, const char *line) {
     } else {
         text_format(state.title, sizeof state.title, "exec %s", line);
         state.status = -1;
+        /* On failure this returns NULL, and `info` says why. */
         state.job = exec_job_open(node, command, &info);
         if (state.job != NULL)
             page_open(d, &exec_page);

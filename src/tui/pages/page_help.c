@@ -58,6 +58,7 @@ const char *help_section(const struct dashboard *d, const char *name) {
 /* Copies the text from *at up to one of the characters `ends` to `out`, without trailing blanks.
  * Moves *at past that character, unless it is the newline. */
 static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
+    /* The text must fit into `out`: *at moves on only by what was copied. */
     struct text text = text_in(out, HELP_TEXT_BYTES);
     text_add_n(&text, *at, strcspn(*at, ends));
     *at += text.length + ((*at)[text.length] != '\n');
@@ -67,6 +68,7 @@ static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYT
 
 /* Parses the line of prose at *at and moves to the next.  Returns false at the section's end. */
 bool help_next_line(const char **at, struct help_line *out) {
+/* The names of the styles without STYLE_, in the order of enum style. */
 #define X(symbol, ...) #symbol,
     static const char *const styles[] = { STYLES(X) };
 #undef X
@@ -127,6 +129,8 @@ static void add_syntax(struct help *help, const char *word, const char *syntax, 
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
     const struct key *keys[KEYS_MAX];
     help->heading = page->title;
+    /* keymap_in_help() fills in the keys to list, and returns their number.  A key's `word` is
+     * its short name in the footer; it is not shown here, but a search finds it. */
     for (int i = 0, count = keymap_in_help(d->page_set, page, keys); i < count; i++)
         add(help, keys[i]->label, STYLE_KEY, keys[i]->help, keys[i]->word ? keys[i]->word : "");
 }
@@ -141,12 +145,14 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
 
     for (const char *at = help_section(d, name); help_next_line(&at, &line);) {
         const char *text = text_temp("%s%s", line.text, narrow ? "" : line.more);
+        /* A heading is copied, because `line` is overwritten before add() writes it. */
         if (line.style == STYLE_TITLE)
             help->heading = memcpy(heading, line.label, sizeof heading);
         else if (!IN_BROWSER || !text_equal(line.label, "q"))
             add(help, line.label, line.style, text, "");
     }
 
+    /* A heading without a matching entry must not appear above the next section. */
     help->heading = NULL;
 }
 
@@ -154,6 +160,7 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
  * violated, why it cannot be judged, or that it holds so far. */
 static void add_properties(const struct dashboard *d, struct help *help) {
     const struct trace_header *header = &d->view->header;
+    /* why[] has for each property the reason why it cannot be judged so far. */
     const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
     const char *holds = subject_info[header->subject].has_log_events
                             ? "no line shows it broken so far"
@@ -189,6 +196,8 @@ static void add_statements(struct help *help) {
         if (text_starts(syntax, "expect"))
             add_syntax(help, "expect", syntax, statement_help[i][1]);
     }
+    /* CONDITIONS() gives each condition's `words`, the syntax of the `rest` behind them (both
+     * string literals, joined here), and `what` it means. */
     help->heading = "Conditions: of expect, wait and until";
 #define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
     CONDITIONS(X)
@@ -285,6 +294,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     sheet.shrinks = !typing && !searching;
     sheet.title = sheet.shrinks ? text_temp("help %d/%d", section + 1, section_count(d))
                                 : text_temp("%s%s", prompt, search->text);
+    /* This calls fill(), and draws the frame and the lines. */
     sheet_draw(d, &help_page, &sheet);
     /* Show the cursor in the title, which begins in column 3. */
     if (typing)

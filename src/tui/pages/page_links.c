@@ -81,6 +81,7 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
     if (page_on_top(d) != &partition_page)
         return 0;
 
+    /* A command for no nodes in particular; its groups start empty. */
     out[0] = command_for(COMMAND_PARTITION, SET_EMPTY);
     /* Each pass collects the group of the first node that is left, so no group is empty. */
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
@@ -160,7 +161,9 @@ static bool open_partition(struct dashboard *d) {
     struct cuts cuts = state->cuts;
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
-    /* Apply the command that a lesson asks the user for to a copy of the cuts. */
+    /* Apply the command that a lesson asks the user for to a copy of the cuts.  player_asked()
+     * returns the number of such commands, and cuts_command() ignores one that is not about
+     * links.  A heal would leave no groups to show. */
     if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
         cuts_command(&cuts, &asked[0]);
 
@@ -174,7 +177,9 @@ static bool open_partition(struct dashboard *d) {
         const struct node_set live = state_live(state);
         side[0] = set_of(first);
 
-        /* Add them in the order of the ring, while the live rest is still a quorum. */
+        /* Add them in the order of the ring, while the live rest is still a quorum.
+         * quorum_holds() asks that of its last argument; `live` stands in for the membership,
+         * which only the quorum `active` looks at.  Coming back to `first` ends the walk. */
         for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
             const struct node_set rest = set_minus(live, set_with(side[0], node));
             if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest))
@@ -185,6 +190,7 @@ static bool open_partition(struct dashboard *d) {
         side[1] = set_minus(set_all(elect->nodes), side[0]);
     }
 
+    /* A node's group is the index of its side; every node is on exactly one. */
     for (uint8_t node = 0; node < elect->nodes; node++) {
         for (links_group[node] = 0; !set_has(side[links_group[node]], node);)
             links_group[node]++;
@@ -243,6 +249,8 @@ const struct page partition_page = {
  * of the page of beliefs, or else the next in the ring.  Returns true: it always opens. */
 static bool open_cut(struct dashboard *d) {
     cut.direction = BOTH_WAYS;
+    /* page_full() is the page below all sheets and dialogs.  The cursor of the beliefs may be on
+     * the selected node itself, which is no link. */
     cut.other =
         page_full(d) == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
     if (cut.other == d->selected)
@@ -259,6 +267,8 @@ static void next_direction(struct dashboard *d) {
 /* Sets the link's other end to the node that the key names or steps to; it cannot be the
  * selected node.  Digits and letters name a node, while Tab and the arrows step. */
 static void choose_other(struct dashboard *d) {
+    /* Tab lies below '0' and the codes of the arrows outside this range, which has the digits
+     * and the letters of the ten possible nodes. */
     const bool is_step = d->key < '0' || d->key > 'j'; /* these pass over the selected node */
     uint8_t other = cut.other;
     if (!key_to_node(d, &other))

@@ -60,6 +60,8 @@
 /* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
  * are needed. */
 static enum style step_style(const struct story_step *step) {
+/* STORY_KINDS() lists the kinds of step in the order of their enum, each with its style.  A
+ * step's `need` is the size of a quorum. */
 #define X(symbol, glyph, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
 #undef X
@@ -71,11 +73,15 @@ static enum style step_style(const struct story_step *step) {
 static void draw_story(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
+    /* incident_story() heeds the cursor, which only the first world has; incident_story_of()
+     * gives a view's story up to a time. */
     const struct story story =
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
     const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
 
     for (int row = 0; row < rect.rows && row < story.count; row++) {
+        /* If there are more steps than rows some are left out, but never the first, the newest
+         * or the picked one (-1: none). */
         const int at = incident_step_in_row(&story, picked, rect.rows, row);
         const struct story_step *step = &story.step[at];
         const bool ahead = step->t_us > self->now_us;
@@ -112,6 +118,8 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
                                             { "p", "cut the ring in two" },
                                             { "L", "begin the course" },
                                             { "?", "every key" } };
+    /* first_start holds until the first key.  The hints wait for a leader and for a real system
+     * to start up, since K needs somebody to kill. */
     if (!self->d->first_start || rect.rows < (int)COUNT_OF(lines) ||
         state_leader(self->state, self->now_us) == NODE_NONE || !writes_ready(&self->state->writes))
         return false;
@@ -135,7 +143,9 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
 static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->nodes;
-    /* After a margin of one column, add lines while they fit behind a separator of 3. */
+    /* After a margin of one column, add lines while they fit behind a separator of 3.  Every
+     * line ends with a newline, so strsep() returns "" after the last, before it could return
+     * NULL. */
     for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
         const char *line = strsep(&headline, "\n");
         if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
@@ -160,6 +170,8 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
+    /* Both functions add the headline's lines, each with a newline, and return the style of the
+     * first.  Only the first HEADLINE_LINES are shown, each centred. */
     const bool system = self->view->header.subject == SUBJECT_SYSTEM;
     const enum style style =
         (system ? system_describe_headline : headline_describe)(self, &headline);
@@ -228,6 +240,7 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
  * last row for how long no leader could act and for how long two did harm. */
 static void draw_costs(const struct scene *self, struct rect rect) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
+    /* A real system's counts of writes come first: a single row is all theirs. */
     if (self->view->header.has_clients)
         system_draw_costs(self, rect);
     if (self->view->header.has_clients && rect.rows == 1)
@@ -282,6 +295,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         /* The 3 rows are the status, a headline and the last line of costs. */
         const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
+        /* The third argument chooses the world. */
         scene_compute(&scene, d, second, ring, cells);
         /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
@@ -289,6 +303,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
     }
 
+    /* The divider.  With `false`, draw_frame() draws only a line, with the text on the right. */
     if (stacked) /* lessons speak of left and right */
         draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
                    "↑ left world, ↓ right world");
@@ -321,12 +336,15 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     struct scene scene;
     /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
+    /* `false`: the first world. */
     scene_compute(&scene, d, false, rect, cells);
     draw_scene(&scene, rect);
 }
 
 /* Moves the cursor in the story up or down; without a cursor, it picks the last step. */
 static void key_move(struct dashboard *d) {
+    /* incident_pick() takes the nearest step if the index is out of range, and refuses if the
+     * story is empty. */
     const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
     incident_pick(d, from + (d->key == CODE_UP ? -1 : 1));
 }

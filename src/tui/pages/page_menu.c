@@ -90,6 +90,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
     }
 
     for (int i = 0; i < menu->count; i++) {
+        /* The column of names is as wide as the longest. */
         const int width = text_columns(menu->row[i].name);
         if (width > out.name_cols)
             out.name_cols = width;
@@ -111,6 +112,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
             out.detail_rows = rows;
     }
 
+    /* The 2 rows are the frame. */
     const int wanted = menu->count + out.detail_rows + 2;
     if (out.outer.rows > wanted && state.fill == NULL) {
         out.outer.row += (out.outer.rows - wanted) / 2;
@@ -133,7 +135,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct menu_layout at = lay_out(layout);
     const bool typing = search_lies_on(d, &menu_page);
 
-    /* show the cursor and a few rows below it */
+    /* Show the cursor and a quarter of the list's height below it.  The rows shown begin at
+     * `first`; `end` is behind the last one that must be among them. */
     const int ahead = menu->at + at.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
     const int first = end > at.list_rows ? end - at.list_rows : 0;
@@ -158,6 +161,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     cells_end(cells);
 
+    /* In an empty menu the cursor is on no row. */
     if (at.detail_rows == 0 || menu->at >= menu->count)
         return;
 
@@ -184,6 +188,7 @@ static void move(struct dashboard *d) {
         if (menu->row[at].kind != MENU_CHOICE)
             continue;
         menu->at = at;
+        /* Multiplying by `step` makes both distances positive. */
         if ((at - from) * step >= rows * step)
             break;
     }
@@ -214,6 +219,7 @@ static bool is_searchable(const struct dashboard *d) {
 
 /* Opens the search dialog on the menu, if that is searchable. */
 static void search(struct dashboard *d) {
+    /* input_open() lets the dialog edit state.search, and calls refill() after each change. */
     if (is_searchable(d))
         input_open(d, &search_page, &state.search, refill);
     else

@@ -77,6 +77,8 @@ static const char *read_tail(const char *path) {
         length--;
 
     tail[length] = '\0';
+    /* After a seek the first line is probably incomplete, and is dropped unless it is the only
+     * one. */
     const char *newline = strchr(tail, '\n');
     return cut && newline != NULL ? newline + 1 : tail;
 }
@@ -94,6 +96,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
     else
         draw_lines(sheet->cells, sheet->inner, sheet->inner.rows - 1, style, status);
 
+    /* The lines below must not reach into the row of the status. */
     sheet->inner.rows--;
     for (const char *at = tail; *at != '\0'; at += *at == '\n') {
         const int length = (int)strcspn(at, "\n");
@@ -110,6 +113,7 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     static char title[16];
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
+    /* A recording has no engine, and leaves the path empty. */
     if (d->live)
         engine_stderr(&d->session->engine, d->selected, &last, &path);
     sheet->title = text_format(title, sizeof title, "%s of %s",

@@ -97,6 +97,8 @@ static bool run_beside(struct dashboard *d, const char *rest) {
         worlds_close(d);
     else if (*rest == '\0')
         menu_worlds(d);
+    /* This reads a world's name, a program's command or settings into `over`.  worlds_choose()
+     * starts that world; if it cannot, it returns false with the reason in the answer. */
     else if (second_run_parse(&over, rest, &error))
         return worlds_choose(d, &over);
     else
@@ -196,6 +198,7 @@ static const struct prompt_word *find_word(const char *text) {
  * complete.  `nodes` is the size of the cluster. */
 static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
                           uint8_t nodes, struct completion_words *out) {
+    /* A `start` of 0 means that the cursor is in the first word of the argument. */
     if (own->run == run_until) {
         completion_find(SYNTAX_CONDITION, rest, typed, nodes, out);
         if (out->start == 0)
@@ -212,6 +215,8 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
                     own->help != NULL ? own->help : "quit");
     }
 
+    /* `exec` is followed by a node.  own->name(i) is the i-th name that may follow the word, or
+     * NULL after the last. */
     for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
@@ -229,6 +234,8 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
     const struct prompt_word *own = find_word(text + begin);
     memset(out, 0, sizeof *out);
 
+    /* The cursor is behind an own word, so complete its argument.  complete_rest() counts from
+     * `rest`, hence the addition. */
     if (own != NULL && cursor > begin + strlen(own->word)) {
         size_t rest = begin + strlen(own->word);
         while (rest < cursor && text[rest] == ' ')
@@ -240,6 +247,8 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
         return;
     }
 
+    /* Else complete a statement.  Past its first word, a line that no statement fits may be
+     * settings, which can name any node because they may change the number of nodes. */
     if (logs)
         out->start = begin < cursor ? begin : cursor;
     else
@@ -250,6 +259,7 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
         return;
     }
 
+    /* The cursor is in the first word: add our listed words and the settings to the statements. */
     for (own = prompt_words; own->word != NULL; own++) {
         if (own->help != NULL && (!logs || own->for_logs))
             completion_offer(out, own->word, text, cursor);
@@ -276,13 +286,15 @@ static void complete(struct dashboard *d) {
     if (candidates.count == 0)
         return;
 
+    /* The length of the prefix that all candidates share. */
     size_t common = strlen(candidates.word[0]);
     for (int i = 1; i < candidates.count; i++) {
         while (strncmp(candidates.word[0], candidates.word[i], common) != 0)
             common--;
     }
 
-    /* Never replace what is typed by something shorter. */
+    /* Never replace what is typed by something shorter.  line_replace() replaces the text from
+     * an offset up to the cursor, so the second call only inserts. */
     if (candidates.start + common >= (size_t)line->cursor)
         line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
@@ -326,6 +338,7 @@ void prompt_begin(struct dashboard *d, const char *text) {
     line_set(&prompt.line, text);
     prompt.history_at = prompt.history_count;
     clear_error(d);
+    /* The dialog edits prompt.line, and calls clear_error() after each change. */
     input_open(d, &prompt_page, &prompt.line, clear_error);
 }
 
@@ -378,12 +391,16 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return false;
 
     add_to_history();
+    /* If prompt_expect() refuses, its answer says why.  That is no mistake in the line, which
+     * therefore does not come back for correction. */
     if (statement->kind == STATEMENT_EXPECT) {
         prompt_expect(d, statement);
         return true;
     }
 
-    /* Resolve words such as `leader` and `others` to nodes, from the present leader. */
+    /* Resolve words such as `leader` and `others` to nodes.  The context has the leader and the
+     * node from which a minority is counted, here the leader too.  The result is the number of
+     * commands: 0 if a leader is needed and missing, or if no link or an empty group is named. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(statement, &whom, commands);
@@ -424,6 +441,7 @@ static bool run_line(struct dashboard *d) {
     struct statement statement;
     struct statement_error error;
     int64_t us;
+    /* Work on a copy without trailing blanks; its offsets are those of the typed line. */
     memcpy(line, prompt.line.text, sizeof line);
     for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--)
         line[end - 1] = '\0';
@@ -452,11 +470,13 @@ static bool run_line(struct dashboard *d) {
         return true;
     }
 
+    /* The whole typed line is parsed, so that an error's column counts from its start. */
     if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes, &statement,
                         &error))
         return run_statement(d, &statement);
 
-    /* It is no statement.  It may begin with a time, as in a scenario, or be settings. */
+    /* It is no statement.  It may begin with a time, as in a scenario ("3s", or "+3s" after the
+     * previous step), or be settings.  If it is neither, the statement's error is reported. */
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
     if (!has_time && !is_settings(text))
@@ -494,7 +514,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);
         draw_erase(cells, rect);
         cells_put(cells, rect, 0, col, '^', STYLE_ERROR);
-        /* One blank lies between caret and message, and the outermost columns are margins. */
+        /* One blank lies between caret and message, and the outermost columns are margins.  The
+         * message goes to the right if it fits there or that side is the wider one.  Else it
+         * ends left of the caret, or if it is too long for that starts at the margin and is cut. */
         if (col + 2 + width < rect.cols || col < rect.cols / 2)
             draw_text_cut(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR, prompt.error);
         else

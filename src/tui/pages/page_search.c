@@ -26,6 +26,7 @@ void search_open(struct dashboard *d) {
 }
 
 bool search_lies_on(const struct dashboard *d, const struct page *page) {
+    /* The dialog is only ever opened on a sheet, so the stack then has at least two pages. */
     return page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == page;
 }
 
@@ -42,7 +43,8 @@ static void pass_down(struct dashboard *d) {
         return;
 
     const struct page *sheet = page_on_top(d);
-    /* With the dialog closed, this finds the sheet's own function for the key, d->key. */
+    /* With the dialog closed, this finds the sheet's own function for the key, d->key.  It is
+     * not NULL: every sheet that can be searched handles Up and Down, and a menu also Enter. */
     keymap_find(d, d->key)->press(d);
     if (page_on_top(d) == sheet)
         page_open(d, &search_page);

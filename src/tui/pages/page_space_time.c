@@ -125,6 +125,7 @@ static int64_t last_row_us(const struct canvas *canvas) {
     const struct story *story = &d->view->story;
     const struct state *ring = d->view->state;
     const uint8_t leader = state_leader(ring, d->now_us);
+    /* A run that is not live and is shown at its end is a still picture of that moment. */
     const bool is_snapshot = !d->live && !d->playhead->past;
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0)
@@ -190,7 +191,8 @@ static struct canvas lay_out(const struct dashboard *d) {
     canvas.stays = last_us < d->now_us;
     canvas.top_us = state.held ? state.top_us : last_us - (rows - 1) * canvas.row_us;
 
-    /* a young run grows downwards, and what is forgotten is not shown */
+    /* A young run grows downwards, and what is forgotten is not shown: history_from_us() is the
+     * earliest time that is kept.  The top is rounded down to a whole row. */
     canvas.top_us =
         time_max(canvas.top_us, history_from_us(history)) / canvas.row_us * canvas.row_us;
     return canvas;
@@ -246,6 +248,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const int col = lane_col(canvas, lane);
+    /* The caller ends the clickable part, after everything is drawn. */
     cells_begin(canvas->cells, CLICK_NODE, node);
 
     if (lane == d->view->nodes) {
@@ -263,6 +266,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
                    text_temp("%s%s", look_of_status[status].glyph, word));
     }
 
+    /* diagram.cell has the node's status in each row.  Rows after the moment shown stay empty. */
     for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(canvas, row, col, look_of_status[cell->status].line,
@@ -288,7 +292,8 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
     const struct state_flight *sent = &arrow->sent;
     int from = view->place[sent->from], to = view->place[sent->to];
 
-    /* the first node has two lanes: use the nearer one */
+    /* The first node has two lanes, 0 and `nodes`: use the nearer one.  On a tie, the choice
+     * makes the message run to the right. */
     if (to == 0 && view->nodes - from <= from)
         to = view->nodes;
     else if (from == 0 && view->nodes - to < to)
@@ -326,6 +331,8 @@ static int corner_col(const struct canvas *canvas, const struct stroke *stroke, 
 /* Draws one cell of a message's line.  It crosses a plain lane, but passes behind a bar. */
 static void put_line(const struct canvas *canvas, const struct stroke *stroke, int row, int col,
                      uint32_t rune) {
+    /* Off the lanes anything is overwritten, and so is a dot on a lane.  A dotted line leaves a
+     * plain lane as it is; any other character there is a bar, and stays. */
     const uint32_t lane =
         is_lane(canvas, col) ? cells_at(canvas->cells, canvas->rect, row, col) : ' ';
     if (lane == ' ' || lane == U'·')
@@ -337,6 +344,8 @@ static void put_line(const struct canvas *canvas, const struct stroke *stroke, i
 /* Draws one row of the line, from the column where it enters to the one where it leaves, with a
  * corner where it comes from the row above or goes on below.  It never covers its own two lanes. */
 static void draw_line_row(const struct canvas *canvas, const struct stroke *stroke, int row) {
+    /* Each direction has a pair: the corner where the line enters a row, then that where it
+     * leaves.  The first pair is for lines that run to the left. */
     const uint32_t *corners =
         canvas->d->ascii ? U"'.`." : U"╯╭╰╮"; /* entering, leaving; left, right */
     const uint32_t *corner = &corners[stroke->step > 0 ? 2 : 0];
@@ -349,6 +358,8 @@ static void draw_line_row(const struct canvas *canvas, const struct stroke *stro
     if (leave == stroke->to)
         leave -= stroke->step;
 
+    /* The product makes the test work in both directions.  A dotted line has a dot in every
+     * second column; a line that enters and leaves in the same column is vertical. */
     for (int col = enter; (leave - col) * stroke->step >= 0; col += stroke->step) {
         uint32_t rune = stroke->look.line;
         if (stroke->look.line == U'·') {
@@ -367,6 +378,8 @@ static void draw_line_row(const struct canvas *canvas, const struct stroke *stro
 /* Draws the end of the line: an arrowhead, a cross if the message was lost or discarded, or its
  * glyph at the place it has reached. */
 static void draw_head(const struct canvas *canvas, const struct stroke *stroke) {
+    /* `end` is the column just before the receiver's lane.  A lost message never arrived; a
+     * discarded one did, but had no effect.  A travelling one is kept off both lanes. */
     const int row = row_at(canvas, stroke->until_us), end = stroke->to - stroke->step;
     int col = col_at(stroke, stroke->until_us);
     switch (stroke->arrow->fate) {
@@ -406,6 +419,8 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
 
     const char *word = text_temp("%s", sent->word);
     const int cols = text_columns(word), col = stroke->from + (stroke->step > 0 ? 2 : -1 - cols);
+    /* Packets share rows, so look for a letter or digit in the label's cells and one beyond each
+     * end. */
     for (int i = -1; i <= cols && subject_info[canvas->d->view->header.subject].sends_packets;
          i++) {
         const uint32_t rune = cells_at(canvas->cells, canvas->rect, row, col + i);
@@ -422,6 +437,7 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
  * Packets get their labels later, in draw_arrows(). */
 static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool picked) {
     const struct view *view = canvas->d->view;
+    /* A message has no line if one of its ends has no lane, or if both are the same. */
     if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes)
         return;
 
@@ -445,6 +461,7 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
 /* Draws all messages, the more important kinds later and so on top.  `picked` comes last, and
  * may be NULL. */
 static void draw_arrows(const struct canvas *canvas, const struct arrow *picked) {
+    /* Every message has one of these kinds, also a program's, whose real type is its `word`. */
     static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_PRE_VOTE,
                                                MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
@@ -468,6 +485,8 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
             if (rank != own_rank)
                 continue;
 
+            /* The head is drawn again, as later lines may have covered it.  text_find() above is
+             * negative if the type does not contain "vote". */
             const struct stroke stroke = stroke_of(canvas, arrow);
             cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
             if (arrow->fate != FATE_UNDER_WAY)
@@ -493,6 +512,7 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
                   property_name((enum property)event.property),
                   event.expected ? "broken, as expected" : "BROKEN");
 
+    /* The line passes behind the lanes and behind all that is drawn already. */
     for (int col = GUTTER - 1; col <= end; col++) {
         if (!is_lane(canvas, col) && cells_at(canvas->cells, canvas->rect, row, col) == ' ')
             put(canvas, row, col, bad ? U'═' : U'╌', style);
@@ -509,6 +529,7 @@ static void draw_marks(const struct canvas *canvas) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
             cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)mark->number);
+            /* A mark without a node concerns the whole ring. */
             if (mark->node == NODE_NONE) {
                 if (pass == 0)
                     draw_across(canvas, mark);
@@ -556,6 +577,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
     /* `broken` is the set of rules that were switched off on purpose. */
     event_describe_broken(event, canvas->d->view->header.elect.broken, &what);
+    /* `body` is the content of a program's message. */
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
@@ -563,6 +585,8 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     if (event->membership_version > 0)
         text_addf(&when, ", active list %u", event->membership_version);
 
+    /* A message that was discarded has arrived too.  drop_table[] has the words for why a
+     * message was lost or discarded. */
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
         text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
                   short_duration(arrow->end_us - event->t_us).data);
@@ -579,6 +603,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
 /* Draws the page: collects the events of the window, draws frame, lanes, messages and marks, and
  * then the legend or the picked event's description. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    /* diagram_fill() keeps a replayed state of the past here between frames. */
     static struct moment cache;
     const bool sends_packets = subject_info[d->view->header.subject].sends_packets;
     struct canvas canvas = lay_out(d);
@@ -592,11 +617,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
 
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
+    /* The message that the picked event sends, delivers or drops; NULL if none is in the window. */
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(canvas.row_us).data);
     if (state.acks)
         text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
+    /* `crowded`: the window has more than the diagram can hold. */
     if (diagram.crowded)
         text_add(&heading, ", not all shown");
     if (state.held)
@@ -651,6 +678,7 @@ static void hold(const struct canvas *canvas, int64_t top_us, bool may_follow) {
 /* Scrolls the window by the key's rows, or for Home to the beginning of the run. */
 static void scroll(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
+    /* key_lines() is negative for keys that scroll up.  Only scrolling down may follow again. */
     hold(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
          key_lines(d) > 0);
 }
@@ -708,6 +736,8 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
     if (clicked)
         return;
 
+    /* Move up if the event is above the upper margin, or down until it is in the last row above
+     * the lower one. */
     state.top_us = time_min(state.top_us, t_us - margin_us);
     if (t_us >= state.top_us + span_us - margin_us)
         state.top_us = t_us - span_us + margin_us + canvas.row_us;
@@ -729,8 +759,11 @@ static void pick_next(struct dashboard *d) {
         at--;
     if (at > end)
         at = end;
+    /* A picked event after the moment shown is not on the screen, and is no place to start. */
     if (state.picked && state.pick < end)
         at = state.pick;
+    /* This moves `at` to the next event that is drawn on the lane, before `end`.  It returns
+     * false if it finds none within a limited number of events. */
     if (diagram_step(history, end, d->selected, state.acks, forward, &at))
         pick(d, at, false);
     else if (forward)
@@ -778,6 +811,7 @@ static void write_link(const struct dashboard *d, struct text *out) {
     /* "top" without a time means that the window follows the newest events. */
     if (state.held || state.newest)
         actions_add(out, "top");
+    /* The time joins the action "top" that was just added, as the event joins "pick" below. */
     if (state.held)
         text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).data);
 
@@ -800,6 +834,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
         state.acks = true;
     } else if (text_equal(word, "top")) {
         state.newest = true;
+        /* Without a time reader_duration() returns false, and the window follows. */
         state.held = reader_duration(in, &state.top_us);
     } else if (text_equal(word, "pick")) {
         state.picked = actions_read_event(d, in, &state.pick);

@@ -84,6 +84,8 @@ static void ask_event(struct dashboard *d, size_t number) {
     why_look(&d->playhead->history, number, &state.of_event);
     page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
+    /* `seq` is the number that the user sees, counted from 1.  Less than a millisecond apart is
+     * not worth a mention. */
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
               words_moment(event.t_us).data);
     if (apart_us >= US_PER_MS)
@@ -99,6 +101,7 @@ static void ask_node(struct dashboard *d, uint8_t node) {
     if (end == 0)
         return;
 
+    /* Search backward (false) from the moment shown; the result is `end` if there is none. */
     const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     if (last < end)
         ask_event(d, last);
@@ -108,12 +111,14 @@ static void ask_node(struct dashboard *d, uint8_t node) {
  * last violation, if there was one. */
 static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
+    /* Of several leaders, state_leader() returns the one with the highest term. */
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
                 words_names(leaders).data);
     state.split = true;
     size_t at = end;
 
+    /* Step backward (false) through the events of all nodes until one is a violation. */
     do {
         at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
         if (at == end)
@@ -165,6 +170,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     page_open_named(d, word);
     if (node != NODE_NONE)
         ask_node(d, node);
+    /* SIZE_MAX, for no moment given, is never in the history. */
     if (history_has(&d->playhead->history, number))
         ask_event(d, number);
 
@@ -188,6 +194,7 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
         sheet_line(sheet, STYLE_DIM, heading);
 
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
+        /* Each kind has a label in ASCII, which two of them replace by a glyph where possible. */
         const char *label = why_kind_info[line->kind].label;
         if (!d->ascii && line->kind == WHY_IS_HELD)
             label = "✓";
@@ -209,6 +216,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     why_add_to_sheet(d, sheet,
                      text_temp("at %s, when you asked", words_moment(state.shown_us).data),
                      &state.of_node);
+    /* An empty line between the two answers. */
     sheet->row++;
     why_add_to_sheet(d, sheet, state.event_heading, &state.of_event);
 }
@@ -228,6 +236,8 @@ static void other_event(struct dashboard *d) {
     if (!has_event(d))
         return;
 
+    /* A forward search includes its start, so it begins one later; a backward one does not.  The
+     * search may pass the moment shown, up to the end of the history. */
     const size_t found =
         why_find(history, state.number + forward, history->count, state.node, forward, steps);
     if (found < history->count)
