@@ -94,6 +94,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
 
     switch (event->kind) {
     case EVENT_VOTE:
+        /* A renewal is a vote for the same node, in the same term, while the promise still runs. */
         return node == NULL || node->voted != event->leader || node->term != event->term ||
                node->promise_us < event->t_us;
     case EVENT_LEASE:
@@ -104,10 +105,13 @@ static bool is_notable(const struct view *self, const struct event *event) {
             return false;
         return node == NULL || node->follows != event->leader || node->follows_term != event->term;
     case EVENT_LEADER_WRITE:
+        /* Writes are counted from 1 in each term, so this is a leader's first. */
         return event->write_number == 1;
     case EVENT_WRITE:
+        /* Only a write that the shared resource has refused for its old fencing token. */
         return !event->accepted;
     case EVENT_MEMBERSHIP:
+        /* The list of members matters only where the quorum is counted by it. */
         return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP:
         return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
@@ -133,8 +137,10 @@ static bool is_news(const struct view *self, const struct event *event) {
         return event->explanation[0] != '\0' ||
                !text_equal(self->reported[event->node].role, event->role_name);
     case EVENT_LEASE:
+        /* TIME_NEVER: the program leads without a lease, which its role has told already. */
         return event->lease_until_us != TIME_NEVER && !node->led;
     case EVENT_FOLLOW:
+        /* Following itself is told by its role, and following nobody is not shown. */
         return event->leader != event->node && event->leader < self->nodes &&
                event->leader != node->follows;
     case EVENT_SEND:
@@ -143,6 +149,7 @@ static bool is_news(const struct view *self, const struct event *event) {
     case EVENT_DROP:
         return false;
     default:
+        /* IS_ROUTINE marks the kinds of event that happen all the time. */
         return (event_info[event->kind].traits & IS_ROUTINE) == 0;
     }
 }
@@ -154,6 +161,9 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
     if (logged->kind != event->kind || logged->node != event->node)
         return false;
     if (logged->kind == EVENT_LOG) {
+        /* An event of log files: `what` is its kind, other_member the second member that it
+         * names, `watcher` says that a process which watches the node wrote it, and `topic` is
+         * the message or warning that it is about. */
         return logged->logged.what == event->logged.what &&
                logged->other_member == event->other_member && logged->term == event->term &&
                logged->logged.watcher == event->logged.watcher &&
@@ -199,12 +209,16 @@ static void log_event(struct view *self, const struct event *event) {
     if (!logs && !(programs ? is_news(self, event) : is_notable(self, event)))
         return;
 
-    /* Look for a recent line that the event repeats. */
+    /* Look for a recent line that the event repeats.  The repetitions of several nodes
+     * interleave, so it need not be the last.  The limits, 8 and 24, are a matter of taste:
+     * beyond them a repetition only gets a new line. */
     for (int back = 0; back < view_log_count(self) && back < (logs ? 8 : 24); back++) {
+        /* The line that view_log_at() returns, but not const. */
         struct view_line *line = &self->notable[view_log_at(self, back) - self->notable];
         const struct event *old = &line->event;
 
-        /* Do not look back past a line that changes the situation. */
+        /* Do not look back past a line that changes the situation: a weighty one of log files,
+         * or, among programs, an event without a node (a command, say) or a new leader. */
         if (logs && logged_weight(old) > WEIGHT_DETAIL)
             break;
         if (programs &&
@@ -213,7 +227,8 @@ static void log_event(struct view *self, const struct event *event) {
         if (!repeats(line, event, programs))
             continue;
 
-        /* Messages of one instant count as one time; those of a program add their receiver. */
+        /* A repetition counts as one more time, except that within one instant messages and all
+         * events of a program count once.  A program's message then adds its receiver. */
         if (event->t_us > line->last_us || (!programs && event->kind != EVENT_SEND))
             line->times++;
         else if (programs && event->kind == EVENT_SEND)
@@ -327,6 +342,8 @@ bool view_any_travels(const struct view *self, int64_t now_us) {
  * DROP, so the last delivery is kept in `arrived`. */
 static void note_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->reason;
+    /* state_flight() finds a message by its id while it is on its way, else returns NULL.
+     * `arrived` may be another message, and has the id 0 until the first delivery. */
     const struct state_flight *flight = state_flight(self->state, event->id);
     if (flight == NULL)
         flight = &self->arrived;
@@ -339,6 +356,7 @@ static void note_arrival(struct view *self, const struct event *event) {
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
         if (self->end_count == VIEW_ENDS_MAX)
+            /* When the list is full, the oldest makes way. */
             memmove(self->end, self->end + 1, (size_t)--self->end_count * sizeof self->end[0]);
         self->end[self->end_count++] = (struct view_end){ *flight, reason };
     }
@@ -357,6 +375,7 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
         return enough && set_has(side, event->node) ? event->node : NODE_NONE;
     }
 
+    /* `able` is the leaders that can commit now.  A lease_us of TIME_NEVER means no lease. */
     const uint8_t able = set_first(set_and(before->availability.able, side));
     return able != NODE_NONE && before->node[able].lease_us == TIME_NEVER ? able : NODE_NONE;
 }
@@ -375,7 +394,8 @@ static void update_clients(struct side_clients *self, const struct state *before
             if (client->leader != NODE_NONE)
                 client->write = SIDE_ACKNOWLEDGED;
         } else if (!self->cut && client->write == SIDE_ACKNOWLEDGED) {
-            /* Once all follow one leader, its data wins. */
+            /* Once all follow one leader, its data wins.  state_agreed() returns the leader that
+             * all awake nodes acknowledge, or NODE_NONE. */
             const uint8_t leader =
                 state_agreed(before, set_all(before->elect.nodes), before->now_us);
             if (leader == NODE_NONE)
@@ -399,6 +419,7 @@ static void update_clients(struct side_clients *self, const struct state *before
     self->cut = cuts_sides(&cuts, side) > 1;
     if (!self->cut)
         return;
+    /* The same two sides keep their clients.  Of more than two, only the first two have any. */
     if (was_cut && set_equal(side[0], self->client[0].side) &&
         set_equal(side[1], self->client[1].side))
         return;
@@ -426,6 +447,8 @@ void view_event(struct view *self, const struct event *event) {
         text_copy(self->error, sizeof self->error, event->detail);
         self->error_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
+        /* An `expected` violation is not counted, but may still be the first, whose detail is
+         * kept. */
         struct view_property *property = &self->property[event->property];
         property->unexpected += !event->expected;
         self->violations += !event->expected;

@@ -133,6 +133,8 @@ static bool is_called_for(const struct dashboard *d, int code) {
  * NULL.  A key has a row in the keymap for each word that it may be called, and the useful one
  * counts. */
 static struct shown_controls button_for(const struct dashboard *d, int code, const char *word) {
+    /* keymap_find() returns the row that the code presses on the page on top, or NULL.  Rows
+     * with the same label are the same key. */
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     bool useful = false;
@@ -166,6 +168,8 @@ static void place_buttons(const struct dashboard *d, struct shown_controls shown
         placed = true;
     }
 
+    /* A page without rows in the table gets its first keys.  Its list ends with a NULL label;
+     * key_codes() stores the codes that press a key, and returns their number. */
     for (int i = 0; !placed && page->keys != NULL && i < PLACES - 1; i++) {
         int codes[KEY_CODES_MAX];
         if (page->keys[i].label == NULL || key_codes(&page->keys[i], codes) == 0)
@@ -201,10 +205,13 @@ static void follow_lesson(const struct dashboard *d, struct shown_controls shown
         return;
 
     shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, "go on", true };
-    /* `page` is the lesson's current page; `wants` is what it waits for, named in `text`. */
+    /* `page` is the lesson's current page, if it has one.  `wants` is what it waits for: a
+     * command (PAGE_COMMAND) or a key (PAGE_KEY), named in `text`, or the answer to a question
+     * (PAGE_GUESS), which is given by a digit. */
     if (!player_page(&d->session->player, d->present_us, &page))
         return;
-    /* If the screen is not as the lesson expects, Enter has to lead back first. */
+    /* If the screen is not as the lesson expects, Enter has to lead back first.  off_track gets
+     * the words for that, which are not needed here. */
     if (lesson_off_track(d, &off_track))
         return;
 
@@ -237,8 +244,8 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     };
     if (key->word == NULL && key->help == NULL)
         return false;
-    /* A label with ^ needs Ctrl, digits select a node as a click does, and input_keys edit a
-     * line of text. */
+    /* press_continue is a second key for "go on", which has its button.  A label with ^ needs
+     * Ctrl, digits select a node as a click does, and input_keys edit a line of text. */
     if (key->press == press_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
         key == &input_keys[0] || key == &input_keys[1])
         return false;
@@ -285,6 +292,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
     writer_end(json);
     const bool covered = d->on_top_count > 0;
+    /* L and w are the dashboard's keys for the course of lessons and for a link to this run. */
     writer_put(json, "course", covered ? "" : "L");
     writer_put(json, "link", covered ? "" : "w");
     writer_begin(json, "more", '[');
@@ -296,7 +304,9 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
         writer_begin(json, NULL, '[');
 
-        /* The keys in its label; nodes are chosen by a click. */
+        /* The keys in its label, as names between blanks.  Two labels are not such names: "1-9"
+         * chooses a group of a partition, of which three are offered, and "arrows" has its keys
+         * in `also`.  code_by_name() returns CODE_NONE for a word that names no key. */
         const char *at = keys[i]->label;
         if (strcmp(at, "1-9") == 0)
             at = "1 2 3";
@@ -313,6 +323,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         }
 
         writer_end(json);
+        /* The key that opens the dialog for cutting a link gets a longer name than in the
+         * footer. */
         writer_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
         writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
         writer_end(json);
@@ -332,6 +344,7 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
         const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
         const uint32_t rune = cell->rune;
+        /* The start of a row separates words, too. */
         gap |= at % cells->cols == 0;
 
         if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {
@@ -380,7 +393,9 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
         page = &menu_page;
 
     /* `layout` has the rows of each part of the screen: the body, and below it the timeline and
-     * the line for messages.  A PAGE_INPUT is a line that is being typed. */
+     * the line for messages.  A dialog and the space-time diagram are spoken by the rows from
+     * that line down, the help by all above the timeline.  A PAGE_INPUT is a line that is being
+     * typed; of those only the prompt has something to say, namely what is wrong with the line. */
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -414,6 +429,7 @@ static void write_story(const struct story *story, const char *before, struct wr
         struct text words = text_local(ANSWER_BYTES);
         once.times = 1;
         text_add(&words, before);
+        /* false: the full sentence, not the brief one. */
         story_step_describe(&once, false, &words);
         writer_put(json, NULL, words.data);
     }
@@ -434,7 +450,8 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.data);
 
-    /* `wants` gets what the user should do; off track, that is to return to the lesson first. */
+    /* `wants` gets what the user should do; off track, that is to return to the lesson first.  A
+     * page that waits for nothing, or for an event of the cluster, asks nothing of the user. */
     const bool off_track = lesson_pane_describe_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
     if (off_track || !by_itself)
@@ -445,6 +462,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
  * renewed only if `keyed` says that a key was pressed since the last frame. */
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
+    /* The story is the steps of the incident that the screen shows. */
     const struct story story = incident_story(d);
     if (keyed) {
         struct text text = text_in(opened, sizeof opened);

@@ -67,6 +67,8 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
     if (is_foreign(cells, row, first))
         /* A blank stays in the slice if foreign text follows it. */
         return is_foreign(cells, row, col + (cell->rune == ' '));
+    /* An ASCII slice takes more ASCII without combining marks.  picture_stroke() returns NULL
+     * for a character that is no stroke. */
     if (head->rune < 0x80)
         return cell->rune < 0x80 && cell->mark[0] == 0;
 
@@ -129,7 +131,9 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     if (themed) {
         writer_begin(&json, "looks", '[');
 
-        /* Each style has two looks: the even one as it is, the odd one reversed. */
+        /* Each style has two looks: the even one as it is, the odd one reversed.  cell_look()
+         * numbers them in the same way.  The colours are those of a terminal with 256; ink is
+         * that of the text, and paper that of the background. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
             const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
@@ -161,6 +165,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     }
 
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
+    /* The NULL of writer_bool() is a format for plain text, which JSON does not need. */
     writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
     writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL, NULL);
@@ -250,10 +255,12 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 static uint32_t news_hash(const struct dashboard *d) {
     /* The player's index and page say how far the scenario has come. */
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
+    /* The answer's length stands in for its text: a change that is missed only delays a frame. */
     hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
     if (d->second == NULL)
         return hash;
+    /* The second run may lag behind the first, so it has a time of its own. */
     return mix_view(hash, second_run_view(d->second, d->now_us),
                     second_run_time_us(d->second, d->now_us));
 }
@@ -268,6 +275,8 @@ bool display_draw(const struct cells *cells, enum theme theme) {
         uint32_t news;
         int64_t real_us;
     } sent = { .theme = THEME_COUNT };
+    /* A frame needs more than the cells, so this takes the program's one dashboard, whose cells
+     * they must be. */
     struct dashboard *d = tui_dashboard();
     REQUIRE(cells == d->cells);
 
@@ -280,6 +289,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
     char *json = NULL;
     size_t length = 0;
+    /* The page is ready once it has shown the last frame. */
     FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
     if (out == NULL)
         return false;
@@ -306,6 +316,7 @@ bool display_wait(int ms) {
 struct term_key display_read(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];
+    /* page_key() gives the key's name, or "Click" with its place; false if none is waiting. */
     if (!page_key(name, sizeof name, &key.row, &key.col))
         return key;
 

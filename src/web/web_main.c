@@ -53,7 +53,8 @@ int main(int argc, char **argv) {
     if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
 
-    /* `given` has a bit for each setting that was stated; only those override a scenario's. */
+    /* `given` has a bit for each setting that was stated; only those override a scenario's.
+     * `check` explores states by itself, and needs no engine. */
     if (command != &cmd_check && !settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= 1u << SETTING_ENGINE;
@@ -62,10 +63,13 @@ int main(int argc, char **argv) {
     /* The program after `--` is started in place of the one that the trace names. */
     if (command == &cmd_replay)
         programs_instead(options.settings.programs.command);
+    /* output_end() flushes stdout, and makes the exit code worse if writing has failed. */
     if (command != &cmd_tui && command != &cmd_replay)
         return output_end(command->main(&options));
 
-    /* The dashboard waits, so it must not be called through a pointer: see page.h. */
+    /* The dashboard waits for keys, and meanwhile Asyncify unwinds the call stack.  That is
+     * built to follow direct calls only, so tui_main() must not be reached through
+     * command->main. */
     const struct tui_options asked = options_tui(&options);
     return tui_main(&asked);
 }

@@ -78,6 +78,7 @@ char *realpath(const char *path, char *out) {
 
 /* Where Asyncify saves the call stack during page_wait(). */
 __attribute__((export_name("unwound"))) void *sys_unwound(void);
+/* Returns the free space as Asyncify expects it: a pointer to its start, and one to its end. */
 void *sys_unwound(void) {
     static char calls[1 << 14];
     static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
@@ -108,6 +109,8 @@ OF_PAGE("program_tell") int page_program_tell(int program, const char *line, siz
 OF_PAGE("program_hear") void page_program_hear(int program, char *out, size_t bytes);
 OF_PAGE("program_end") void page_program_end(int program);
 
+/* The example programs, as name, title, text, its length and section; the page has their code.
+ * The last is the template for `new`, which GALLERY_HIDDEN counts. */
 const struct builtin gallery[] = {
     { "raft", "The election of Raft (Ongaro and Ousterhout, 2014), without its log", "", 0, "" },
     { "new", "", "", 0, "" },
@@ -138,7 +141,8 @@ bool programs_on_path(const char *word) {
     return page_has_program(word, strlen(word));
 }
 
-/* A twin costs next to nothing here, so every run has them. */
+/* A twin is a second copy of a node's program, which shows whether that is deterministic.  It
+ * costs next to nothing here, so every run has them. */
 bool programs_have_twins(uint64_t seed) {
     return true;
 }
@@ -197,6 +201,8 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     if (self->pid == 0)
         return true;
 
+    /* The result is the length of the answer; if it is negative, the program has failed and that
+     * many bytes say why.  page_program_hear() then fetches the bytes. */
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
     /* Start the buffer anew after a failure, or if all of it has been read. */
@@ -204,6 +210,8 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
         output->begin = 0;
         output->end = 0;
     }
+    /* buffer_reserve() makes space after `end`, here with a byte for the NUL.  no_memory stays
+     * set once that has failed. */
     self->no_memory |= !buffer_reserve(output, bytes + 1);
     if (self->no_memory)
         return false;
@@ -211,6 +219,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     page_program_hear(self->pid, output->data + output->end, bytes);
     output->end += bytes;
     output->data[output->end] = '\0';
+    /* This resets `begin` and `end` only, so the reason stays for process_describe_exit(). */
     if (answered < 0)
         process_kill(self);
 
@@ -293,8 +302,8 @@ size_t ZSTD_compress(void *out, size_t capacity, const void *data, size_t bytes,
     return (size_t)(to - (uint8_t *)out);
 }
 
-/* Unpacks what ZSTD_compress() above has packed.  Returns the bytes written, or 0 if they exceed
- * `capacity`. */
+/* Unpacks what ZSTD_compress() above has packed, and nothing else: the counts are not checked
+ * against `bytes`.  Returns the bytes written, or 0 if they exceed `capacity`. */
 size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t bytes) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out, *const last = to + capacity;

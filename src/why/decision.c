@@ -229,10 +229,13 @@ static const struct explanation *look_up(const struct decision *decision, const 
         return &by_drop[event->reason][heartbeat];
     }
 
-    /* A node that is asked directly and does not vote stays silent, so no event has its reason. */
+    /* A node that is asked directly and does not vote stays silent, so no event has its reason.
+     * There are only two: it is still promised, or else the term is too low. */
     enum reason why = event->why;
     if (event->kind == EVENT_DELIVER && event->direct && !own)
         why = decision->t_us < decision->decider->promise_us ? WHY_PROMISED : WHY_LOW_TERM;
+    /* A reason without a row has no guard.  reason_table[] has the rule that a reason belongs
+     * to, but asking directly is rule 8 whatever the reason. */
     if (by_reason[why].clauses[0].guard != NO_GUARD) {
         const bool asks = event->kind == EVENT_SEND && event->direct && own;
         why_rule(asks ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[why].rule, out);
@@ -258,7 +261,9 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
                *whom = node_state->voted == node ? "itself" : node_name(node_state->voted);
     const int64_t left_us = time_minus(node_state->promise_us, now_us);
 
-    /* the rule that its last promise came from: a revival, or a vote */
+    /* The rule that its last promise came from, for the case that this is switched off.  Without
+     * a heartbeat since its start, it is the wait after a revival (RULE_ABSTAIN); else a vote
+     * for itself or for another. */
     enum rule rule = node_state->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
     if (node_state->heartbeat_us == TIME_PAST)
         rule = RULE_ABSTAIN;
@@ -319,6 +324,7 @@ static bool is_true(const struct decision *decision, enum guard guard) {
     case PROMISE_COVERED:
         return decision->decider->term <= message->term;
     default:
+        /* All others are never LOOK in the tables, and rule_of() has no rule for them. */
         UNREACHABLE(); /* the reason decides all others */
     }
 }
@@ -328,6 +334,7 @@ static enum rule rule_of(const struct decision *decision, enum guard guard) {
     const bool pre_vote = decision->message.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
     case IS_FREE:
+        /* Only the test before passing on another's pre-vote can be switched off. */
         return pre_vote && decision->message.origin != decision->node ? RULE_FREE_TO_PASS
                                                                       : RULE_COUNT;
     case HAS_QUORUM:
@@ -377,6 +384,7 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
                           words_ago(time_minus(decision->t_us, decider->tried_us)).data,
                           short_time(decision->timers->pre_vote_interval_us).data);
     case HAS_TURN:
+        /* Node 0 has the first turn, and does not wait. */
         if (decision->node == 0)
             return NO_PHRASE;
         return why_phrase("its turn: as node number %u it has waited %s longer", decision->node,
@@ -491,7 +499,10 @@ static void describe_clause(const struct decision *decision, struct clause claus
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     why_guard(out, holds, "%s", words.data);
+    /* This is the line that why_guard() has just added; the short form of an answer leaves out
+     * minor ones. */
     out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
+    /* YES can fail only if the test was skipped, so `rule` is a real one here. */
     if (clause.outcome == YES && !holds)
         (void)why_broken(decision->state, rule, out);
 }
@@ -515,7 +526,7 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
         if (heartbeat)
             then = "not have voted for it";
         /* free_us is how long ago the promise ended.  It is quoted only if that was within the
-         * last P. */
+         * last P, and with 1 us more, since a node is free at the very end of its promise. */
         if (promised && free_us <= decision->timers->promise_us)
             why_if(out, "had %s's promise to %s run %s longer, it would %s", decision->name,
                    decider->voted == decision->node ? "itself" : node_name(decider->voted),
@@ -528,6 +539,7 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
     if (what_ifs & IF_FREE) {
         const struct short_text left = short_time(time_minus(decider->promise_us, decision->t_us));
         const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
+        /* The origin has a higher number, and so is the worse candidate. */
         if (decision->message.origin > decision->node)
             then = "still stop it, being the better candidate";
         if (heartbeat && decision->message.term <= decider->term)
@@ -541,6 +553,8 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
 
     /* One more heartbeat would have renewed the promise, but only for P. */
     if (what_ifs & IF_PROMISED_AGAIN) {
+        /* One more heartbeat would have renewed the promise.  Its sender is named only if that
+         * is another node, the promise ended within the last E, and promises bind in this run. */
         if (promised && decider->voted != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
             !rule_broken(decision->state->elect.broken, RULE_PROMISE))
@@ -565,6 +579,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
                words_moment(decision->decider->lease_us).data, state_quorum_size(decision->state),
                set_count(state_voters(decision->state)));
     if (what_ifs & IF_TERM)
+        /* The next term, without overflow. */
         why_if(out, "with term %u or later it would have got the vote",
                decision->decider->term + (decision->decider->term < UINT32_MAX));
     /* The rest needs the message's votes or its time of sending. */
@@ -573,6 +588,8 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
 
     if ((what_ifs & IF_LATE) && message->sent_us != TIME_PAST &&
         !rule_broken(broken, RULE_LEASE_FROM_SEND)) {
+        /* What is left of L since the sending.  At 0 it is too late already, hence the 1 us
+         * below. */
         const int64_t left_us =
             time_minus(decision->timers->lease_us, time_minus(decision->t_us, message->sent_us));
         if (left_us > 0)
@@ -602,12 +619,14 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
  * wins. */
 static void describe_after_pre_vote(const struct decision *decision, struct why *out) {
     const struct state *state = decision->state;
-    /* An earlier attempt has failed, so with the rule kept it asks directly now. */
+    /* An earlier attempt has failed, so with the rule kept it asks directly now.  With `quorum
+     * none` no node ever does. */
     if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)why_broken(state, RULE_DIRECTLY, out);
     if (state_pre_votes_directly(state, decision->node))
         why_so(out,
                "the ring has elected nobody, so this time it asks the others directly (rule 8)");
+    /* With this rule broken a pre-vote needs no quorum, so the sentence would be false. */
     if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
         return;
 
@@ -639,6 +658,7 @@ static void describe_after_vote(const struct decision *decision, const struct ev
                left.data);
     }
 
+    /* Where a lease may outlast a promise, the answer about any vote says so. */
     (void)why_broken(decision->state, RULE_LEASE_WITHIN_PROMISE, out);
 }
 
@@ -679,6 +699,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
         why_so(out, "quorum none: votes are not counted, so two may lead at once");
         break;
     default:
+        /* What remains is WHY_VOTED_FOR_ANOTHER. */
         why_so(out, "a node that votes for another stops leading");
     }
 }
@@ -712,6 +733,8 @@ static void describe_after_send(const struct decision *decision, const struct ev
         why_so(out, "it has voted for it, and %s", forwards);
     } else {
         why_so(out, "it does not vote for it, but still %s", forwards);
+        /* Only a free node may ask for a higher term, and it must: a promised one that asks
+         * breaks RULE_NEED_WHEN_FREE, and with RULE_NEED broken a free one does not ask. */
         if (event->why == WHY_PROMISED && asks)
             (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
         if (event->why != WHY_PROMISED && !why_broken(state, RULE_NEED, out) && asks)
@@ -721,7 +744,8 @@ static void describe_after_send(const struct decision *decision, const struct ev
     if (event->direct)
         return;
 
-    /* the nodes that the message skips */
+    /* The nodes that the message skips lie between sender and receiver; next[] is each node's
+     * successor on the ring.  Under `quorum active` only state->members are tried at all. */
     uint8_t node = event->from;
     for (int hops = 1; hops < state->elect.nodes; hops++) {
         node = state->elect.next[node];
@@ -795,7 +819,8 @@ static struct seen_message message_as_sent(const struct state *state, const stru
     /* The message while it is on its way, or NULL. */
     const struct state_flight *flight = state_flight(state, sent->id);
 
-    /* direct answers are counted together */
+    /* Direct answers are counted together.  state_answers() returns the votes that the origin
+     * has collected so far, and is empty unless this is a current answer on its way back. */
     if (flight != NULL)
         message.votes = set_or(message.votes, state_answers(state, flight));
     return message;
@@ -811,7 +836,9 @@ static struct seen_message find_message(const struct state *state, const struct 
     if (arrives && sent != NULL)
         return message_as_sent(state, sent);
 
-    /* What the event itself shows of it. */
+    /* What the event itself shows of it.  A lease, or a change of role for any other reason, is
+     * about the node's own heartbeat.  A node that steps down because it voted has the vote in
+     * `answer`.  The remaining events (vote, follow, release) name the origin as `leader`. */
     struct seen_message message = {
         .kind = MESSAGE_HEARTBEAT, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
     };
@@ -832,6 +859,8 @@ static struct seen_message find_message(const struct state *state, const struct 
     if (sent != NULL && sent->message == message.kind && own == (sent->origin == event->node)) {
         message = message_as_sent(state, sent);
     } else if (own && (about->cause == NULL || about->cause->kind == EVENT_PRE_VOTE)) {
+        /* No other message caused the step, so the node is alone on the ring, and has its own
+         * message back at once, with its own vote. */
         /* a node that is alone on the ring has its message back at once */
         message.sent_us = event->t_us;
         message.votes = set_of(event->node);
@@ -873,6 +902,7 @@ void decision_explain(const struct state *before, const struct why_case *about, 
                                        .message = find_message(before, about) };
 
     const struct explanation *explanation = look_up(&decision, outcome, out);
+    /* Every row has fewer clauses than its array holds, so NO_GUARD ends the list. */
     for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
         describe_clause(&decision, *clause, out);
     describe_if_promise(&decision, explanation->what_ifs, out);
@@ -880,6 +910,7 @@ void decision_explain(const struct state *before, const struct why_case *about, 
     if (explanation->what_if != NULL)
         why_if(out, "%s", explanation->what_if);
 
+    /* An arrival has the consequences of the event that it led to. */
     if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE)
         why_so(out, "it votes for it");
     describe_consequences(&decision, event->kind == EVENT_DELIVER ? outcome : event, out);

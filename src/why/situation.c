@@ -102,7 +102,8 @@ static struct node_set with_status(const struct state *state, enum node_status s
                                    int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        /* a node of the built-in election that reaches no quorum will never lead */
+        /* A node of the built-in election (has_known_quorum) whose component is no quorum will
+         * never lead. */
         if (subject_info[state->subject].has_known_quorum && !state_reaches_quorum(state, node))
             continue;
         if (state_status(state, node, now_us) == status)
@@ -177,6 +178,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
         return why_phrase("a leader needs no majority here, so two can lead");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        /* `refused` counts the node's writes that the fence has turned away. */
         if (!set_has(leaders, node) || state->node[node].refused == 0)
             continue;
         if (!set_is_empty(pair_in_one_term(state, leaders)))
@@ -213,6 +215,7 @@ static struct phrase rival_members(const struct state *state, struct node_set le
     out->tone = lingers ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
+    /* The terms differ here, so `newest` is the one that the others have yet to hear of. */
     if (lingers)
         return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).data,
                           verb(old, "has", "have"), node_name(newest),
@@ -235,6 +238,7 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
 
     const char *terms =
         node_state->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
+    /* Not lingering means that they have leases, or no terms that tell them apart. */
     if (!lingers)
         return why_phrase("%s can %s commit: %s", words_names(leaders).data, both_or_all(leaders),
                           node_state->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
@@ -245,6 +249,7 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     if (set_count(old) > 1)
         return why_phrase("%s do no harm: they reach too few to commit", words_names(old).data);
 
+    /* state_backers(): the awake nodes with a working link to it that know no later term. */
     return why_phrase(
         "%s does no harm: %u of %u nodes back it, too few to commit", words_names(old).data,
         state_votes(state, state_backers(state, set_first(old))), set_count(state_voters(state)));
@@ -258,6 +263,7 @@ static struct node_set cut_off_from(const struct state *state, uint8_t leader) {
 /* "all 5 nodes", "both nodes" or "the 3 nodes that run" */
 static struct phrase all_awake(const struct state *state) {
     const uint8_t awake = set_count(state_awake(state));
+    /* With two nodes both are awake: the callers deal with a single awake node first. */
     if (state->elect.nodes == 2)
         return why_phrase("both nodes");
     return why_phrase(awake == state->elect.nodes ? "all %u nodes" : "the %u nodes that run",
@@ -277,6 +283,8 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
 
     if (state_reaches_quorum(state, leader))
         return NO_PHRASE;
+    /* The leader's component is no quorum, so its lease will run out.  If that is safe, the line
+     * says why the others have to wait; else it says what the leader lacks. */
     if (votes_outlast_leases(state))
         return why_phrase("others can be elected only after %s's lease, so two never lead", name);
 
@@ -294,6 +302,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
+    /* state_lapsed(): the claimants whose lease is over.  One in the leader's own term violates
+     * election safety; one of another term is harmless. */
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
     if (old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
@@ -331,6 +341,7 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
                           verb(others, "does", "do"), name);
     }
 
+    /* Fewer voters than nodes: under `quorum active` some have been struck off. */
     if (set_count(state_voters(state)) < state->elect.nodes)
         return why_phrase(SHRUNKEN_LIST);
     if (set_count(state_awake(state)) == 1)
@@ -364,7 +375,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     }
 
     /* Although nothing is cut off, the clients of a real system have had no write confirmed
-     * lately. */
+     * lately.  writes_stopped_us() is for how long; it is 0 if none has ever been confirmed. */
     if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state->hung_disks))
             out->remedy = REMEDY_FREE;
@@ -403,7 +414,8 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set awake = state_awake(state);
     if (set_count(awake) == 1)
         return why_phrase("%s leads alone", name);
-    /* Not every program reports whom it follows, so agreement may be unknown. */
+    /* Not every program reports whom it follows, so agreement may be unknown.  state_agreed()
+     * returns the leader that all of these nodes acknowledge, or NODE_NONE. */
     if (state_agreed(state, awake, now_us) != leader)
         return why_phrase("%s says that it leads", name);
 
@@ -415,6 +427,7 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                                       struct summary *out) {
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
+    /* If both apply, healing is the remedy that is offered. */
     if (!set_is_empty(state->hung_disks))
         out->remedy = REMEDY_FREE;
     if (cuts_any(&state->cuts))
@@ -449,6 +462,8 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
     bool promised = whom < state->elect.nodes; /* all of them, to the same node */
+    /* state_next_pre_vote_us() is when a follower will send a pre-vote if nothing happens: after
+     * its promise, the pause since its last try, and its turn. */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node))
             continue;
@@ -492,7 +507,8 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
-        /* Those that are connected will be a majority once the dead have left the list. */
+        /* Those that are connected will be a majority once the dead have left the list.  Without
+         * any that are leaving this is false, because they are no quorum. */
         if (2 * together > set_count(set_minus(voters, state->leaving)))
             return why_phrase(
                 "the dead are struck off a list, one by one; then fewer votes will do");
@@ -525,6 +541,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
             return why_phrase("%s is leader, and its lease comes with this very step", name);
         if (state->elect.policy == QUORUM_NONE)
             return why_phrase("%s tells the others, and leads when ◉ is home", name);
+        /* state_votes_for(): the nodes that have voted for it in its term, itself included. */
         if (state_votes(state, state_votes_for(state, node)) >= needed)
             return why_phrase("%s has enough votes, and leads when ◉ is home", name);
 
@@ -565,6 +582,8 @@ void situation_describe_link(const struct state *state, uint8_t from, uint8_t to
 /* Lists the groups of connected nodes, largest first and with whether each is a quorum, and then
  * the nodes that do not run. */
 static void describe_groups(const struct state *state, struct text *out) {
+    /* Each round takes the largest component of those left.  Components do not overlap, and each
+     * contains its node, so `left` shrinks. */
     for (struct node_set left = state_awake(state); !set_is_empty(left);) {
         struct node_set group = SET_EMPTY;
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -606,6 +625,7 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
                                             struct node_set pair, struct text *says,
                                             struct text *means) {
     const uint8_t one = set_first(leaders);
+    /* With at most one lease, the violation is that of `pair`, which is then not empty. */
     if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
                   words_names(pair).data, words_term(state->node[set_first(pair)].term).data);
@@ -638,6 +658,7 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
                              : ", and all who run acknowledge it";
     text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).data);
     if (is == BELIEFS_AGREED)
+        /* verb() takes the first text if only one node is awake. */
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else
         text_addf(says, "; %s %s not acknowledge it", words_names(others).data,
@@ -651,6 +672,7 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     else if (set_is_empty(others))
         text_addf(means, "its lease runs for another %s, every promise to it for longer",
                   left.data);
+    /* All that do not acknowledge it are connected to it. */
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
         text_add(means, "legal: its next heartbeat tells them");
     else

@@ -120,10 +120,12 @@ static void explain_command(const struct state *state, const struct command *com
      * faults of messages: delay, loss and the like. */
     if (command_info[command->kind].cuts)
         why_if(out, "`heal` (the key h) restores all links");
+    /* For those faults, an amount of 0 ends them. */
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
         why_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE) {
+        /* Each node that the command names (`who`) is a side of its own. */
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (set_has(command->who, node))
                 describe_side(state, set_of(node), out);
@@ -172,6 +174,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_guard(out, false, "the channel has room: that of %s is full", to);
         why_if(out, "a receiver that is not stalled empties its channel");
         break;
+    /* Any other loss is by the fault `loss`. */
     default:
         why_guard(out, false, "delivered: it was lost at random on the link %s > %s", from, to);
         why_if(out, "`loss 0` turns the fault off; the seed decides which are lost");
@@ -203,6 +206,7 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (waited_us >= 2 * timeout_us)
         why_so(out, "nor within %s: it waits longer because other answers came late",
                short_time(waited_us).data);
+    /* A foreign trace may name a skipped node that does not exist. */
     if (next >= state->elect.nodes)
         return;
 
@@ -242,6 +246,9 @@ static void explain_message(const struct state *state, const struct why_case *ab
     const bool sends = event->kind == EVENT_SEND, drops = event->kind == EVENT_DROP;
     const bool skipped = about->cause != NULL && about->cause->kind == EVENT_SKIP;
 
+    /* The drops first.  SUPERSEDED: a newer message replaced one that still waited for its
+     * acknowledgement.  UNANSWERED: every node up to the origin was tried in vain.  An
+     * acknowledgement that is dropped here is no decision of the election either. */
     if (drops && !drop_table[event->reason].arrived) {
         explain_loss(state, about, out);
     } else if (drops && event->reason == DROP_SUPERSEDED) {
@@ -256,12 +263,15 @@ static void explain_message(const struct state *state, const struct why_case *ab
                   node_name(event->node), node_name(event->origin));
         why_if(out, "one answer within TH = %s would have carried it on", timeout.data);
     } else if (sends && event->copy_of != 0) {
+        /* copy_of is not 0 for a duplicate that the network made. */
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_HOPACK) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
         why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout.data);
     } else if (sends && (event->why == WHY_SILENCE || skipped)) {
+        /* The next attempt after a skip.  The SEND says so itself (WHY_SILENCE), but only the
+         * SKIP, if it is known, names the silent node. */
         const char *silent = skipped ? node_name(about->cause->skipped) : "the node before";
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
@@ -352,6 +362,7 @@ static void explain_start(const struct state *state, const struct event *event, 
  * it has changed, the quorum now, and why pending changes must wait. */
 static void explain_list(const struct state *state, const struct event *event, struct why *out) {
     const struct elect_config *elect = &state->elect;
+    /* Each change of the list raises its version; `state` has the one before the event. */
     const bool changed = event->membership_version != state->version;
     why_guard(out, changed,
               changed ? "the list changes: version %u is now %s"
@@ -374,6 +385,7 @@ static void explain_list(const struct state *state, const struct event *event, s
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
 
+    /* RULE_HOLD_OFF is the pause between two changes. */
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
@@ -395,6 +407,7 @@ static void explain_violation(const struct state *state, const struct event *eve
 
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
+    /* timers_hold() tests one inequality of the timers: here, that a promise covers a lease. */
     if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
         why_add_plain(out, WHY_IS_NOTE, "the timers of this run let a lease outlast its promises");
 }
@@ -413,6 +426,7 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     case EVENT_DELIVER:
         return event->from < nodes && event->to < nodes && event->origin < nodes;
     case EVENT_DROP:
+        /* A loss in the network is explained without looking up any node's state. */
         return !drop_table[event->reason].arrived || (event->node < nodes && event->origin < nodes);
     default:
         return event->node < nodes;
@@ -459,6 +473,7 @@ static void explain_election(const struct state *state, const struct why_case *a
         explain_violation(state, event, out);
         break;
     case EVENT_EXPECT:
+        /* `met`: what the scenario's statement expects came true before its deadline. */
         why_guard(out, event->met, "true in time: %s", event->statement);
         break;
     case EVENT_STOP:
@@ -479,6 +494,7 @@ static void explain_election(const struct state *state, const struct why_case *a
                       short_time(lease_us).data);
         break;
     case EVENT_WRITE:
+        /* The fence accepts a write unless its term, the fencing token, is below highest_token. */
         why_guard(out, event->accepted,
                   "its number is high enough: it writes with %u, seen so far: %u", event->term,
                   event->highest_token);
@@ -515,7 +531,8 @@ static void explain_program(const struct state *state, const struct why_case *ab
     if (meaning != NULL)
         why_so(out, "%s", meaning);
 
-    /* An ALARM is a program being woken at the time that it had asked for. */
+    /* What the program responded to; an arrival is itself such an input.  An ALARM is a program
+     * being woken at the time that it had asked for. */
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
         why_fact(out, "answers", "the wake that it had asked for");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
@@ -528,6 +545,7 @@ static void explain_program(const struct state *state, const struct why_case *ab
     if (message != NULL && message->body[0] != '\0')
         why_fact(out, "body", "%s", message->body);
 
+    /* HANG: the node waits for a disk that hangs, in the middle of storing a value. */
     if (event->kind == EVENT_HANG)
         why_so(out, "it hears and says nothing until its disk is freed; a kill loses the value");
     if (event->kind == EVENT_COMMAND && event->command.kind < COMMAND_COUNT)

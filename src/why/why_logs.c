@@ -47,6 +47,7 @@ static void add_since(const struct view *view, bool inferred, int64_t t_us, int6
         logs_add_date(&view->header.logs, t_us, out);
         text_add_char(out, ' ');
     }
+    /* 0: no digits after the seconds. */
     logs_add_time(&view->header.logs, t_us, 0, out);
 }
 
@@ -62,6 +63,7 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     const uint32_t term = view->state->node[leader].term;
     text_addf(&line[0], "★ %s %sleads", names->of[leader], hearsay ? "probably " : "");
 
+    /* An outage although it can act: the others have probably lost it. */
     if (logs->outage_us != TIME_NEVER) {
         text_add(&line[1], "probably out of reach");
         text_add(&line[2], "outage: ");
@@ -75,6 +77,7 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     } else {
         if (term != TERM_NONE)
             text_addf(&line[1], "%s %u", view->header.logs.term, term);
+        /* The time takes the second line, unless the term has. */
         add_since(view, hearsay, member->since_us, now_us, &line[line[1].length > 0 ? 2 : 1]);
         return TONE_CALM;
     }
@@ -104,12 +107,14 @@ void why_logs_situation(const struct view *view, const struct names *names, int6
     } else if (actors == 1) {
         out->tone = describe_leader(view, names, now_us, line);
     } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
+        /* Nobody can act, but no outage is known: first with a claimant, then without one. */
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
         text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
         if (!logs->accounted)
             text_add(&line[1], "the logs do not say");
     } else {
+        /* An outage.  A member that has won the election already is named. */
         uint8_t node = 0;
         while (node < view->nodes && logs->member[node].status != MEMBER_ELECTED)
             node++;
@@ -142,12 +147,14 @@ void why_logs_add_clocks(const struct trace_header *header, const struct names *
 
         text_addf(out, "%s%s's ", between, names->of[node]);
         between = ", ";
+        /* The offset is unknown, or below a millisecond and without a margin to report. */
         if (ahead_us == TIME_NEVER || (off_us < US_PER_MS && (open || within_us == 0))) {
             text_add(out, "is assumed to agree");
             continue;
         }
 
-        /* The difference is so small or so uncertain that its sign is unknown. */
+        /* The difference is so small or so uncertain that its sign is unknown.  Only its
+         * greatest size is given, with a millisecond to spare; within_us is finite here. */
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
             text_add(out, "differs by ");
             duration_range_describe(
@@ -156,6 +163,8 @@ void why_logs_add_clocks(const struct trace_header *header, const struct names *
         }
 
         text_add(out, "is ");
+        /* The offset less and plus its margin, or "at least" the offset if that is a lower
+         * bound. */
         duration_range_describe((struct duration_range){ open ? off_us : off_us - within_us,
                                                          open ? TIME_NEVER : off_us + within_us,
                                                          false },
@@ -252,6 +261,7 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     const uint32_t term = why_logs_term(view->state, node);
     struct names names;
     struct text text = text_local(WHY_TEXT_BYTES);
+    /* An answer has space for long names, so the limit is generous. */
     names_fit(&names, &view->header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
     why_logs_remark(view, &names, node, &text);
@@ -285,6 +295,7 @@ static const char *how_known(const struct event *event) {
         [LOGGED_TWO_MAY] = "one begins to lead before the other is known to have stopped",
         [LOGGED_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
     };
+    /* These two kinds get their explanation whether or not they are marked as inferred. */
     if (event->logged.what == LOGGED_TWO_ACT)
         return "each says so in its own log, and no difference of their clocks explains it";
     if (event->logged.what == LOGGED_LOG_ENDS)
@@ -304,6 +315,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     struct text text = text_local(WHY_TEXT_BYTES);
     names_fit(&names, header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
+    /* false: the full sentence, not the brief one. */
     logged_describe(header, &names, event, false, &text);
     why_add_plain(out, WHY_IS_SAYS, "%s", text.data);
 
@@ -313,6 +325,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     }
 
     const struct logged *logged = &event->logged;
+    /* `text` is the line of the log, or empty if the event has none.  `inferred`: the line does
+     * not state the event, which only follows from it. */
     if (logged->text[0] != '\0') {
         why_add(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", "%s:%u", logged->file,
                 event->log_line);
@@ -334,6 +348,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     text = text_in(text.data, text.bytes);
     /* waited_ms: the line was written only when a timeout of this length had passed. */
     if (event->waited_ms > 0) {
+        /* t_us is already moved back by it, so the sum is the line's own time (0: in whole
+         * seconds). */
         logs_add_time(&header->logs, event->t_us + event->waited_ms * US_PER_MS, 0, &text);
         why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
                text.data);

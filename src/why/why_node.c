@@ -145,6 +145,7 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
 static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
                               struct why *out) {
     const struct state_node *node_state = &state->node[node];
+    /* The nodes that have voted for it in its term, itself included. */
     const struct node_set votes = state_votes_for(state, node);
     const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
     /* Between its event of becoming leader and that of its lease, a node still counts as a
@@ -190,6 +191,8 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
                "stands itself",
                node_name(best));
 
+    /* state_next_pre_vote_us() is when it tries again if nothing happens.  It then asks directly
+     * if an earlier try round the ring has brought no leader. */
     why_if(out, "%s %s %s in %s (rule 1)",
            can_win ? "it does not come back:" : "back without a quorum it is ignored;",
            node_name(node),
@@ -207,6 +210,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const struct short_text left = short_time(time_minus(node_state->promise_us, now_us));
     const bool promised = now_us < node_state->promise_us,
                reach = state_reaches_quorum(state, node);
+    /* How long until it sends a pre-vote, if nothing happens before. */
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = why_phrase("stands in a moment");
@@ -220,6 +224,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     else if (promised && node_state->voted == node)
         reason = why_phrase("it has promised its vote to itself for another %s", left.data);
     else if (promised)
+        /* Promised to another that it does not follow: that is the wait after a revival. */
         reason = why_phrase("its vote may still be promised to %s, from before it died, for "
                             "another %s",
                             node_name(node_state->voted), left.data);
@@ -236,6 +241,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     why_guard(out, !promised, "%s", decision_free_guard(state, node, now_us, !promised).data);
     guard_reach(state, node, out);
     why_guard(out, false, "a candidate: it does not stand for election");
+    /* With RULE_PROMISE broken, a vote for another is no promise that could be renewed. */
     if (promised && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))
         why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
@@ -270,6 +276,8 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
      * times; "" or TIME_PAST if it has given none. */
     const struct view_report *report = &view->reported[node];
     const struct state_node *node_state = &state->node[node];
+    /* Whom it follows, other than itself.  The status is "follows" unless the switch finds
+     * another; node_name() accepts NODE_NONE. */
     const uint8_t leader = node_state->follows == node ? NODE_NONE : node_state->follows;
     const char *status = text_temp("follows %s", node_name(leader));
 
@@ -302,6 +310,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         return;
 
     if (report->role[0] != '\0')
+        /* The role is in the program's own word, and ended when the node went down. */
         why_fact(out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
                  words_moment(node_state->changed_us).data);
     if (report->why[0] != '\0')
@@ -318,7 +327,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
                  short_count(state->writes.node[node].acknowledged).data,
                  short_count(state->writes.node[node].lost).data);
 
-    /* is_polled: it is a real system. */
+    /* The other leaders, which only a real system (is_polled) gets a remark on. */
     const struct node_set rivals = set_without(situation_leaders(state, now_us), node);
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
         !set_is_empty(rivals))

@@ -13,6 +13,7 @@
  * negative one counts as 0. */
 struct short_text words_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, seconds = ms / 1000, hours = seconds / 3600;
+    /* From 100 ms on it is in steps of 10 ms. */
     if (seconds == 0)
         return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
     if (seconds < 10)
