@@ -163,9 +163,11 @@ static uint8_t find_node(const char *word) {
 /* Returns ERR_USAGE with a message that `word`, from --node, is no member of these logs, and who
  * the members are. */
 static enum err refuse_member(const char *word, struct err_info *info) {
+    /* Space for the longest names that a header can hold, each followed by ", ". */
     struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
     struct names names;
-    /* List the names of all members, each in at most NAME_BYTES columns. */
+    /* names_fit() would shorten a name that is wider than the limit in columns.  No name of
+     * NAME_BYTES bytes is, so all are listed whole: "a, b and c". */
     names_fit(&names, header, NAME_BYTES);
     names_add(&all, &names, set_all(header->elect.nodes));
     return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s",

@@ -191,7 +191,8 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     return why_phrase("%s hold valid leases at once", who.data);
 }
 
-/* Of several leaders, the one with the highest term. */
+/* Of several leaders, the one with the highest term, and of equals the first by name. TERM_NONE
+ * is the largest number, so a leader that reports no term counts as the newest. */
 static uint8_t newest_leader(const struct state *state, struct node_set leaders) {
     uint8_t newest = set_first(leaders);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
