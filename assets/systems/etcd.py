@@ -3,11 +3,11 @@
 # install: sudo apt install etcd-server python3
 # failover: 3s 3s
 # ports: 2380=etcd 2379=http
-"""etcd.  Its shipped time-outs are short already.  Each member reserves 128 MB of disk for its log.
+"""etcd. Its default timeouts are already short. Each node reserves 128 MB of disk for its log.
 
-Role, term and leader are those of Raft itself, from /debug/vars.  `etcdctl endpoint status` knows
-no candidates, and does not answer while the disk hangs.
-The client puts a key through the member beside it.
+Role, term and leader are those of Raft itself, read from /debug/vars. `etcdctl endpoint status`
+is not used, because it does not show candidates and does not answer while the disk hangs.
+Each client puts a key through the node that it runs on.
 An OPTION is a flag of etcd:
 
     ringleader -- etcd --pre-vote=false --election-timeout=2000

@@ -4,12 +4,13 @@
 # failover: 2s 4s
 # ports: 7000=service
 # overlap: 2s
-"""keepalived moves an address to the best node alive, by VRRP.  The first node is the best.
+"""keepalived uses VRRP to move an address to the live node with the highest priority, at first A.
 
-Who has the address leads.  There is no quorum and no term, so each side of a partition gets a
-leader.  A backup follows the sender of the last advertisement, if that is recent.
-keepalived keeps no data.  A tiny service on the address answers with the name of its node, and
-notes each write in a file that all nodes share.  So the clients measure who answers.
+The node that holds the address counts as the leader. There is no quorum and no term, so each side
+of a partition gets a leader. A backup follows the sender of the last advertisement, if recent.
+
+keepalived stores no data. A small service on the address answers with the name of its node, and
+records each write in a file that all nodes share. The clients therefore measure which node answers.
 An OPTION is a line of vrrp_instance, or of global_defs if it begins with vrrp_:
 
     ringleader -- keepalived nopreempt advert_int=2 vrrp_garp_master_refresh=5

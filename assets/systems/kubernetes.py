@@ -7,10 +7,11 @@
 # overlap: 1s
 """The last node is the API server with its etcd. On the others, schedulers compete for a Lease.
 
-A scheduler leads while its log says that it believes so. The Lease always names one holder, but
-it keeps no other from writing. The term is how often the Lease has changed hands.
+A scheduler counts as the leader while its log says that it holds the Lease. The Lease always names
+one holder, but it does not prevent another scheduler from writing. The term is the number of times
+that the holder has changed.
 
-The client stands for the scheduler's work: while its scheduler leads, it creates one ConfigMap for
+The client represents the scheduler's work: while its scheduler leads, it creates one ConfigMap for
 each write. An OPTION is a flag of kube-scheduler:
 
     ringleader -- kubernetes --leader-elect-lease-duration=6s --leader-elect-renew-deadline=1s
@@ -62,7 +63,7 @@ def run_api_server():
     subprocess.check_call("openssl ecparam -name prime256v1 -genkey -noout -out key".split())
     Path("tokens").write_text("ring,ring,ring,system:masters\n")
     subprocess.Popen(["etcd", "--data-dir=etcd", "--logger=zap", "--log-level=error"],
-                     start_new_session=True)  # the API server needs it for a clean stop
+                     start_new_session=True)  # the API server needs it for a graceful shutdown
     os.execvp("kube-apiserver", [
         "kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", "--cert-dir=certs",
         f"--advertise-address={ENV['IP']}", "--service-cluster-ip-range=10.96.0.0/24",

@@ -4,9 +4,11 @@
 # nodes: 3
 # failover: 6s 25s
 # ports: 27017=mongodb
-"""A member leads if `hello` says that it is writable. rs.status() says PRIMARY up to 10 s earlier.
+"""A MongoDB replica set.
 
-The client is pymongo. It knows all members, and inserts one document for each write.
+A node counts as the leader if `hello` says that it is writable. rs.status() is not used, because it
+reports PRIMARY up to 10 s earlier.
+The client is pymongo. It knows all nodes, and inserts one document for each write.
 An OPTION is one of mongod (--NAME=VALUE), one of the SETTINGS below, or one of a connection string:
 
     ringleader -- mongodb w=1 electionTimeoutMillis=5000 --setParameter=enableFlowControl=false
@@ -68,7 +70,7 @@ def start():
         settings = {key: json.loads(value) for key, value in VALUES.items() if key in SETTINGS}
         subprocess.run([*command, "--outputConfig"], capture_output=True, text=True, check=True)
     except (ValueError, errors.ConfigurationError) as error:
-        sys.exit(f"wrong option: {error}")
+        sys.exit(f"invalid option: {error}")
     except subprocess.CalledProcessError as error:
         sys.exit(error.stderr.partition("\n")[0] or f"mongod refuses {' '.join(sys.argv[2:])}")
     signal.signal(signal.SIGTERM, lambda *_: None)  # mongod gets it, too
@@ -103,7 +105,7 @@ def state():
 
 
 class LastAnswer(monitoring.CommandListener):
-    """Tells which member has answered; the client's idea of the primary may be newer."""
+    """Tells which node has answered; the client's idea of the primary may be newer."""
     started = failed = lambda self, event: None
 
     def succeeded(self, event):

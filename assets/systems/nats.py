@@ -4,12 +4,12 @@
 # nodes: 3
 # failover: 10s 10s
 # ports: 4222=nats 6222=nats
-"""NATS JetStream with one stream, in files on up to five servers.  Its election time-out is fixed.
+"""NATS JetStream with one stream, in files on up to five servers. Its election timeout is fixed.
 
-The leader of the stream leads, as /jsz names it.  That of the meta group is often another.  One who
-is cut off keeps the title for many seconds, but confirms nothing.  /jsz has no term.  After a
-restart it lies: until the stream has its replicas again, each server names itself.
-The client publishes through the server beside it.
+The leader is that of the stream, as /jsz names it; the meta group often has a different one. A
+partitioned leader claims to lead for many seconds more, but acknowledges no write. /jsz reports no
+term. After a restart, each server names itself until the stream has its replicas again.
+Each client publishes through the server on its own node.
 An OPTION is a flag of nats-server, or NAME=VALUE for its configuration file:
 
     ringleader -- nats --debug ping_interval=2s jetstream.max_file_store=1G
@@ -124,7 +124,7 @@ def write():
 def read():
     """Asks the leader for every message.  A consumer might be served by a replica that lags."""
     with contextlib.suppress(*FAILURES):
-        end, = ask("writes", "end", timeout_s=3)  # all that was confirmed comes before this
+        end, = ask("writes", "end", timeout_s=3)  # all acknowledged writes precede this
         wanted = [{"seq": seq} for seq in range(1, end["seq"])]
         for first in range(0, len(wanted), 200):
             for answer in ask("$JS.API.STREAM.MSG.GET.writes", *wanted[first:first + 200]):

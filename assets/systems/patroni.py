@@ -4,9 +4,10 @@
 # nodes: 3
 # failover: 10s 40s
 # ports: 5432=postgres 2380=etcd 2379=http 8008=http
-"""Each node runs PostgreSQL, Patroni and etcd. A member leads if its database is not in recovery.
-`patronictl list` shows one leader even while two databases take writes. The term is the timeline.
+"""Each node runs PostgreSQL, Patroni and etcd.
 
+A node counts as the leader if its database is not in recovery. `patronictl list` is not used,
+because it shows one leader even while two databases accept writes. The term is the timeline ID.
 The client inserts one row for each write. It stays with the first writable database that it finds.
 An OPTION is one of Patroni's dynamic SETTINGS, as for `patronictl edit-config --set`:
 
@@ -58,10 +59,10 @@ def settings():
         result["postgresql"]["parameters"] = {"wal_retrieve_retry_interval": "1s"}
     for option in sys.argv[2:]:
         if not option.startswith(SETTINGS) or "=" not in option:
-            sys.exit(f"wrong option {option}: try ttl=20 or postgresql.parameters.NAME=VALUE")
+            sys.exit(f"invalid option {option}: try ttl=20 or postgresql.parameters.NAME=VALUE")
         path, value = option.split("=", 1)
         if path in ("ttl", "loop_wait", "retry_timeout") and not value.isdigit():
-            sys.exit(f"wrong option {option}: the value must be a whole number of seconds")
+            sys.exit(f"invalid option {option}: the value must be a whole number of seconds")
         *parents, key = path.split(".", 2)
         section = result
         for parent in parents:
@@ -101,7 +102,7 @@ def start():
         f"--listen-peer-urls=http://{ip}:2380", f"--initial-advertise-peer-urls=http://{node}:2380",
         "--listen-client-urls=http://0.0.0.0:2379", f"--advertise-client-urls=http://{ip}:2379",
         "--pre-vote", *(["--election-timeout=500"] if ENV["TIMEOUTS"] == "short" else []),
-    ], start_new_session=True)  # SIGTERM must not reach it: Patroni needs it to hand over
+    ], start_new_session=True)  # SIGTERM must not reach it: Patroni needs it for a switchover
     while "." not in get("2379/version").get("etcdcluster", ""):  # or Patroni sleeps for 5 s
         if etcd.poll() is not None:
             sys.exit(1)
@@ -119,7 +120,7 @@ def start():
 
 
 def wait(connection, timeout_s):
-    """The time-out is the client's: a commit that is cancelled succeeds without its replica."""
+    """The timeout is the client's: a commit that is cancelled succeeds without its replica."""
     while (need := connection.poll()) != psycopg2.extensions.POLL_OK:
         sets = ([connection], []) if need == psycopg2.extensions.POLL_READ else ([], [connection])
         if not any(select.select(*sets, [], timeout_s)):

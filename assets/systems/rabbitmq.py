@@ -4,11 +4,12 @@
 # nodes: 3
 # failover: 4s 12s
 # ports: 25672=erlang 5672=amqp 4369=epmd
-"""The Raft leader of one quorum queue leads. One that is cut off never steps down, and rabbitmqctl
-calls it leader all along. Here it is `stuck` once it has failed to commit for 2 s.
+"""RabbitMQ with one quorum queue.
 
-The client is pika. It tries its own member first, and waits for the publisher confirm of each
-message. A confirmed message is lost if no consumer ever gets it.
+The leader is the Raft leader of that queue. A partitioned leader never steps down, and rabbitmqctl
+keeps calling it the leader. Here its role becomes `stuck` once it has failed to commit for 2 s.
+The client is pika. It tries its own node first, and waits for the publisher confirm of each
+message. An acknowledged message is lost if no consumer ever receives it.
 An OPTION is a line of rabbitmq.conf:
 
     ringleader -- rabbitmq raft.adaptive_failure_detector.poll_interval=3000 net_ticktime=10
@@ -68,7 +69,7 @@ def start():
                RABBITMQ_CONFIG_FILE=f"{folder}/rabbitmq.conf", RABBITMQ_LOG_BASE=folder,
                RABBITMQ_MNESIA_BASE=f"{folder}/data", ERL_CRASH_DUMP_SECONDS="0",
                RABBITMQ_ENABLED_PLUGINS_FILE=f"{folder}/plugins",
-               RABBITMQ_SCHEDULER_BIND_TYPE="u",  # the members share the cores
+               RABBITMQ_SCHEDULER_BIND_TYPE="u",  # the nodes share the cores
                ERL_FLAGS="+S 1 +sbwt none +sbwtdcpu none +sbwtdio none")
     signal.signal(signal.SIGTERM, lambda *_: None)  # the server gets it, too
     server = subprocess.Popen(["rabbitmq-server", "-eval", EVALUATOR], stdout=subprocess.PIPE)
@@ -81,7 +82,7 @@ def start():
 
 
 def ask(code):
-    """The list that this Erlang code gives in our member; empty if it fails."""
+    """The list that this Erlang code gives on this node; empty if it fails."""
     with socket.socket(type=socket.SOCK_DGRAM) as member, contextlib.suppress(OSError):
         member.settimeout(2)
         member.connect(("127.0.0.1", 5600))
@@ -116,7 +117,7 @@ def state():
         print("starting")
         time.sleep(0.2)
         if any("@" in word for word in ask(STATE)):
-            # The failure detector misses a member that fails before it has been polled once.
+            # The failure detector misses a node that fails before it has been polled once.
             poll_ms = ask("[application:get_env(aten, poll_interval, 0)]")
             if poll_ms and time.monotonic() > leaderless_s + int(poll_ms[0]) / 1000:
                 ready.touch()
@@ -155,11 +156,11 @@ def write():
             answer = "unknown"
             # Unless it is mandatory, a message that finds no queue is confirmed, too.
             channel.basic_publish("", "writes", number, persistent, mandatory=True)
-            answer = "yes"  # a member passes it on, and does not tell to whom
+            answer = "yes"  # the node forwards it, and does not say to which leader
         print(answer)
         if answer != "yes":
             channel = None
-            gc.collect()  # closes its socket; close() would wait for the member
+            gc.collect()  # closes its socket; close() would wait for the node
 
 
 def read():

@@ -4,12 +4,14 @@
 # nodes: 4
 # failover: 5s 25s
 # ports: 6379=redis 16379=redis-bus
-"""One shard of a Redis Cluster.  The first node is its master, the fourth and later ones replicas.
+"""One shard of a Redis Cluster. The first node is its master, the fourth and later ones replicas.
 
-The second and the third node are masters of one unused slot each: only masters vote.  They never
-lead here.  They have no replicas, so cluster-require-full-coverage is off.
-Who takes a write for the shard leads.  CLUSTER NODES says "master" of one that refuses, too.
-The client follows MOVED, and after an error asks the node beside it again.
+Only masters vote, so the second and the third node are masters of one unused slot each. They never
+lead the shard. They have no replicas, so cluster-require-full-coverage is off.
+
+A node counts as the leader if it accepts a write for the shard. CLUSTER NODES is not used, because
+it also says "master" of a node that refuses writes.
+The client follows MOVED, and after an error asks its own node again.
 An OPTION is a setting of redis.conf:
 
     ringleader -- redis-cluster --cluster-node-timeout 5000 --appendonly yes

@@ -4,10 +4,11 @@
 # nodes: 3
 # failover: 3s 35s
 # ports: 6379=redis 26379=redis
-"""A Redis and a Sentinel on each node.  The first node begins as the master.
+"""Each node runs a Redis and a Sentinel. The first node begins as the master.
 
-Who takes a write leads.  ROLE does not tell: it says "master" of one that refuses writes, too.
-The client asks the nearest Sentinel for the master, and stays with that until a write fails.
+A node counts as the leader if it accepts a write. ROLE alone is not enough, because it also says
+"master" of a node that refuses writes. Such a node is shown as `refusing`.
+The client asks the nearest Sentinel for the master, and stays with it until a write fails.
 An OPTION is a setting of redis.conf, or one of SENTINEL_SETTINGS below:
 
     ringleader -- redis --min-replicas-to-write 1 --down-after-milliseconds 5000

@@ -4,11 +4,14 @@
 # nodes: 3
 # failover: 4s 12s
 # ports: 3888=zookeeper-vote 2888=zookeeper-quorum 2181=client
-"""A member leads if `srvr` says so. One that is cut off says so for syncLimit ticks more, but
-confirms no write. The term is in the file currentEpoch; a follower's Zxid can hold an old one.
+"""A ZooKeeper ensemble.
 
-The client is kazoo. It creates one znode for each write. It asks only its own member, since kazoo
-would wait for a silent one for a whole session time-out.
+A node counts as the leader if `srvr` says so. A partitioned leader says so for another syncLimit
+ticks, but acknowledges no write. The term is read from the file currentEpoch, because a follower's
+Zxid can hold an old one.
+
+The client is kazoo, and creates one znode for each write. It asks only its own node, because kazoo
+would wait a whole session timeout for a node that does not answer.
 An OPTION is a line of zoo.cfg. ZooKeeper ignores names that it does not know.
 
     ringleader -- zookeeper tickTime=1000 syncLimit=2
@@ -48,9 +51,9 @@ def start():
     for option in sys.argv[2:]:
         key, _, value = option.partition("=")
         if not value or key.startswith("-"):
-            sys.exit(f"wrong option {option}: write NAME=VALUE, as in zoo.cfg")
+            sys.exit(f"invalid option {option}: write NAME=VALUE, as in zoo.cfg")
         if key in ("tickTime", "initLimit", "syncLimit") and not value.isdigit():
-            sys.exit(f"wrong option {option}: the value must be a whole number")
+            sys.exit(f"invalid option {option}: the value must be a whole number")
     Path("zoo.cfg").write_text("\n".join(lines + sys.argv[2:]) + "\n")  # the last line counts
     Path("myid").write_text(ENV["NUMBER"])
     os.execvp("java", [
@@ -110,7 +113,7 @@ def write():
             continue
         try:
             client.create_async(f"/writes/{int(number)}", makepath=True).get(timeout=2)
-            print("yes")  # a member passes it on, and does not tell to whom
+            print("yes")  # the node forwards it, and does not say to which leader
         except (KazooException, KazooTimeoutError):
             print("unknown")
 

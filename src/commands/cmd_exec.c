@@ -14,8 +14,8 @@
 #include "systems/member.h"
 
 static const struct option_row exec_options[] = {
-    { "run", "PID", "which ringleader process, if there are several", TAKES_NUMBER, .min = 1,
-      .max = INT32_MAX },
+    { "run", "PID", "the ringleader process whose cluster is meant, if several run", TAKES_NUMBER,
+      .min = 1, .max = INT32_MAX },
     { 0 },
 };
 
@@ -44,7 +44,7 @@ static int exec_main(const struct options *options) {
 const struct subcommand cmd_exec = {
     .name = "exec",
     .operands = "NODE CMD...",
-    .summary = "run a command in a real system: exec B -- redis-cli info",
+    .summary = "run a command inside a node of a real system",
     .options = { exec_options },
     .main = exec_main,
 };

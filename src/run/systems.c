@@ -389,7 +389,7 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
 
     /* The line is `cut` if it did not fit. */
     struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
-    err_info_describe(info, "no room for this command");
+    err_info_describe(info, "the command is too long, or there is not enough memory");
     if (self != NULL && programs_open(info) == ERR_NONE &&
         process_start(&self->process, &programs_launcher, line.data, info) == ERR_NONE)
         return self;

@@ -318,7 +318,7 @@ static void on_output(struct member_process *self, enum member_job which, const 
     const bool answers =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
-        put_line(STDERR_FILENO, "the client says neither yes, no nor unknown: ", line);
+        put_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
         return;
     }
 
@@ -387,7 +387,7 @@ static void set_disk(struct member_process *self, const char *delay_us) {
     /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
      * that /proc. */
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
-        report("warning ", "has no /proc of its own: only fsync hangs, writes go on");
+        report("warning ", "has no /proc of its own, so only fsync hangs and writes continue");
     /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
      * the listener has gone with a service that is stopping. */
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)

@@ -376,7 +376,7 @@ static void check_ready(struct system *self) {
     for (uint8_t id = 0; id < self->nodes; id++)
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
                   self->host.node[id].reported.role);
-    text_add(&text, writes ? "" : "; no client says `yes`");
+    text_add(&text, writes ? "" : "; no write has been acknowledged");
     /* The message has space for one log, so the first member's stands for all.  The error is
      * about no single node, and nothing has ended (`false`). */
     add_log(self, 0, &text);
@@ -435,7 +435,7 @@ static void tick(struct system *self) {
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
         add_log(self, set_first(failed), &log);
-        note(self, NOTE_WARNING "reading through %s failed, or found nothing recent%s",
+        note(self, NOTE_WARNING "reading back through %s failed, or found no recent write%s",
              short_set(failed).data, log.data);
     }
 
@@ -503,7 +503,7 @@ static int64_t work(struct system *self) {
     /* The factors of 1000 here turn microseconds into nanoseconds.  A pause of over a second is
      * noted. */
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
-        note(self, "the members' clocks kept running during the pause: time-outs may have expired");
+        note(self, "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
     self->paused_ns = 0;
     if (sim->ring.now_us >= self->tick_us)

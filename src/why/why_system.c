@@ -7,35 +7,37 @@
 #include "trace/property.h"
 
 /* A remark on what an event of a real system means or how it is known, or NULL.  Such a system
- * is seen only from outside: its members are polled, and clients write to it and read back. */
+ * is seen only from outside: its nodes are polled, and clients write to it and read back. */
 const char *why_in_system(const struct event *event) {
     switch (event->kind) {
     case EVENT_ROLE:
     case EVENT_LEASE:
     case EVENT_FOLLOW:
-        return "the member is asked a few times a second, and this is its answer; its log may say "
-               "why";
+        return "ringleader asks each node for its role several times a second, and this was the "
+               "answer. The node's log may give the reason";
     case EVENT_STALL:
-        return "all its processes are stopped; their clocks keep running";
+        return "all processes of the node are paused, while its clock keeps running";
     case EVENT_READY:
-        return "every member answers and one leads: scenarios and costs count from here";
+        return "every node answers and exactly one leads. Scenarios and measurements begin here";
     case EVENT_ACKNOWLEDGED:
-        return "each was confirmed to a client; only a later read shows whether they are durable";
+        return "these writes were acknowledged to a client. Only a later read shows whether they "
+               "are durable";
     case EVENT_LOST:
-        return "each was confirmed to a client, but a later read did not find them";
+        return "these writes were acknowledged to a client, but a later read did not find them";
     case EVENT_READ:
-        return "a confirmed write that is missing in such a read counts as gone";
+        return "an acknowledged write that such a read does not find counts as lost";
     case EVENT_SEND:
     case EVENT_DELIVER:
     case EVENT_DROP:
-        return event->routine ? "routine packets are sampled: about one a second on each link"
+        return event->routine ? "routine packets are sampled, about one a second on each link"
                               : NULL;
     case EVENT_VIOLATION:
-        /* W1 (durability): a write that was confirmed is not lost. */
+        /* W1 (durability): a write that was acknowledged is not lost. */
         if (event->property != PROPERTY_W1)
             return NULL;
-        return "writes were confirmed to clients, but a later read did not find them. A common "
-               "cause: a leader confirms before a majority has the write, and is then replaced";
+        return "writes were acknowledged to clients, but a later read did not find them. This is "
+               "common when a leader acknowledges a write before a majority has it, and is then "
+               "replaced";
     default:
         return NULL;
     }

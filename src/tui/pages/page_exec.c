@@ -72,18 +72,18 @@ bool exec_command(struct dashboard *d, const char *line) {
         command += 3;
 
     /* PAGE_ADVICE tells a browser's user how to get the full program.  worlds_second() is the
-     * cluster that runs beside this one for comparison, or NULL.  Pausing the clock freezes the
+     * cluster that runs beside this one for comparison, or NULL.  Stopping the clock stops the
      * nodes of a real system, so that none could answer. */
     if (IN_BROWSER)
         why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!subject_info[d->view->header.subject].has_sandbox)
-        why_not = "only the nodes of a real system can be entered";
+        why_not = "exec works only in the nodes of a real system";
     else if (worlds_second(d) != NULL)
         why_not = "two clusters are running: use :beside off first";
     else if (!d->live)
-        why_not = "this is a recording: nothing runs";
+        why_not = "this is a recording, so no node is running";
     else if (d->branch->paused)
-        why_not = "all members are frozen: resume the clock first";
+        why_not = "the clock is stopped, and all nodes with it: press Space first";
 
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);

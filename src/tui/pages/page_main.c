@@ -126,9 +126,14 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
 
     /* The key goes in column 2 and its words in column 5; a click on either presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
-        cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
-        cells_text(self->cells, rect, i, 2, STYLE_KEY, lines[i][0]);
-        cells_text(self->cells, rect, i, 5, STYLE_PLAIN, lines[i][1]);
+        /* The course is about the built-in election, so a real system offers its log instead. */
+        static const char *const log_line[] = { "o", "read a node's log" };
+        const bool is_system = subject_info[self->view->header.subject].has_sandbox;
+        const char *const *line = is_system && lines[i][0][0] == 'L' ? log_line : lines[i];
+
+        cells_begin(self->cells, CLICK_KEY, (uint32_t)line[0][0]);
+        cells_text(self->cells, rect, i, 2, STYLE_KEY, line[0]);
+        cells_text(self->cells, rect, i, 5, STYLE_PLAIN, line[1]);
     }
 
     cells_end(self->cells);

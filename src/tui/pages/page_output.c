@@ -1,5 +1,6 @@
 /* The end of what a node's program has written to stderr, or for a real system (one that has a
- * sandbox) to its log: as a sheet for the selected node, and the last line for the panels.
+ * sandbox) to its log, as a sheet for the selected node.  The panel of a program also shows the
+ * last line.
  *
  * engine_stderr() gives the last line of that output and the path of its file.  `runs_command`
  * says that the nodes are processes, d->live is false for a recording, and d->real_us is the
@@ -20,7 +21,6 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/system_parts.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
@@ -39,20 +39,18 @@ static struct {
 } last_lines[NODES_MAX];
 
 /* Returns the last line of the node's output from a cache.  It is asked for every frame, so the
- * file is read again only every REREAD_US. */
+ * file is read again only every REREAD_US.  For a real system it is "": the last line of a
+ * server's log is too long for a panel, and rarely about its role. */
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
     const bool runs = d->live && subject_info[d->view->header.subject].runs_command;
+    if (subject_info[d->view->header.subject].has_sandbox)
+        return "";
+
     if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
         struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
-        struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
-        engine_stderr(&d->session->engine, node, &line, &path);
-        /* A system's log line loses its time and other prefixes. */
-        if (subject_info[d->view->header.subject].has_sandbox)
-            system_log_message(line.data, &last);
-        else
-            text_add(&last, line.data);
-
+        struct text path = text_local(PATH_BYTES);
+        engine_stderr(&d->session->engine, node, &last, &path);
         last_lines[node].read_us = d->real_us;
     }
 
@@ -120,9 +118,10 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                                subject_info[d->view->header.subject].has_sandbox ? "log" : "stderr",
                                node_name(d->selected));
     if (path.length == 0)
-        output_add_tail(sheet, "", STYLE_DIM, "it is kept only while the programs run");
+        output_add_tail(sheet, "", STYLE_DIM,
+                        "output is available only while the nodes run, not in a recording");
     else if (!output_add_tail(sheet, path.data, STYLE_DIM, path.data))
-        sheet_line(sheet, STYLE_DIM, "it has written nothing there");
+        sheet_line(sheet, STYLE_DIM, "the node has written nothing yet");
 }
 
 /* Returns whether the sheet may open; if the nodes are no programs, it tells the user so. */
@@ -139,8 +138,9 @@ static const struct key keys[] = {
 const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
-    .key = { "o", key_page, "output", "what the selected node's program has written to its stderr",
-             .rank = 6, .when = IF_PROGRAMS },
+    .key = { "o", key_page, "output",
+             "the selected node's log, or what its program wrote to stderr", .rank = 6,
+             .when = IF_PROGRAMS },
     .keys = keys,
     .fill = fill,
     .open = open_output,

@@ -141,9 +141,10 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
-    /* The nodes' command without its folders: "python3 raft.py". */
+    /* The nodes' command without its folders: "python3 raft.py".  Of a real system that the title
+     * has named already, only the options are left. */
     struct text text = strip_begin(&strip, 4, style);
-    for (const char *word = header->programs.command; *word != '\0';) {
+    for (const char *word = system_options(header); *word != '\0';) {
         const size_t length = strcspn(word, " /");
         if (word[length] != '/') {
             if (text.length > 0)

@@ -1,8 +1,8 @@
-/* What pages show only of a real system, such as Redis: its clients' writes, its name, its log.
+/* What pages show only of a real system, such as Redis: its clients' writes, and its name.
  *
- * Clients write to every node all the time.  A write is acknowledged ("confirmed" on the
- * screen), and lost ("gone") if it is missing later.  The writes are `ready` once the system has
- * started up.  A strip is a row of items, each with a weight; a narrow screen leaves out the
+ * Clients write to every node all the time.  An acknowledged write is lost if it is missing
+ * later.  The writes are `ready` once the system has started up.
+ *  A strip is a row of items, each with a weight; a narrow screen leaves out the
  * lightest.
  *
  * The scene (`self`) is one cluster at the moment shown, now_us.  writes_stopped_us() is for how
@@ -20,6 +20,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "io/builtin.h"
 #include "trace/header.h"
 #include "trace/leaders.h"
 #include "trace/state.h"
@@ -48,15 +49,15 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
     if (stopped_us == 0 || leaders_conflict(self->availability.leaders))
         return headline_describe(self, out);
 
-    text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
+    text_addf(out, "WRITE OUTAGE\nfor %ld s\n", (long)(stopped_us / US_PER_S));
     headline_describe(self, out);
     return STYLE_BAD;
 }
 
-/* Formats "695 confirmed, 194 gone" in a static buffer, which is valid until the next call. */
+/* Formats "695 acknowledged, 194 lost" in a static buffer, which is valid until the next call. */
 static const char *figure_writes(uint64_t acknowledged, uint64_t lost) {
     static char out[80];
-    return text_format(out, sizeof out, lost > 0 ? "%s confirmed, %s gone" : "%s confirmed",
+    return text_format(out, sizeof out, lost > 0 ? "%s acknowledged, %s lost" : "%s acknowledged",
                        short_count(acknowledged).data, short_count(lost).data);
 }
 
@@ -102,14 +103,14 @@ void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
 /* Draws one row a node with its name, its bar of writes and, on a wide screen, its counts.
  * `rect` has no rows, one for each node, or one more for a legend. */
 void system_draw_writes(const struct scene *self, struct rect rect) {
-    enum { NAME_COLS = 2, COUNT_COLS = 28 };
+    enum { NAME_COLS = 2, COUNT_COLS = 32 };
     /* Below 70 columns the bar takes the space of the counts, which are then clipped away. */
     const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
     int row = 0;
     if (rect.rows > self->view->nodes) {
         int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM, "writes of the last minute:");
-        col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ confirmed");
-        cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ gone");
+        col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ acknowledged");
+        cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ lost");
     }
 
     for (uint8_t node = 0; row < rect.rows; node++, row++) {
@@ -132,8 +133,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
     /* The weights put these below who leads (20 in status.c).  Lost writes outrank the verdict
      * (13 or 15), whereas a count without losses gives way to a violation. */
     if (stopped_us > 0)
-        strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
-                  (long)(stopped_us / US_PER_S));
+        strip_add(strip, 17, STYLE_BAD, "write outage for %ld s", (long)(stopped_us / US_PER_S));
 
     strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
               figure_writes(writes->acknowledged, writes->lost));
@@ -184,27 +184,11 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
     }
 }
 
-/* Adds the message of a log line: the "msg" of a JSON line, or what follows the time of day
- * (hh:mm:ss) and the numbers and marks behind it.  Failing that, it adds the whole line. */
-void system_log_message(const char *line, struct text *out) {
-    static const char key[] = "\"msg\":\"";
-    const char *at = strstr(line, key);
-    if (at != NULL) {
-        text_add_n(out, at + strlen(key), strcspn(at + strlen(key), "\""));
-        return;
-    }
+const char *system_options(const struct trace_header *header) {
+    const char *command = header->programs.command;
+    if (header->programs.system[0] == '\0' || system_find(command) == NULL)
+        return command;
 
-    /* Find the time of day: 8 characters, with colons third and sixth. */
-    for (at = line; *at != '\0'; at++) {
-        if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':')
-            break;
-    }
-
-    /* Skip it, and each following word that begins like a number, a tag or a level's mark. */
-    while (*at != '\0' && (strchr("0123456789[<*#-", *at) != NULL || text_starts(at, "UTC "))) {
-        at += strcspn(at, " \t");
-        at += strspn(at, " \t");
-    }
-
-    text_add(out, *at != '\0' ? at : line);
+    command += strcspn(command, " ");
+    return command + strspn(command, " ");
 }
