@@ -70,9 +70,9 @@ points 5 terms
 +0s  expect term 2 within 0s
 +0s  heal
 +0s  expect agreement within 5s
-+0s  stall leader
++0s  pause leader
 +500ms expect agreement within 5s
-+0s  wake all
++0s  resume all
 +0s  expect agreement within 5s
 
 step Crashes

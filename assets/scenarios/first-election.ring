@@ -6,7 +6,7 @@ hop 20ms
 say Each box is a node: a computer that knows only what messages tell it. The
 say three want one of them to lead and decide for all: one, and never two.
 say They have just started. Press Enter, and watch them elect.
-pause
+stop-clock
 wait key
 +0s  expect agreement within 10s
 
@@ -22,7 +22,7 @@ slow 10
 say The clock is stopped. Press the full stop a few times: each time the
 say heartbeat ♥ goes one hop, to the next node. Its dots ● count the votes
 say that it has collected, and it fills the bar of each node that it reaches.
-pause
+stop-clock
 wait key .
 wait key
 

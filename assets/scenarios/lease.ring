@@ -5,7 +5,7 @@ hop 50ms
 hop-timeout 600ms   # a link may become slow, and still nobody is skipped
 heartbeat 750ms
 lease 3s
-promise 3500ms
+vote-timeout 3500ms
 
 say A leader that is cut off cannot be told to stop: no message reaches it. So
 say it must stop by itself. That is what the lease is for: a leader may lead
@@ -19,14 +19,14 @@ choice the promises of B and C
 
 say Press 1 and i to isolate A, and watch the three bars run out.
 slow 2
-pause
+stop-clock
 ask isolate A
 +0s  expect no leader within 10s
 
 say The clock is stopped. A has just ceased to lead, and nobody told it to. B
 say and C still have some of their promise left, so no other can lead yet.
 say This short gap is what keeps two from leading at once.
-pause
+stop-clock
 answer 1
 
 say Now the promises end. B and C wait for A in vain, skip it, and elect B.

@@ -26,16 +26,16 @@ say notices; only this screen, which sees them all, calls it unsafe.
 say Press 1 and i to isolate A.
 ask isolate A
 +0s  expect violation S2 within 10s
-pause
+stop-clock
 
 say A split brain, in spite of the majority. B and C waited long enough by their
 say clocks, and A still leads by its own. A wrong hour does no harm, for only
 say lengths of time count; and a fast clock only ends a lease early.
-pause
+stop-clock
 answer 3
 
 say Both write to a shared resource, say a disk. Can it tell old from new?
-pause
+stop-clock
 choice no, it has no better clock
 choice yes, by their terms
 
@@ -44,8 +44,8 @@ say refuses term 1: see the line below. That is called fencing, and needs no
 say clock. So use both: leases, and terms on every write.
 slow 2
 +0s  expect write refused within 10s
-pause
+stop-clock
 answer 2
 
 say Next: Raft, an election that has terms and majorities, but no leases at all.
-pause
+stop-clock

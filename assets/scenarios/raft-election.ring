@@ -8,15 +8,15 @@ hop 10ms
 say These nodes run Raft, the election inside many real databases. It has terms
 say and majorities as you know them, but no ranks and no leases (so the screen
 say has none to judge), and each node talks to every other.
-pause
+stop-clock
 
 say No name is better than another here. So how is it settled who stands?
-pause
+stop-clock
 choice all stand at once
 choice each waits for a random time
 
 say Press Enter, and watch who stands.
-pause
+stop-clock
 wait key
 +0s  expect agreement within 10s
 
@@ -31,7 +31,7 @@ choice nobody
 
 say Press Enter: the lesson makes all three stand at once. Watch them ask.
 slow 80
-pause
+stop-clock
 wait key
 +0s  tell all {"type":"stand"}
 +0s  expect role all candidate within 1s
@@ -39,7 +39,7 @@ wait key
 
 say Each has voted for itself, and has no vote left for another: one vote each,
 say where two are needed. That is a split vote, and this term gets no leader.
-pause
+stop-clock
 answer 2
 
 say So all wait for a new random time, and try again in the next term, until one

@@ -44,7 +44,7 @@ ask isolate C
 say Two leaders. C leads by its slow clock, and a majority without it has
 say elected another. Terms and majorities did their part, but the lease had to
 say trust a clock.
-pause
+stop-clock
 
 say That was the course. Now build an election yourself: in a browser with the
 say editor; in a shell, and for points: ringleader help teaching

@@ -6,18 +6,18 @@ hop 60ms
 say Five nodes have just started, and each would like to lead. So each stands
 say for election, and sends its name round the ring: ◇ A, ◇ B and so on. The
 say clock is stopped as they set out.
-+0s    expect role all standing within 10s
++0s    expect role all pre-candidate within 10s
 +0.5d  pause
 
 say Names rank by the alphabet. A node passes on a better name than its own, and
 say stops a worse one. Press Enter, and watch ◇ E, whose next node is A.
 slow 50
-pause
+stop-clock
 wait key
 +0.7d  pause
 
 say ✗ E: there it was stopped. The other four went on to their next node.
-pause
+stop-clock
 
 say D, C and B end in the same place, one after another. Then only ◇ A is
 say left, and nobody has voted yet.

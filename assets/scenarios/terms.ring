@@ -25,13 +25,13 @@ choice A follows B
 
 say Press 1 and r: a digit or a tap selects a node, r revives it. A knows only
 say what it kept on its disk, its term and last vote. So it wakes up in term 1.
-pause
+stop-clock
 ask revive A
 
 say Press Enter, and watch A's box. A node that returns first waits until any
 say promise that it may have given is over. Then it listens to B's heartbeat.
 slow 3
-pause
+stop-clock
 wait key
 +0s  expect term A >= 2 within 10s
 +0s  expect agreement within 10s

@@ -16,14 +16,14 @@ choice take A for dead, and elect
 say Press 1 and s to freeze A: it is stalled. Watch the bars of B and C run out,
 say in slow motion.
 slow 5
-pause
-ask stall A
-+0s  expect role B standing within 10s
+stop-clock
+ask pause A
++0s  expect role B pre-candidate within 10s
 
 say The clock is stopped at the time-out: B has waited long enough, and stands.
 say All this time B and C saw nothing but silence, just as when A was dead.
 say From outside, a frozen node looks just like a dead one, or a cut-off one.
-pause
+stop-clock
 answer 2
 
 say A time-out is a guess, and this one was wrong: A is alive. But B and C
@@ -35,9 +35,9 @@ say A froze as the leader, and knows of nothing since. What if it wakes?
 choice two lead for a moment
 choice A does not lead
 
-say Press 1 and s to wake A.
+say Press 1 and s to resume A.
 slow 4
-ask wake A
+ask resume A
 +0s  expect no leader in A for 1H
 +0s  expect agreement within 10s
 

@@ -7,7 +7,7 @@
     X(EXIT_HOLDS, 0, "everything asked for holds")                                                 \
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
     X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was run")                      \
-    X(EXIT_INCONCLUSIVE, 3, "incomplete: a limit was reached, a trace is cut short, --judge")      \
+    X(EXIT_INCONCLUSIVE, 3, "incomplete: a limit was reached, a trace is cut short, --require")    \
     X(EXIT_ENVIRONMENT, 4, "a system error: terminal, descriptors, threads, memory, disk")
 
 enum exit_code {

@@ -51,7 +51,7 @@ struct option_row {
 #define JOBS_OPTION \
     { "jobs", "J", "threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
 #define JUDGE_OPTION \
-    { "judge", "P", "exit 3 if it was not judged: S1, L1, ... or all", TAKES_PROPERTIES, \
+    { "require", "P", "exit 3 if it was not judged: S1, L1, ... or all", TAKES_PROPERTIES, \
       .words = property_words }
 #define SPEED_OPTION \
     { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }

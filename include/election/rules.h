@@ -11,33 +11,34 @@
 #include <stdint.h>
 
 #define RULES(X)                                                                                   \
-    X(VOTE_ONCE, 3, "vote-once", "one vote per term", "S1/S3")                                     \
-    X(STABLE_STORAGE, 0, "stable-storage", "(term, voted) is lost at a kill", "S1")                \
-    X(PROMISE, 3, "promise", "a vote for another (rule 3) sets no promise", "S2")                  \
-    X(SELF_PROMISE, 5, "self-promise", "a vote for itself (rule 5) sets no promise", "S5/L1")      \
-    X(ABSTAIN, 0, "abstain", "no promise after a revival (rule 0)", "S2")                          \
+    X(VOTE_ONCE, 3, "vote-once", "a node may vote twice in a term", "S1/S3")                       \
+    X(STABLE_STORAGE, 0, "stable-storage", "a killed node forgets its term and its vote", "S1")    \
+    X(PROMISE, 3, "vote-timeout", "a vote for another node expires at once", "S2")                 \
+    X(SELF_PROMISE, 5, "own-vote-timeout", "a node's vote for itself expires at once", "S5/L1")    \
+    X(ABSTAIN, 0, "wait-after-revive", "a revived node may vote at once", "S2")                    \
     X(LEASE_FROM_SEND, 4, "lease-from-send", "the lease counts from the heartbeat's return", "S2") \
-    X(LEASE_WITHIN_PROMISE, 3, "lease-within-promise", "the promise is shorter than the lease",    \
-      "S2")                                                                                        \
-    X(TERM_ORDER, 3, "term-order", "rule 3 votes whatever the term", "S3")                         \
-    X(RETURNED_TERM, 4, "home-term", "rule 4 takes votes of another term", "S4")                   \
-    X(RETURNED_QUORUM, 4, "home-quorum", "rule 4 takes too few votes", "S2")                       \
-    X(GRANTED_TERM, 4, "granted-term", "rule 4 takes a term granted to another node", "S3/S8")     \
-    X(HOLD_OFF, -1, "hold-off", "the active list changes at once", "S2")                           \
-    X(EXTINCTION, 2, "extinction", "rule 2 forwards worse candidates", "livelock")                 \
-    X(FREE_TO_PASS, 2, "free-to-pass", "rule 2 passes candidates on though promised", "livelock")  \
-    X(CANDIDATE_TIMEOUT, 6, "elected-timeout", "a candidate never gives up", "livelock")           \
-    X(NEED, 3, "need", "nobody asks for a higher term", "livelock")                                \
-    X(NEED_WHEN_FREE, 3, "need-when-free", "a higher term is asked for though promised",           \
-      "terms race")                                                                                \
-    X(PRE_VOTE_QUORUM, 2, "election-quorum", "rule 2 counts no quorum", "terms race")              \
-    X(HOP_SKIP, 7, "hop-skip", "rule 7 does not skip a silent node", "livelock")                   \
-    X(DIRECTLY, 1, "directly", "nobody asks directly", "livelock")                                 \
+    X(LEASE_WITHIN_PROMISE, 3, "lease-within-votes", "votes expire before the lease does", "S2")   \
+    X(TERM_ORDER, 3, "term-order", "a node also votes in a term older than its own", "S3")         \
+    X(RETURNED_TERM, 4, "reply-term", "a candidate counts votes of another term", "S4")            \
+    X(RETURNED_QUORUM, 4, "reply-quorum", "a candidate leads with too few votes", "S2")            \
+    X(GRANTED_TERM, 4, "granted-term", "a candidate takes a term granted to another node",         \
+      "S3/S8")                                                                                     \
+    X(HOLD_OFF, -1, "membership-delay", "the membership changes at once", "S2")                    \
+    X(EXTINCTION, 2, "extinction", "the pre-votes of worse candidates are passed on", "livelock")  \
+    X(FREE_TO_PASS, 2, "leader-stickiness", "pre-votes are granted while a vote is valid",         \
+      "livelock")                                                                                  \
+    X(CANDIDATE_TIMEOUT, 6, "candidate-timeout", "a candidate never gives up", "livelock")         \
+    X(NEED, 3, "higher-term", "nobody asks for a higher term", "livelock")                         \
+    X(NEED_WHEN_FREE, 3, "higher-term-when-free",                                                  \
+      "a higher term is demanded while a vote is valid", "terms race")                             \
+    X(PRE_VOTE_QUORUM, 2, "pre-vote-quorum", "a pre-vote succeeds without a quorum", "terms race") \
+    X(HOP_SKIP, 7, "hop-skip", "a node that does not answer is not skipped", "livelock")           \
+    X(DIRECTLY, 1, "direct-messages", "messages only ever travel round the ring", "livelock")      \
     X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
-    X(RELEASE, 6, "release", "a node that gives up keeps its own promise", "L1")                   \
+    X(RELEASE, 6, "release", "a node that gives up stays bound by its own vote", "L1")             \
     X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \
-    X(RELEASE_TERM, 9, "release-term", "a release ends promises of later terms, too", "S5")        \
-    X(RESIGNED_GOES_LAST, 9, "stand-last", "a resigned node stops worse candidates", "L1")
+    X(RELEASE_TERM, 9, "release-term", "a resignation also ends votes of later terms", "S5")       \
+    X(RESIGNED_GOES_LAST, 9, "resigned-goes-last", "a resigned node stops worse candidates", "L1")
 
 enum rule {
 #define X(symbol, number, name, change, caught) RULE_##symbol,

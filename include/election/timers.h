@@ -24,8 +24,9 @@
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(HEARTBEAT, heartbeat_us, "heartbeat", "time between heartbeats, H")                          \
     X(LEASE, lease_us, "lease", "a leader's lease from the sending of its heartbeat, L")           \
-    X(PROMISE, promise_us, "promise", "how long a vote is promised, P")                            \
-    X(PRE_VOTE_INTERVAL, pre_vote_interval_us, "stand", "time between two candidacies of a node, E")
+    X(PROMISE, promise_us, "vote-timeout", "how long a vote stays valid, P")                       \
+    X(PRE_VOTE_INTERVAL, pre_vote_interval_us, "pre-vote-interval",                                \
+      "time between two pre-votes of a node, E")
 
 struct timers {
 #define X(symbol, field, word, help) int64_t field;

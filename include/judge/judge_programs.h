@@ -20,7 +20,7 @@ struct judge_programs {
     int64_t leaderless_us; /* since when no leader serves a majority; TIME_NEVER: one does */
     int64_t late_us;       /* the start of the leaderless time that has been reported */
     int claim_count;
-    /* For S6 (leader view): a node says it follows a leader that has not yet said it leads. */
+    /* For S6 (known leader): a node says it follows a leader that has not yet said it leads. */
     struct follow_claim {
         uint8_t follower, leader;
         uint32_t term; /* or TERM_NONE */

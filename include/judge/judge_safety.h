@@ -24,8 +24,8 @@ struct judged_node {
     int64_t lease_us;                     /* the end of its lease; TIME_PAST: it holds none */
     uint32_t lease_term;                  /* the fencing token that its writes must show */
     struct node_set members;              /* the membership that its lease was counted by */
-    struct node_set overlaps;             /* S2 (lease exclusivity) was reported against these */
-    bool uncovered;                       /* S5 (lease within promises) was reported for it */
+    struct node_set overlaps;             /* S2 (single leader) was reported against these */
+    bool uncovered;                       /* S5 (lease within votes) was reported for it */
     struct term_set led;                  /* terms it has led */
     struct term_set announced;            /* terms in which it sent a heartbeat */
     struct term_set worked;               /* fencing tokens it has written under */

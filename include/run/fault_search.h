@@ -53,5 +53,5 @@ struct fault_search {
  * SHRINKING. */
 void fault_search_try(struct fault_search *self);
 
-/* Adds the best plan in words: "stall A, wait 1.2 s, cut B > C, wait 30 ms". */
+/* Adds the best plan in words: "pause A, wait 1.2 s, cut B > C, wait 30 ms". */
 void fault_search_describe(const struct fault_search *self, struct text *out);

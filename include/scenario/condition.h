@@ -23,11 +23,12 @@
       "some node (of WHO; among WHO...) leads: holds an unexpired lease")                          \
     X(NO_LEADER, "no leader", GROUP, false, " [in WHO...]", "nobody (among WHO...) leads")         \
     X(AGREEMENT, "agreement", GROUP, false, " [in WHO...]",                                        \
-      "every live, un-stalled node (among WHO...) acknowledges the same leader, who leads")        \
+      "all nodes (among WHO...) that are not down or paused follow the same leader")               \
     X(STABLE, "stable", NOTHING, false, " for D",                                                  \
       "someone leads, and keeps leading without its lease ever lapsing, for D")                    \
     X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
-      "each of WHO is follower, candidate (standing or elected), leader, down, stalled")           \
+      "each of WHO is follower, pre-candidate, candidate (or pre-candidate), leader, down or "     \
+      "paused")                                                                                    \
     X(TERM, "term", TERM, false, " [WHO >=] K", "some node, or each of WHO, has reached term K")   \
     X(LEASE, "lease", LIMIT, false, " < D", "a leader's lease lasts less than D")                  \
     X(VIOLATION, "violation", PROPERTY, false, " [PROPERTY]",                                      \
@@ -131,6 +132,6 @@ void condition_pin(struct condition_watch *self, const struct unresolved *words,
 /* Is it certain that the condition can no longer come true? */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us);
-/* Adds " (A leads in term 3; B is stalled)", or if it was met any caveat that applies. */
+/* Adds " (A leads in term 3; B is paused)", or if it was met any caveat that applies. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out);

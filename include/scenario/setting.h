@@ -24,9 +24,10 @@
     X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of one hop, d")                           \
     X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats, H")  \
     X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "lease of a leader, L")                    \
-    X(PROMISE, timers.promise_us, TIMER, "promise", 0, "DUR", "how long a vote is promised, P")    \
-    X(PRE_VOTE_INTERVAL, timers.pre_vote_interval_us, TIMER, "stand", 0, "DUR",                    \
-      "time between candidacies, E")                                                               \
+    X(PROMISE, timers.promise_us, TIMER, "vote-timeout", 0, "DUR",                                 \
+      "how long a vote stays valid, P")                                                            \
+    X(PRE_VOTE_INTERVAL, timers.pre_vote_interval_us, TIMER, "pre-vote-interval", 0, "DUR",        \
+      "time between two pre-votes of a node, E")                                                   \
     X(HOP_TIMEOUT, timers.hop_timeout_us, TIMER, "hop-timeout", 0, "DUR",                          \
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(DRIFT, timers.drift_ppm, OTHER, "drift", 0, "PPM",                                           \
@@ -56,7 +57,7 @@
     X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
       "writes to a real system and reads back, one for each member; or none")                      \
     X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \
-      "of a real system: short (default) or shipped (default of survey)")                          \
+      "of a real system: short (default) or the system's own, default (as in survey)")             \
     X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
       "how long a real system may take to fail over: P in scenarios")                              \
     X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
@@ -127,8 +128,8 @@ void settings_of_run(const struct trace_header *header, struct settings *out);
  * file may come from anywhere. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error);
-/* Starts from the defaults and reads `quorum=none,break=need+promise` or `quorum none, lease 2s`.
- * `program=` takes the rest of the line, commas included. */
+/* Starts from the defaults and reads `quorum=none,break=hop-skip+give-way` or `quorum none, lease
+ * 2s`. `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
 /* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
 void settings_override(struct settings *self, const struct settings *over);

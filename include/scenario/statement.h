@@ -51,9 +51,10 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
 /* Reads one statement from the rest of a line, without statement_check().  On failure it returns
  * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
-/* Is the text a command for nodes under another tool's name, such as `stop A` or `restart leader`?
- * Then statement_parse() fails, and its message names our word. */
-bool statement_is_misnamed_command(const char *text);
+/* Does the text begin with a word that also means something by itself, but has nodes behind it?
+ * `pause A` is a command.  For `stop A` or `restart leader`, statement_parse() fails with a message
+ * that names our word. */
+bool statement_is_about_nodes(const char *text);
 
 /* Checks that a run of `nodes` nodes has all that the statement names, and that none of its
  * words stands for nobody. */

@@ -32,18 +32,18 @@ enum {
  * faults that hide no live node.  Any change here changes the plan of every seed. */
 #define FAULT_KINDS(X)                                                                             \
     X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
-    X(STALL, "stall", BY_QUORUM, "stall and wake")                                                 \
-    X(MID_WRITE, "mid-duty", BY_QUORUM, "stall between the test of the lease and the write")       \
+    X(STALL, "pause", BY_QUORUM, "pause and resume")                                               \
+    X(MID_WRITE, "before-write", BY_QUORUM, "a pause between the test of the lease and the write") \
     X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
     X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
     X(CUT, "cut", BY_QUORUM, "links cut one way or both, healed one by one or all")                \
     X(HALF, "half", BY_QUORUM, "at the end one-way cuts that stay, around a connected quorum")     \
-    X(DELAY, "delay", BY_ALL, "extra delays up to a promise long")                                 \
+    X(DELAY, "delay", BY_ALL, "extra delays up to the vote timeout")                               \
     X(LOSS, "loss", BY_QUORUM, "messages lost")                                                    \
     X(DUPLICATE, "duplicate", BY_ALL, "messages delivered twice")                                  \
     X(REORDER, "reorder", BY_QUORUM, "messages overtaken")                                         \
     X(DRIFT, "drift", BY_ALL, "clocks at the limits of what rho allows")                           \
-    X(RESIGN, "resign", BY_ALL, "the leader hands over")
+    X(RESIGN, "resign", BY_ALL, "the leader resigns")
 
 enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,

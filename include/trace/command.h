@@ -34,9 +34,9 @@ enum command_shape {
     X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
       "crash; mid-answer: a program dies between two lines of its next answer")                    \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...", "start again from stable storage")      \
-    X(STALL, "stall", SHAPE_WHO, false, "stall WHO... [mid-duty]",                                 \
-      "freeze a node; mid-duty: between its next check of the lease and its write")                \
-    X(WAKE, "wake", SHAPE_WHO, false, "wake WHO...", "let a stalled node continue")                \
+    X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
+      "pause a node; before-write: between its next check of the lease and its write")             \
+    X(WAKE, "resume", SHAPE_WHO, false, "resume WHO...", "let a paused node continue")             \
     X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
       "a leader gives up its lease and hands over; a program is asked to")                         \
     X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \

@@ -28,7 +28,7 @@ struct programs {
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     /* Only for a real system (assets/manual/systems.md). */
     char system[NAME_BYTES]; /* "Redis 7.0.15"; "" for the user's own service */
-    char timeouts[8];        /* "short" or "shipped" */
+    char timeouts[8];        /* "short", or "shipped" for the system's defaults */
     int64_t max_lost;        /* how many acknowledged writes W1 (durability) lets be lost */
     /* Not in the trace; "" and 0 mean the system's own. */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */

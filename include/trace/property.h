@@ -27,21 +27,21 @@ enum {
     X(S1, "S1", "election safety", "term has 2 leaders",                                           \
       "at most one node becomes leader in a term",                                                 \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK | NEEDS_TERMS)                             \
-    X(S2, "S2", "lease exclusivity", "two leases at once",                                         \
-      "at no instant do two nodes hold an unexpired lease",                                        \
+    X(S2, "S2", "single leader", "split brain",                                                    \
+      "two nodes never lead (hold a valid lease) at the same time",                                \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS | FOR_CHECK)                             \
     X(S3, "S3", "vote and term", "wrong vote or term",                                             \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK | NEEDS_TERMS)                                        \
-    X(S4, "S4", "certificate", "lease lacks votes",                                                \
+    X(S4, "S4", "quorum certificate", "lease lacks votes",                                         \
       "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM | FOR_CHECK)     \
-    X(S5, "S5", "lease within promises", "lease is too long",                                      \
-      "while a lease runs, a quorum's promises to it run", FOR_QUORUM | FOR_CHECK)                 \
-    X(S6, "S6", "leader view", "wrong one followed",                                               \
+    X(S5, "S5", "lease within votes", "lease is too long",                                         \
+      "a lease expires before the votes that it rests on", FOR_QUORUM | FOR_CHECK)                 \
+    X(S6, "S6", "known leader", "wrong one followed",                                              \
       "a node only follows a leader that has sent it a heartbeat",                                 \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
     X(S7, "S7", "channel", "impossible message",                                                   \
-      "what arrives was sent, in order, and not across a cut or at a dead node",                   \
+      "what arrives was sent, in order, and not across a partition or at a node that is down",     \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS)                                                    \
     X(S8, "S8", "fencing", "stale write taken",                                                    \
       "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
@@ -49,16 +49,16 @@ enum {
     X(L1, "L1", "recovery", "no leader in time",                                                   \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       FOR_QUORUM | FOR_PROGRAMS | FOR_SYSTEMS)                                                     \
-    X(L2, "L2", "start", "start is too slow",                                                      \
+    X(L2, "L2", "first election", "start is too slow",                                             \
       "all start at once: a leader after two rounds of the ring", FOR_QUORUM)                      \
     X(L3, "L3", "stability", "leader disturbed",                                                   \
-      "a rejoining node or a dead follower does not disturb a leader", FOR_QUORUM)                 \
-    X(N1, "N1", "program", "a program fails",                                                      \
+      "a rejoining node or a killed follower does not disturb a leader", FOR_QUORUM)               \
+    X(N1, "N1", "node protocol", "a program fails",                                                \
       "a node's program keeps to the protocol and does not exit", FOR_PROGRAMS | FOR_SYSTEMS)      \
     X(O1, "O1", "outage limit", "outage is too long",                                              \
       "with `max-outage`: a leader can act again within that time", 0)                             \
-    X(W1, "W1", "durability", "writes are gone",                                                   \
-      "no write that a real system has confirmed is gone", FOR_SYSTEMS)
+    X(W1, "W1", "durability", "writes are lost",                                                   \
+      "no write that a real system has acknowledged is lost", FOR_SYSTEMS)
 
 enum property {
 #define X(symbol, ...) PROPERTY_##symbol,

@@ -25,7 +25,7 @@ struct summary {
 void situation_summarize(const struct state *state, int64_t now_us, struct summary *out);
 
 enum beliefs_case {
-    BELIEFS_VIOLATED,   /* S2 (lease exclusivity) or S1 (election safety) is broken */
+    BELIEFS_VIOLATED,   /* S2 (single leader) or S1 (election safety) is broken */
     BELIEFS_OLD_LEADER, /* one still calls itself leader after its lease has ended: legal */
     BELIEFS_AGREED,     /* one leader, and every running node acknowledges it */
     BELIEFS_DIVIDED,    /* one leader, and some do not */

@@ -25,6 +25,7 @@
 #include "base/json.h"
 #include "base/node.h"
 #include "base/require.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 
@@ -279,8 +280,15 @@ bool reader_starts(const struct reader *self, const char *characters) {
 
 /* Is the current word exactly word[0, length)?  Never after a failure. */
 static bool word_is(const struct reader *self, const char *word, size_t length) {
-    return !self->failed && reader_more(self) && self->end - self->at == length &&
-           memcmp(self->text + self->at, word, length) == 0;
+    if (self->failed || !reader_more(self))
+        return false;
+
+    const char *typed = self->text + self->at;
+    const size_t typed_length = self->end - self->at;
+    if (typed_length == length && memcmp(typed, word, length) == 0)
+        return true;
+
+    return spelling_is_earlier(typed, typed_length, word, length);
 }
 
 bool reader_is(const struct reader *self, const char *word) {

@@ -166,7 +166,7 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     /* `walked`: a random walk has found the violation, so there may be a shorter path. */
     self->walked = self->election.path.walked || self->program.walked;
 
-    /* Look for a shorter path, with fewer faults or nodes, unless --no-shorten was given. */
+    /* Look for a shorter path, with fewer faults or nodes, unless --no-shrink was given. */
     if (self->searched && self->election.violated && !request->as_found)
         explore_shrink(&self->election, &self->request.limits);
     progress_end();

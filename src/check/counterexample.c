@@ -218,7 +218,7 @@ static void print_shrinking(const struct check *check, FILE *out) {
     /* Each change begins with a comma; the first one's becomes a colon. */
     if (changes.length > 0)
         changes.data[0] = ':';
-    print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
+    print(out, "shortened from %d steps to %d%s (--no-shrink shows it as found)\n",
           check->steps_found, path->length, changes.data);
 }
 

@@ -27,6 +27,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/spelling.h"
 #include "base/text.h"
 #include "check/check.h"
 #include "check/program_check.h"
@@ -59,11 +60,6 @@ static bool is_program_bound(int bound) {
            bound == BOUND_RESIGNS;
 }
 
-/* A timer's key is the name of its option, except for --stand. */
-static const char *timer_key(const char *option) {
-    return text_equal(option, "stand") ? "pre-vote-interval" : option;
-}
-
 /* Writes the members of the JSON result that only the built-in election has: its timers in the
  * model's units, the rules broken on purpose, and what shrinking made of the counterexample. */
 static void json_of_election(const struct check *self, struct writer *out) {
@@ -75,7 +71,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_put(out, "tick", config->tick_us / config->unit_us);
 /* TIMERS() applies X to each timer.  A unit is the smallest time that matters to the model. */
 #define X(symbol, field, name, help)                                                               \
-    writer_put(out, timer_key(name), config->elect.timers.field / config->unit_us);
+    writer_put(out, spelling_in_data(name), config->elect.timers.field / config->unit_us);
     TIMERS(X)
 #undef X
     writer_end(out);
@@ -94,7 +90,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_put(out, "from_steps", self->steps_found);
     writer_put(out, "nodes", path->config.elect.nodes);
     for (int i = 0; i < BOUND_COUNT; i++)
-        writer_put(out, bound_names[i], path->config.bound[i]);
+        writer_put(out, spelling_in_data(bound_names[i]), path->config.bound[i]);
     writer_end(out);
 }
 
@@ -166,7 +162,7 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_begin(out, "bounds", '{');
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (!programs || is_program_bound(i))
-            writer_put(out, bound_names[i], config->bound[i]);
+            writer_put(out, spelling_in_data(bound_names[i]), config->bound[i]);
     }
 
     /* --terms is the highest term for programs, which always have one, and for the built-in

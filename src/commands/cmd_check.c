@@ -58,7 +58,7 @@ static const struct option_row check_options[] = {
       .type = TAKES_BYTES },
     { "time", "DUR", "stop after this much real time", TAKES_DURATION, .min = 1 },
     JOBS_OPTION,
-    { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
+    { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
     { "trace", "FILE", .help = "write the counterexample (JSON Lines; - = stdout)" },
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
@@ -101,10 +101,10 @@ static int check_main(const struct options *options) {
         return EXIT_VIOLATED;
 
     /* `complete`: every state within the bounds was seen.  `unsure` counts states whose liveness
-     * is open, because a path from them leaves the bounds.  Last, no property that --judge names
+     * is open, because a path from them leaves the bounds.  Last, no property that --require names
      * may have been left unjudged. */
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
-                      !unjudged_any(&check.unjudged, options_word_bits(options, "judge", 0));
+                      !unjudged_any(&check.unjudged, options_word_bits(options, "require", 0));
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
 }
 

@@ -313,7 +313,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     struct err_info info = { "" };
     /* Of the exercise's settings, print only these as options. */
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
-    text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
+    text_add(&words, "sweep -q --no-shrink" SWEEP_SEEDS);
     settings_print_options(&settings, &words);
 
     const struct options *options = begin_line(self, words.data, NULL, out);

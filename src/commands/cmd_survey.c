@@ -63,7 +63,7 @@
     X("cut", "isolate leader", "heal")                                                             \
     X("mute", "cut leader > others", "heal")                                                       \
     X("deaf", "cut others > leader", "heal")                                                       \
-    X("frozen", "stall leader", "wake all")                                                        \
+    X("frozen", "pause leader", "resume all")                                                      \
     X("hung-disk", "hang disk leader", "free disk all")                                            \
     X("follower-cut", "isolate next", "heal")                                                      \
     X("link-cut", "cut leader next", "heal")                                                       \

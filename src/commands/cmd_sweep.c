@@ -77,7 +77,7 @@ static const struct option_row sweep_options[] = {
     { "keep-going", "", "collect failures instead of stopping at the first", .letter = 'k' },
     { "out", "DIR", .help = "keep trace and scenario of each failure there" },
     { "merge", "", .help = "add up what shards printed as JSON, from stdin" },
-    { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
+    { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
     FORMAT_OPTION("text", "json", "junit"),
     FORCE_OPTION,
     JUDGE_OPTION,
@@ -800,9 +800,10 @@ static int sweep_main(const struct options *options) {
     if (code != EXIT_HOLDS)
         return code;
 
-    /* --judge gives a bit for each property that must not stay unjudged. */
-    const bool is_open = sum.counts.runs < sweep_seed_count(&sum.request) ||
-                         unjudged_any(&sum.counts.unjudged, options_word_bits(options, "judge", 0));
+    /* --require gives a bit for each property that must not stay unjudged. */
+    const bool is_open =
+        sum.counts.runs < sweep_seed_count(&sum.request) ||
+        unjudged_any(&sum.counts.unjudged, options_word_bits(options, "require", 0));
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 

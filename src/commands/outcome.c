@@ -36,7 +36,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 }
 
 /* Takes the verdict and the figures from the monitor when a run ends at now_us.  A run that
- * holds becomes inconclusive if a required property could not be judged: one named by --judge,
+ * holds becomes inconclusive if a required property could not be judged: one named by --require,
  * or W1 (no acknowledged write is lost) where clients write. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options) {
@@ -50,9 +50,9 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     /* Why no program seems to lead, or a real system's last warning; else it stays empty. */
     (void)monitor_hint(monitor, &hint);
 
-    /* A bit for each enum property, and the bit PROPERTY_COUNT for `--judge all`.  Writes are
+    /* A bit for each enum property, and the bit PROPERTY_COUNT for `--require all`.  Writes are
      * not ready if a real system never finished starting. */
-    uint64_t required = options_word_bits(options, "judge", 0);
+    uint64_t required = options_word_bits(options, "require", 0);
     if (self->header.has_clients || !writes_ready(&self->writes))
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */
     if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)

@@ -46,6 +46,6 @@ void outcome_fail(struct outcome *self, const char *text, const struct story *in
 /* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info);
 /* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but
- * something that --judge names could not be judged. */
+ * something that --require names could not be judged. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options);

@@ -16,6 +16,7 @@
 #include "base/error.h"
 #include "base/reader.h"
 #include "base/require.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
@@ -234,7 +235,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     const struct option_row *rows[OPTIONS_MAX];
     const char *names[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
-    struct option longs[OPTIONS_MAX + 1] = { 0 };
+    struct option longs[2 * OPTIONS_MAX + 1] = { 0 }; /* each may have an earlier spelling */
+    int long_count = count;
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
     text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
 
@@ -243,6 +245,10 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         names[i] = rows[i]->name;
         longs[i] = (struct option){ names[i], has_value ? required_argument : no_argument, NULL,
                                     LONG_OPTION + i };
+        if (spelling_earlier(names[i]) != NULL) {
+            longs[long_count] = longs[i];
+            longs[long_count++].name = spelling_earlier(names[i]);
+        }
         if (rows[i]->letter != '\0')
             text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
     }
@@ -320,15 +326,15 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
 }
 
 /* Returns ERR_USAGE if the options do not suit what the nodes run.  Real systems have no virtual
- * time, and --judge must name properties that can be judged in these nodes; W1, that no
+ * time, and --require must name properties that can be judged in these nodes; W1, that no
  * acknowledged write is lost, needs a real system. */
 static enum err check_program(const struct options *self, const struct subcommand *command,
                               struct err_info *info) {
     const bool is_system = systems_meant(&self->settings.programs);
     const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
-    const uint64_t judged = options_word_bits(self, "judge", 0);
+    const uint64_t judged = options_word_bits(self, "require", 0);
     if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
-        return err_describe(info, ERR_USAGE, "--judge W1 is about real systems");
+        return err_describe(info, ERR_USAGE, "--require W1 is about real systems");
     /* `judged` has a bit for each enum property.  A real system runs in real time only, so it
      * suits neither such a command nor --speed; programs_refuse_system() says so. */
     if (!subject_info[subject].can_be_simulated &&
@@ -341,8 +347,8 @@ static enum err check_program(const struct options *self, const struct subcomman
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
             continue;
         return err_describe(info, ERR_USAGE,
-                            is_system ? "--judge %s: that is not judged in real systems"
-                                      : "--judge %s is about the built-in election, not programs",
+                            is_system ? "--require %s: that is not judged in real systems"
+                                      : "--require %s is about the built-in election, not programs",
                             property_name(i));
     }
 

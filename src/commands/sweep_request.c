@@ -38,7 +38,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         .last_seed = seeds.last,
         .shard = shard.index,
         .shards = shard.count,
-        .as_found = options_has(options, "no-shorten"),
+        .as_found = options_has(options, "no-shrink"),
     };
 
     if (settings_run_program(settings)) {
@@ -64,7 +64,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
     if (options_has(options, "for"))
         text_addf(&again, " --for %s", options_text(options, "for"));
     if (self->as_found)
-        text_add(&again, " --no-shorten");
+        text_add(&again, " --no-shrink");
 
     for (int i = 0; i < options->repeated_count; i++) {
         text_add(&again, " --tell ");

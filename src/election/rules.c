@@ -1,16 +1,18 @@
 /* The table of the rules that `--break NAME` can switch off. */
 #include "election/rules.h"
 
+#include "base/spelling.h"
 #include "base/text.h"
 
 #define X(symbol, number, name, change, caught) { number, name, change, caught },
 const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 
-/* Returns the rule of this name, or RULE_COUNT if there is none. */
+/* Returns the rule of this name, also in its earlier spelling, or RULE_COUNT if there is none. */
 enum rule rule_by_name(const char *name) {
+    const char *current = spelling_current(name);
     unsigned rule = 0;
-    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name))
+    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, current))
         rule++;
     return (enum rule)rule;
 }

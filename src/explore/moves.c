@@ -442,7 +442,7 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
-    /* A forged heartbeat is reported as a violation of S6 (leader view). */
+    /* A forged heartbeat is reported as a violation of S6 (known leader). */
     context->log->forged |= explore_forges(&effects, node, message, waited, waiting);
 
     bool leased = false;

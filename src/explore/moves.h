@@ -65,7 +65,7 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log);
 
 /* Does a step forward a heartbeat that is neither the message it took (or NULL) nor one of the
- * `count` that were waiting?  S6 (leader view) is judged by the heartbeats that exist, so none
+ * `count` that were waiting?  S6 (known leader) is judged by the heartbeats that exist, so none
  * may come from nowhere. */
 bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
                     const struct waiting *waited, int count);

@@ -19,7 +19,7 @@
  *
  * No violation is missed.  Steps that may grant a lease keep their order.  If a rule is broken or
  * the timers are unsafe, so do all steps that the judges see: when one step ends a lease and
- * another grants one in the same tick, S2 (lease exclusivity) is violated only if the grant comes
+ * another grants one in the same tick, S2 (single leader) is violated only if the grant comes
  * first.  Otherwise no step ends a running lease or promise, so no step can hide a violation by
  * coming earlier.  Nor is agreement on a leader lost within a tick, so recoveries take as long as
  * in any other order.

@@ -51,7 +51,7 @@ static bool holds_lease(const struct explore_state *state, uint8_t node) {
 
 /* ---- safety ---- */
 
-/* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (leader view)
+/* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (known leader)
  * asks.  explore_forges() holds every step to that. */
 static void resume_heartbeat(struct judge_safety *judge, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT)

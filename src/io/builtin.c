@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "base/spelling.h"
+
 /* Returns the row of a table that is called name[0, length), or NULL. */
 static const struct builtin *find(const struct builtin *row, const char *name, size_t length) {
     while (row->name != NULL &&
@@ -15,7 +17,8 @@ static const struct builtin *find(const struct builtin *row, const char *name, s
 
 /* Returns the built-in scenario of this name. */
 const struct builtin *builtin_find(const char *name) {
-    return find(builtins, name, strlen(name));
+    const char *current = spelling_current(name);
+    return find(builtins, current, strlen(current));
 }
 
 const struct builtin *manual_page_find(const char *name) {

@@ -4,7 +4,7 @@
  * S1 (election safety), where a leader needs a majority: it is broken if two members have each
  * logged that they won the same term.
  *
- * S2 (lease exclusivity): it is broken if by their own lines two leaders could act at once,
+ * S2 (single leader): it is broken if by their own lines two leaders could act at once,
  * however their clocks differ.
  *
  * LOGGED_TWO_ACT says that event->node and other_member provably could both act, and
@@ -40,7 +40,7 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
     if (logged->inferred)
         return;
 
-    /* S2 (lease exclusivity): the analysis of the logs has proven that two could act at once. */
+    /* S2 (single leader): the analysis of the logs has proven that two could act at once. */
     if (logged->what == LOGGED_TWO_ACT && event->other_member < NODES_MAX) {
         monitor->logs.proven = true;
         names_fit(&names, &monitor->header, NAME_BYTES - 1);
@@ -66,7 +66,7 @@ void judge_logs_event(struct monitor *monitor, const struct event *event) {
 }
 
 /* Lists what the logs could not decide: the properties that need running nodes, S1 (election
- * safety) if no member has logged a win, and S2 (lease exclusivity) if two leaders are suspected
+ * safety) if no member has logged a win, and S2 (single leader) if two leaders are suspected
  * but not proven.  N1 (program) is about running a program, so it does not apply at all. */
 struct unjudged judge_logs_unjudged(const struct monitor *monitor) {
     struct unjudged out = { { UNJUDGED_NOT } };

@@ -3,10 +3,10 @@
  *
  *   N1 (program)            no program exits or breaks the protocol
  *   S1 (election safety)    with terms: one leader in a term
- *   S2 (lease exclusivity)  with leases: no two at once; without terms: two lead at once for at
+ *   S2 (single leader)  with leases: no two at once; without terms: two lead at once for at
  *                           most `overlap`
  *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
- *   S6 (leader view)        a node that is followed leads, or does once it gets the news
+ *   S6 (known leader)        a node that is followed leads, or does once it gets the news
  *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault
  *
  * `overlap` and `recover` are durations that the user gives.  Members of a real system are only
@@ -172,7 +172,7 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* ---- S2 (lease exclusivity): two leaders at once ---- */
+/* ---- S2 (single leader): two leaders at once ---- */
 
 /* Updates since when each node has led without a break (leads_us; TIME_NEVER if it does not
  * lead).  A stalled node does not act as a leader.  When a node begins or ceases to lead, its
@@ -202,7 +202,7 @@ static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
     self->node[b].overlaps = set_with(self->node[b].overlaps, a);
 }
 
-/* Reports S2 (lease exclusivity) for each other lease that runs while `holder` has one.  Only
+/* Reports S2 (single leader) for each other lease that runs while `holder` has one.  Only
  * leases with a reported end count here; judge_overlaps() judges leaders without one. */
 static void judge_lease(struct monitor *monitor, uint8_t holder) {
     const struct state *state = &monitor->state;
@@ -253,7 +253,7 @@ static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, u
 }
 
 /* Reports each pair of leaders that is past its deadline at now_us.  Without terms that breaks
- * S2 (lease exclusivity).  With terms it is safe, but the old leader is too slow to step down,
+ * S2 (single leader).  With terms it is safe, but the old leader is too slow to step down,
  * which breaks L1 (recovery). */
 static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
     struct judge_programs *self = &monitor->programs;
@@ -272,7 +272,7 @@ static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
     }
 }
 
-/* ---- S6 (leader view): a node that is followed leads ----
+/* ---- S6 (known leader): a node that is followed leads ----
  *
  * "I follow B in term 3" can be true before B says so: B tells the others first, or a third node
  * has chosen it.  So the claim stays open until the messages then on their way to B have arrived
@@ -299,7 +299,7 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
 }
 
 /* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
- * due at now_us stays open.  The rest break S6 (leader view), unless the leader may have missed
+ * due at now_us stays open.  The rest break S6 (known leader), unless the leader may have missed
  * the news. */
 static void judge_claims(struct monitor *monitor, int64_t now_us) {
     struct judge_programs *self = &monitor->programs;
@@ -580,7 +580,7 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
     if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
         open_us = TIME_PAST;
 
-    /* S6 (leader view): the open claims.  A stalled leader would keep the run waiting forever. */
+    /* S6 (known leader): the open claims.  A stalled leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
         if (claim->made_us > asked_us || monitor->state.node[claim->leader].stalled)

@@ -6,11 +6,11 @@
  * with the term of the lease as its fencing token.  The properties are:
  *
  *   S1 (election safety)        at most one node leads a term
- *   S2 (lease exclusivity)      no two leases run at once
+ *   S2 (single leader)      no two leases run at once
  *   S3 (vote and term)          one vote in a term; terms never fall; granted terms rise
  *   S4 (certificate)            a lease rests on the votes of a quorum, given in its term
- *   S5 (lease within promises)  while a lease runs, a quorum's promises to its holder run
- *   S6 (leader view)            a node follows only a leader that has sent a heartbeat
+ *   S5 (lease within votes)  while a lease runs, a quorum's promises to its holder run
+ *   S6 (known leader)            a node follows only a leader that has sent a heartbeat
  *   S8 (fencing)                a write shows its lease's term; accepted terms never fall
  *
  * The functions add violations to `out`, whose t_us is the time of the current event.  With
@@ -174,7 +174,7 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                    quorum_size(self->policy, self->nodes, self->members));
 }
 
-/* Judges S5 (lease within promises): for each running lease, a quorum's promises to its holder
+/* Judges S5 (lease within votes): for each running lease, a quorum's promises to its holder
  * must last at least as long.  A lease is reported once.  The check waits while times are being
  * restated. */
 static void judge_promises(struct judge_safety *self, struct violations *out) {
@@ -234,7 +234,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     holder->lease_us = event->lease_until_us;
     holder->lease_term = event->term;
 
-    /* S2 (lease exclusivity): no other lease runs. */
+    /* S2 (single leader): no other lease runs. */
     for (uint8_t i = 0; i < self->nodes && holder->lease_us > event->t_us; i++) {
         struct judged_node *other = &self->node[i];
         if (other == holder || other->lease_us <= event->t_us || set_has(holder->overlaps, i))
@@ -251,7 +251,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     judge_promises(self, out);
 }
 
-/* Judges S6 (leader view) for a heartbeat that is sent: it must keep its origin and term all the
+/* Judges S6 (known leader) for a heartbeat that is sent: it must keep its origin and term all the
  * way round.  Otherwise the nodes that vote for it would acknowledge something that was never
  * sent.  At its origin the term is recorded, unless the network has made this copy. */
 static void judge_heartbeat(struct judge_safety *self, const struct event *event,
@@ -268,7 +268,7 @@ static void judge_heartbeat(struct judge_safety *self, const struct event *event
     }
 }
 
-/* Judges S6 (leader view): a node follows only a leader that has sent a heartbeat in that term. */
+/* Judges S6 (known leader): a node follows only a leader that has sent a heartbeat in that term. */
 static void judge_follow(const struct judge_safety *self, const struct event *event,
                          struct violations *out) {
     /* A leader that is no node (NODE_NONE) has announced nothing. */
@@ -329,7 +329,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     out->t_us = event->t_us;
 
     /* A new clock rate moves promises and leases in cluster time.  Their VOTE and LEASE events
-     * come one by one, so S5 (lease within promises) waits for the first other event. */
+     * come one by one, so S5 (lease within votes) waits for the first other event. */
     if (!set_is_empty(self->restating) &&
         !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
           set_has(self->restating, at))) {

@@ -82,13 +82,15 @@ static const struct {
     unsigned statuses; /* a bit per enum node_status */
 } roles[] = {
     { "follower", 1u << STATUS_FOLLOWER },
-    { "standing", 1u << STATUS_PRE_CANDIDATE },
-    { "elected", 1u << STATUS_CANDIDATE },
+    { "pre-candidate", 1u << STATUS_PRE_CANDIDATE },
     { "leader", 1u << STATUS_LEADER },
     { "down", 1u << STATUS_DOWN },
-    { "stalled", 1u << STATUS_STALLED },
+    { "paused", 1u << STATUS_STALLED },
     { "candidate", 1u << STATUS_PRE_CANDIDATE | 1u << STATUS_CANDIDATE },
+    /* A candidate whose pre-vote is over.  The word is still read, but never offered. */
+    { "elected", 1u << STATUS_CANDIDATE },
 };
+enum { ROLE_UNLISTED = COUNT_OF(roles) - 1 };
 
 enum { WHO, AMONG }; /* indexes into a condition's `words` */
 
@@ -181,11 +183,13 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case TAKES_ROLE:
         if (!read_who(in, true, out))
             return false;
-        for (out->role = 0; out->role < (int)COUNT_OF(roles); out->role++) {
+        for (out->role = 0; out->role < ROLE_UNLISTED; out->role++) {
             if (reader_word(in, roles[out->role].word))
                 return true;
         }
-        return false;
+        /* reader_is() does not add the word to those that an error or a completion offers. */
+        return reader_is(in, roles[ROLE_UNLISTED].word) &&
+               reader_word(in, roles[ROLE_UNLISTED].word);
     case TAKES_TERM:
         if (read_who(in, true, out) && !reader_word(in, ">="))
             return false;

@@ -21,6 +21,7 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "election/config.h"
 #include "election/quorum.h"
@@ -66,9 +67,9 @@ int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
         for (; count <= ENGINE_SIM; count++)
             words[count] = engine_name((enum engine_kind)count);
     } else if (setting == SETTING_TIMEOUTS) {
-        /* Which timeouts a real system runs with: shortened ones, or those that it ships with. */
+        /* Which timeouts a real system runs with: shortened ones, or its own defaults. */
         words[count++] = "short";
-        words[count++] = "shipped";
+        words[count++] = "default";
     } else if (setting == SETTING_BREAK) {
         for (; count < RULE_COUNT; count++)
             words[count] = rule_table[count].name;
@@ -198,8 +199,8 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         else if (setting == SETTING_ENGINE)
             self->engine = (enum engine_kind)choice;
         else
-            /* This is `timeouts`, which is stored as its word. */
-            text_copy(member, rows[setting].bytes, words[choice]);
+            /* This is `timeouts`, which is stored as the word that traces have for it. */
+            text_copy(member, rows[setting].bytes, spelling_in_data(words[choice]));
         break;
     case TYPE_OTHER:
         if (!read_other(in, setting, self))
@@ -303,8 +304,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     return true;
 }
 
-/* Reads a list such as `quorum=none,break=need+promise`, by rewriting each item into the syntax
- * of a file.  `program` takes all the rest, since a command may contain commas. */
+/* Reads a list such as `quorum=none,break=hop-skip+give-way`, by rewriting each item into the
+ * syntax of a file.  `program` takes all the rest, since a command may contain commas. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
     text_add(&copy, line);
@@ -436,6 +437,9 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
     case SETTING_MAX_LOST:
         text_addf(out, " %lld", (long long)self->programs.max_lost);
         break;
+    case SETTING_TIMEOUTS:
+        text_addf(out, " %s", spelling_current(self->programs.timeouts));
+        break;
     case SETTING_UNSAFE:
         break;
     case SETTING_PROGRAM:
@@ -498,7 +502,7 @@ void settings_print_options(const struct settings *self, struct text *out) {
         struct text line = text_local(600);
         setting_print(self, (enum setting)i, &line);
 
-        /* `break promise need`, as a file has it, is --break promise+need */
+        /* `break hop-skip give-way`, as a file has it, is --break hop-skip+give-way */
         if (i == SETTING_BREAK || i == SETTING_RING)
             join_values(line.data);
         text_addf(out, " --%s", line.data);

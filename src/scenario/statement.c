@@ -41,7 +41,7 @@
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
     [STATEMENT_WAIT] = "wait",     [STATEMENT_KEY] = "wait key",  [STATEMENT_CHOICE] = "choice",
-    [STATEMENT_ANSWER] = "answer", [STATEMENT_RIDDLE] = "riddle", [STATEMENT_PAUSE] = "pause",
+    [STATEMENT_ANSWER] = "answer", [STATEMENT_RIDDLE] = "riddle", [STATEMENT_PAUSE] = "stop-clock",
     [STATEMENT_SLOW] = "slow",     [STATEMENT_END] = "end",
 };
 
@@ -67,7 +67,7 @@ const char *const statement_help[][2] = {
     { "answer N", "the N-th choice of the last question was right" },
     { "riddle CONDITION",
       "the reader tries to make this true; the solution follows, up to an `expect` of the same" },
-    { "pause", "on this page the clock stops while it waits for the reader" },
+    { "stop-clock", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
     { "end", "the scenario ends here; not needed after the last line" },
 #define X(symbol, words, shape, expect_only, syntax, help) { words syntax, "CONDITION: " help },
@@ -81,7 +81,7 @@ const char *const statement_help[][2] = {
     { "suits WHOM", "the programs that it is meant for; shown when one fails" },
     { "speaker TEXT", "a note on the page above it, which the audience does not see" },
     { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
-    { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
+    { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --beside" },
     { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh ring" },
     { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
     { "2P, 0.5H, 1TH ...",
@@ -103,14 +103,15 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
 
 /* ---- other words for our commands ------------------------------------------------------------ */
 
-/* What Jepsen, Docker or systemctl call our commands.  By spelling alone, `start` would be taken
- * for `stall`, and `resume` for `revive`. */
+/* What Jepsen, Docker or systemctl call our commands.  By spelling alone, `restart` would be
+ * taken for `resign`. */
 static const struct synonym {
     const char *word;
     enum command_kind meant;
 } synonyms[] = {
-    { "pause", COMMAND_STALL },    { "resume", COMMAND_WAKE }, { "start", COMMAND_REVIVE },
-    { "restart", COMMAND_REVIVE }, { "crash", COMMAND_KILL },  { "stop", COMMAND_KILL },
+    { "freeze", COMMAND_STALL },   { "suspend", COMMAND_STALL },   { "unpause", COMMAND_WAKE },
+    { "thaw", COMMAND_WAKE },      { "split", COMMAND_PARTITION }, { "start", COMMAND_REVIVE },
+    { "restart", COMMAND_REVIVE }, { "crash", COMMAND_KILL },      { "stop", COMMAND_KILL },
 };
 
 /* Returns the entry of `synonyms` for the reader's current word, or NULL if there is none. */
@@ -143,19 +144,23 @@ static void refuse_synonym(struct reader *in) {
     if (synonym == NULL)
         return;
 
-    /* Without nodes, `pause` is a statement of lessons. */
-    if (reader_is(in, keywords[STATEMENT_PAUSE]) && !nodes_follow(in))
-        return;
-
     (void)reader_failf(in, "`%s` is no command for nodes; did you mean `%s`?", synonym->word,
                        command_word(synonym->meant));
 }
 
-/* Tells whether the text begins with a synonym and nodes, such as `pause A`. */
-bool statement_is_misnamed_command(const char *text) {
+/* Is the rest of the line `pause` alone?  That is the earlier spelling of `stop-clock`. */
+static bool is_bare_pause(const struct reader *in) {
+    struct reader ahead = *in;
+    const char *word;
+    const size_t length = reader_any(&ahead, &word);
+    return length == strlen("pause") && text_starts(word, "pause") && !reader_more(&ahead);
+}
+
+bool statement_is_about_nodes(const char *text) {
     struct reader in;
     reader_init(&in, text, strlen(text), NODES_MAX);
-    return find_synonym(&in) != NULL && nodes_follow(&in);
+    return (find_synonym(&in) != NULL || reader_is(&in, command_word(COMMAND_STALL))) &&
+           nodes_follow(&in);
 }
 
 /* ---- reading and printing -------------------------------------------------------------------- */
@@ -207,6 +212,10 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
     refuse_synonym(in);
+    if (is_bare_pause(in)) {
+        out->kind = STATEMENT_PAUSE;
+        return reader_word(in, "pause");
+    }
 
     /* The kind is now STATEMENT_COMMAND, which is 0; all kinds from STATEMENT_EXPECT on have a
      * keyword.  Once the reader has failed, it keeps that first error. */
@@ -233,7 +242,7 @@ bool statement_needs_no_time(const struct reader *in) {
         if (reader_is(in, keywords[kind]))
             return true;
     }
-    return false;
+    return is_bare_pause(in);
 }
 
 /* Reads a statement from text, and checks it against the number of nodes. */
@@ -451,7 +460,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
         if (kind == COMMAND_DRIFT)
             return "a real system uses this machine's clock";
 
-        /* A midway command is `stall ... mid-duty` or `kill ... mid-answer`. */
+        /* A midway command is `pause ... before-write` or `kill ... mid-answer`. */
         if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || command_is_midway(&self->command))
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
@@ -459,9 +468,9 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
         return "this is for real systems (ringleader help systems)";
     } else if (run->subject == SUBJECT_PROGRAM) {
         if (kind == COMMAND_STALL && self->command.mid_write)
-            return "mid-duty works only with the built-in election; the nodes run programs";
+            return "before-write works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
-        return "the built-in election takes no such messages; `resign` asks a leader to hand over";
+        return "the built-in election takes no such messages; `resign` asks a leader to step down";
     } else if (kind == COMMAND_DISK) {
         return "the disks of the built-in election always work; those of programs can fail";
     }

@@ -25,6 +25,7 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 
@@ -43,7 +44,7 @@ static const struct command_info disk_verbs[] = { DISK_VERBS(X) };
 /* What may follow the names. */
 static const char *const midway_words[COMMAND_COUNT] = {
     [COMMAND_KILL] = "mid-answer",
-    [COMMAND_STALL] = "mid-duty",
+    [COMMAND_STALL] = "before-write",
 };
 
 /* Does this kind of command name a link, by `from` and `to`? */
@@ -59,7 +60,7 @@ enum command_kind command_by_word(const char *word) {
     if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
         return COMMAND_DISK;
     enum command_kind kind = 0;
-    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word))
+    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), spelling_current(word)))
         kind++;
     return kind;
 }

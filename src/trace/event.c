@@ -98,7 +98,7 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
     const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
     if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
         text_add(out, "its candidacy came back while it was free to vote; whoever passed it on "
-                      "(--break election-quorum)");
+                      "(--break pre-vote-quorum)");
     } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
         text_addf(out, "its heartbeat came back%s", in_time ? " in time" : "");
         if (quorum)
@@ -106,9 +106,9 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
         if (term)
             text_add(out, quorum ? " in its term" : ", in its term");
         if (!quorum)
-            text_add(out, "; nobody counts its votes (--break home-quorum)");
+            text_add(out, "; nobody counts its votes (--break reply-quorum)");
         if (!term)
-            text_add(out, "; any term will do (--break home-term)");
+            text_add(out, "; any term will do (--break reply-term)");
         if (!in_time)
             text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {

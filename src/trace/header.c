@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/node.h"
+#include "base/spelling.h"
 #include "base/text.h"
 
 const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
@@ -21,10 +22,11 @@ struct short_text header_name(const struct trace_header *self, uint8_t node) {
     return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
 }
 
-/* Writes the name of the real system and which timeouts it runs with, "short" or "shipped".
+/* Writes the name of the real system and which timeouts it runs with, "short" or "default".
  * Writes nothing for the user's own service, which has no name. */
 void header_add_system(const struct trace_header *self, struct text *out) {
     if (self->programs.system[0] == '\0')
         return;
-    text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
+    text_addf(out, "%s, %s timeouts", self->programs.system,
+              spelling_current(self->programs.timeouts));
 }

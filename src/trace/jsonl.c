@@ -30,6 +30,7 @@
 #include "base/json.h"
 #include "base/node.h"
 #include "base/require.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "election/config.h"
@@ -292,7 +293,7 @@ static void write_list(const struct json_field *field, const void *record,
 
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
         if (rule_broken(header->elect.broken, rule))
-            write_string(out, rule_table[rule].name);
+            write_string(out, spelling_in_data(rule_table[rule].name));
     }
 
     /* The remaining types have one item for each node. */

@@ -455,7 +455,7 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
     step->who = leaders;
 }
 
-/* Adds a violation as damage.  One of S2 (lease exclusivity) is told as two leaders instead. */
+/* Adds a violation as damage.  One of S2 (single leader) is told as two leaders instead. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct node_set leaders = state_leaders(before, event->t_us);

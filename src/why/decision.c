@@ -153,7 +153,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
         .what_ifs = IF_LATE | IF_QUORUM},
     [WHY_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
         .what_if = "had nobody asked, it would stay in its term, and that node could never vote "
-                   "for it (--break need)"},
+                   "for it (--break higher-term)"},
     [WHY_TERM_SPENT] = {{{YES, TERM_TAKEN}},
         .what_if = "had it led in that term, the resource would take its writes for another "
                    "leader's, or refuse them all (--break granted-term)"},
@@ -162,11 +162,12 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
     [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
-        .what_if = "without this limit it would ask for votes forever (--break elected-timeout)"},
+        .what_if = "without this limit it would ask for votes forever (--break candidate-timeout)"},
     [WHY_RESIGNED] = {{{YES, IS_LEADING}},
         .what_if = "killed instead, it would leave the others bound until their promises end"},
     [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
-        .what_if = "a node that has not resigned stops a worse candidate (--break stand-last)"},
+        .what_if = "a node that has not resigned stops a worse candidate "
+                   "(--break resigned-goes-last)"},
     [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, PROMISE_COVERED}},
         .what_if = "a promise for a later term of the same leader would stay in force"},
     [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
@@ -652,7 +653,7 @@ static void describe_after_vote(const struct decision *decision, const struct ev
     } else if (own) {
         why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.data);
         why_if(out, "without that promise it could vote in a higher term while it still leads "
-                    "(--break self-promise)");
+                    "(--break own-vote-timeout)");
     } else {
         why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
                left.data);

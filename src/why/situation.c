@@ -621,7 +621,7 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
 }
 
 /* Describes a violation in the built-in election: several `leaders` hold a lease, against S2
- * (lease exclusivity), or else the two in `pair` claim one term, against S1 (election safety). */
+ * (single leader), or else the two in `pair` claim one term, against S1 (election safety). */
 static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
                                             struct node_set pair, struct text *says,
                                             struct text *means) {

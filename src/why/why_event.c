@@ -302,7 +302,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                      "ringleader list statements: wake" },
     [EVENT_LEADER_WRITE] = { "a leader's write: sent only if the lease runs at that very instant",
                              NULL,
-                             "with its lease over it must not act: lease exclusivity (S2), fencing "
+                             "with its lease over it must not act: single leader (S2), fencing "
                              "(S8)",
                              "src/election/leader_write.c" },
     [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
@@ -317,7 +317,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                            NULL,
                            "were it always to change at once, a quorum of the old list and one of "
                            "the "
-                           "new could have no node in common (--break hold-off)",
+                           "new could have no node in common (--break membership-delay)",
                            "README: Quorum policies; src/election/active.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
@@ -355,7 +355,7 @@ static void explain_start(const struct state *state, const struct event *event, 
                short_time(time_minus(event->promise_until_us, event->t_us)).data);
 
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
-                "vote (--break abstain shows it)");
+                "vote (--break wait-after-revive shows it)");
 }
 
 /* Explains an event of the active list, the membership that `quorum active` counts by: whether

@@ -102,7 +102,7 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
                   leads ? "even while it sleeps, so nobody else can lead" : "it is over");
     why_guard(out, now_us >= node_state->promise_us, "%s",
               decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
-    why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
+    why_if(out, "`resume %s` (the key s): rule 6 comes first, then the messages that wait", name);
 }
 
 /* Explains a node that calls itself leader: on whose votes its lease rests, or that it has run
@@ -173,7 +173,7 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
 static void explain_pre_candidate(const struct state *state, uint8_t node, int64_t now_us,
                                   struct why *out) {
     const struct state_node *node_state = &state->node[node];
-    /* The best candidate in reach is the lowest number.  With the rule `election-quorum` broken,
+    /* The best candidate in reach is the lowest number.  With the rule `pre-vote-quorum` broken,
      * a pre-vote wins without a quorum. */
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
     const bool can_win =

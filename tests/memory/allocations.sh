@@ -82,11 +82,11 @@ run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
 run -q --engine threads -n 2 --for 1ms --format tap -
 sweep --seeds 1..3 -q --for 1s
-sweep --seeds 1..2 --break promise --keep-going -q --out .
+sweep --seeds 1..2 --break vote-timeout --keep-going -q --out .
 sweep --merge -q
 sweep --merge --format json
 check -n 2 -q
-check -n 2 --break promise --trace o.jsonl
+check -n 2 --break vote-timeout --trace o.jsonl
 help nodes
 outage --rules own.logs night
 outage --explain hello

@@ -5,7 +5,7 @@
  * go through the same decisions, tick by tick.
  *
  *     agree                       a sample; ALL=1: more
- *     agree '-n 2 --stalls 1'     this ring, in the options of `check`, with all three answers
+ *     agree '-n 2 --pauses 1'     this ring, in the options of `check`, with all three answers
  *     AGREE_SEEDS=1..5000 agree   these random elections
  *     AGREE_WALKS=1..5000 agree   these random walks
  *     AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these walks
@@ -55,18 +55,18 @@ static const char *const small_rings[] = {
     "-n 4 --quorum majority",
     "-n 2 --quorum none --kills 1",
     "-n 2 --quorum active --kills 1",
-    "-n 2 --quorum active --stalls 1 --hop 1",
+    "-n 2 --quorum active --pauses 1 --hop 1",
     "-n 2 --quorum active --cuts 1 --clocks drift",
     "-n 2 --quorum majority --start any",
     "-n 2 --kills 2 --break granted-term --property S8",
     "-n 3 --quorum majority --kills 1 --losses 1 --break vote-once --property S1",
     "-n 2 --quorum active --kills 2 --between-ticks",
-    "-n 2 --quorum active --stalls 1 --cuts 1 --between-ticks",
-    "-n 2 --quorum active --stalls 1 --hop 1 --between-ticks",
+    "-n 2 --quorum active --pauses 1 --cuts 1 --between-ticks",
+    "-n 2 --quorum active --pauses 1 --hop 1 --between-ticks",
     "-n 2 --quorum active --kills 1 --clocks drift --between-ticks",
     "-n 2 --quorum majority --kills 1 --start any --between-ticks",
-    "-n 2 --quorum majority --cuts 1 --between-ticks --break home-quorum --property S4",
-    "-n 3 --quorum majority --stalls 1 --between-ticks",
+    "-n 2 --quorum majority --cuts 1 --between-ticks --break reply-quorum --property S4",
+    "-n 3 --quorum majority --pauses 1 --between-ticks",
     "-n 3 --quorum majority --partitions 1 --between-ticks",
     "-n 3 --quorum active --kills 1 --between-ticks",
     "+-n 2 --quorum active --kills 2",
@@ -81,15 +81,15 @@ static const char *const small_rings[] = {
     "+-n 3 --quorum majority --losses 1 --resigns 1",
     "+-n 4 --quorum majority --losses 1",
     "+-n 2 --quorum majority --hop 1 --start any --between-ticks",
-    "+-n 3 --quorum majority --stalls 1 --cuts 1 --between-ticks",
-    "+-n 5 --quorum majority --stalls 1 --between-ticks",
+    "+-n 3 --quorum majority --pauses 1 --cuts 1 --between-ticks",
+    "+-n 5 --quorum majority --pauses 1 --between-ticks",
     "+-n 4 --quorum majority --cuts 1 --between-ticks",
 };
 
 /* Rows of README.md that have walks of their own. */
 static const char *const large_rings[] = {
-    "-n 5 --quorum majority --stalls 1 --cuts 1 --between-ticks",
-    "-n 5 --quorum active --stalls 1 --cuts 1 --between-ticks",
+    "-n 5 --quorum majority --pauses 1 --cuts 1 --between-ticks",
+    "-n 5 --quorum active --pauses 1 --cuts 1 --between-ticks",
 };
 
 /* ---- the three answers ---- */

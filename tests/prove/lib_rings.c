@@ -24,8 +24,8 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         { "--hop-timeout", &config->ticks.hop_timeout },
         { "--lease", &config->ticks.lease },
         { "--heartbeat", &config->ticks.heartbeat },
-        { "--stand", &config->ticks.pre_vote_interval },
-        { "--promise", &config->ticks.promise },
+        { "--pre-vote-interval", &config->ticks.pre_vote_interval },
+        { "--vote-timeout", &config->ticks.promise },
     };
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         if (text_equal(name, numbers[i].name))
@@ -114,11 +114,11 @@ void add_random_flaws(struct rng *c, struct text *out) {
     if (rng_below(c, 3) == 0)
         text_addf(out, " --lease %u", 2 + rng_below(c, 5));
     if (rng_below(c, 3) == 0)
-        text_addf(out, " --promise %u", 1 + rng_below(c, 5));
+        text_addf(out, " --vote-timeout %u", 1 + rng_below(c, 5));
     if (rng_below(c, 5) == 0)
         text_addf(out, " --heartbeat %u", 1 + rng_below(c, 4));
     if (rng_below(c, 5) == 0)
-        text_addf(out, " --stand %u", 1 + rng_below(c, 4));
+        text_addf(out, " --pre-vote-interval %u", 1 + rng_below(c, 4));
     if (rng_below(c, 8) == 0)
         text_addf(out, " --hop-timeout %u", 1 + rng_below(c, 3));
     text_addf(out, " --property %s", random_property(c, caught, strstr(out->data, "none") == NULL));

@@ -121,7 +121,8 @@ TEST(settings_are_options_of_each_command_that_runs_something) {
                     "compare --lease=3ms x                 => lease 3ms\n"
                     "sweep --drift 0                       => drift 0\n"
                     "check --unsafe                        => unsafe\n"
-                    "run --break promise --break abstain x => break promise abstain\n");
+                    "run --break vote-timeout --break wait-after-revive x => "
+                    "break vote-timeout wait-after-revive\n");
 }
 
 /* Of two rows with the same name or letter, only the first would ever be found. */
@@ -157,7 +158,7 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "snapshot --format tap x => [...]expected text, ansi or svg[...]\n"
           "snapshot --size 80 x   => [...]WxH[...]\n"
           "snapshot --size 0x3 x  => [...]WxH[...]\n"
-          "run --break promis x   => [...]did you mean `promise`?[...]\n"
+          "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
           "check --start bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
           "check --property S7    => [...]S6, S8 or L1[...]\n"
           "check --memory 5       => [...]K, M, G or T[...]\n"
@@ -204,5 +205,6 @@ TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
           "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
           "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -abstain\n"
           "FILE -n 3 --quorum none --seed 0 --engine threads --hop 3ms --lease 800ms --drift 0 "
-          "--break promise => 3 none seed 0 threads hop 3ms lease 800ms drift 0 -abstain -promise");
+          "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 -abstain "
+          "-promise");
 }

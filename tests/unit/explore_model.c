@@ -357,11 +357,9 @@ TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
 
 /* Without violations this would prove nothing, so there must be some. */
 TEST(broken_rules_are_judged_the_same_packed_or_not) {
-    static const char *const rules[] = { "vote-once",   "promise",
-                                         "abstain",     "lease-within-promise",
-                                         "home-quorum", "home-term",
-                                         "term-order",  "stable-storage",
-                                         "hold-off" };
+    static const char *const rules[] = { "vote-once",          "promise",        "abstain",
+                                         "lease-within-votes", "reply-quorum",   "reply-term",
+                                         "term-order",         "stable-storage", "hold-off" };
     int caught = 0;
     for (size_t r = 0; r < COUNT_OF(rules); r++) {
         struct setup setup =

@@ -144,7 +144,7 @@ TEST(s2_the_leases_of_programs_never_overlap) {
     STORY(judge, "1 A leads term 1 until 101\n"
                  "101 B leads term 2 until 201\n"
                  "200 C leads term 3 until 300 => S2\n"
-                 "details => S2 lease exclusivity: C holds a lease while B's runs for another "
+                 "details => S2 single leader: C holds a lease while B's runs for another "
                  "1.0 ms\n");
 }
 
@@ -156,7 +156,7 @@ TEST(s2_without_terms_two_may_lead_only_for_a_moment) {
                  "1000 C leads\n"
                  "1025\n"
                  "1025.001 => S2\n"
-                 "details => S2 lease exclusivity: A C lead at once for more than 25 ms\n"
+                 "details => S2 single leader: A C lead at once for more than 25 ms\n"
                  "2000\n");
 }
 
@@ -193,7 +193,7 @@ TEST(s6_a_node_that_is_followed_must_soon_describe_that_it_leads) {
                  "4000\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), MS(4000));
     STORY(judge, "4000.001 => S6\n"
-                 "details => S6 leader view: C follows B in term 1, which never had the role "
+                 "details => S6 known leader: C follows B in term 1, which never had the role "
                  "`leader`\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), TIME_PAST);
 }
@@ -237,7 +237,7 @@ TEST(s6_is_excused_by_a_lost_message_to_the_leader_and_by_no_other) {
                  "4 C gets from A, term 8\n"
                  "5 A follows C in term 8\n"
                  "5000 => S6\n"
-                 "details => S6 leader view: A follows C in term 8, which never had the role "
+                 "details => S6 known leader: A follows C in term 8, which never had the role "
                  "`leader`\n"
                  /* The loss may also come first. */
                  "6000 A sends to B, term 9\n"
@@ -266,7 +266,7 @@ TEST(s6_is_excused_if_the_leader_died_before_it_could_describe_so) {
                  "7 B follows A in term 1\n"
                  "6000 B follows A in term 2\n" /* It has sent nothing in this term. */
                  "9000 => S6\n"
-                 "details => S6 leader view: B follows A in term 2, which never had the role "
+                 "details => S6 known leader: B follows A in term 2, which never had the role "
                  "`leader`\n");
 }
 
@@ -297,7 +297,7 @@ TEST(l1_a_leader_counts_while_most_nodes_reach_or_follow_it) {
 TEST(n1_a_program_that_fails_fails_the_run) {
     programs(0);
     STORY(judge, "1 A fails saying A ended by itself with status 1 => N1\n"
-                 "details => N1 program: A ended by itself with status 1\n");
+                 "details => N1 node protocol: A ended by itself with status 1\n");
     assert_int_equal(monitor.verdict.exit, 1);
 }
 

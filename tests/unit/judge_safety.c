@@ -45,7 +45,7 @@ TEST(s2_leases_overlap_unless_one_has_ended_at_that_instant) {
     STORY(judge, "0 A wins term 1 until 100\n"
                  "50 B wins term 2 until 50\n"
                  "99 B wins term 2 until 200 => S2\n"
-                 "details => S2 lease exclusivity: B holds a lease of term 2 while A's lease "
+                 "details => S2 single leader: B holds a lease of term 2 while A's lease "
                  "runs for another 1.0 ms\n"
                  "200 C wins term 3 until 300\n");
 }
@@ -159,43 +159,45 @@ TEST(s3_a_renewal_at_the_very_end_of_a_lease_is_a_new_grant) {
 
 TEST(s4_a_lease_rests_on_votes_that_were_given_to_its_node_in_its_term) {
     ring_of(5, QUORUM_MAJORITY);
-    STORY(judge, "0 A wins term 1 by ABC until 100, promised 900\n"
-                 "10 D votes for E in term 1\n"
-                 "20 A leases term 1 by ABD => S4\n"
-                 "30 E votes for A in term 1\n"
-                 "40 A leases term 1 by ABCE, list 0\n" /* There is no list. */
-                 "50 AC vote for A in term 2 until 900\n"
-                 "60 A leases term 2 by ABC => S4\n"
-                 "details => S4 certificate: A's lease of term 2 counts a vote that B never gave "
-                 "for it\n");
+    STORY(judge,
+          "0 A wins term 1 by ABC until 100, promised 900\n"
+          "10 D votes for E in term 1\n"
+          "20 A leases term 1 by ABD => S4\n"
+          "30 E votes for A in term 1\n"
+          "40 A leases term 1 by ABCE, list 0\n" /* There is no list. */
+          "50 AC vote for A in term 2 until 900\n"
+          "60 A leases term 2 by ABC => S4\n"
+          "details => S4 quorum certificate: A's lease of term 2 counts a vote that B never gave "
+          "for it\n");
 }
 
 TEST(s4_half_of_the_nodes_are_too_few) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 1 by ABC until 100, promised 900\n"
                  "20 A leases term 1 by AB => S4\n"
-                 "details => S4 certificate: A's lease of term 1 rests on 2 votes (A B); "
+                 "details => S4 quorum certificate: A's lease of term 1 rests on 2 votes (A B); "
                  "a quorum takes 3\n");
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 7 until 100 => S4 S5\n"
-                 "details => S4 certificate: A's lease of term 7 rests on 1 vote (A); "
+                 "details => S4 quorum certificate: A's lease of term 7 rests on 1 vote (A); "
                  "a quorum takes 2 "
-                 "| S5 lease within promises: A's lease runs for another 100 ms, but only the "
+                 "| S5 lease within votes: A's lease runs for another 100 ms, but only the "
                  "promises of A last as long\n");
 }
 
 TEST(s4_with_quorum_active_the_current_list_counts) {
     ring_of(4, QUORUM_ACTIVE);
-    STORY(judge, "0 A wins term 1 by ABC until 100, promised 900\n"
-                 "10 list 2 ABC\n"
-                 "20 A leases term 1 by AB\n"
-                 "25 A leases term 1 by AB, list 1 => S4\n"
-                 "details => S4 certificate: A's lease was counted by list version 1, but the "
-                 "list is at version 2\n"
-                 "30 list 3 CD\n"
-                 "40 A leases term 1 by AB => S4 S5\n"
-                 "50 list 4 -\n"
-                 "60 A leases term 1 by ABC => S4\n");
+    STORY(judge,
+          "0 A wins term 1 by ABC until 100, promised 900\n"
+          "10 list 2 ABC\n"
+          "20 A leases term 1 by AB\n"
+          "25 A leases term 1 by AB, list 1 => S4\n"
+          "details => S4 quorum certificate: A's lease was counted by list version 1, but the "
+          "list is at version 2\n"
+          "30 list 3 CD\n"
+          "40 A leases term 1 by AB => S4 S5\n"
+          "50 list 4 -\n"
+          "60 A leases term 1 by ABC => S4\n");
 }
 
 TEST(s4_a_lease_that_is_restated_for_a_new_clock_rate_is_no_new_grant) {
@@ -213,7 +215,7 @@ TEST(s5_promises_last_at_least_as_long_as_the_lease) {
     STORY(judge, "0 A wins term 1 by AB until 100, promised 100\n"
                  "10 A votes for A in term 1\n"
                  "20 A leases term 1 by AB until 101 => S5\n"
-                 "details => S5 lease within promises: A's lease runs for another 81 ms, but "
+                 "details => S5 lease within votes: A's lease runs for another 81 ms, but "
                  "only the promises of A last as long\n");
 }
 
@@ -276,7 +278,7 @@ TEST(s6_a_node_follows_only_a_leader_that_has_sent_a_heartbeat_in_that_term) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 A sends candidacy to B\n"
                  "0 B follows A in term 1 => S6\n"
-                 "details => S6 leader view: B acknowledges A in term 1, in which it sent no "
+                 "details => S6 known leader: B acknowledges A in term 1, in which it sent no "
                  "heartbeat\n"
                  "1 B sends A's heartbeat to C => S6\n"
                  "1 C follows A in term 1 => S6\n"

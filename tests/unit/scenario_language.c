@@ -54,20 +54,21 @@ static void reprint(const char *line, struct text *out) {
 }
 
 TEST(every_form_of_command_is_printed_as_it_was_read) {
-    FOR_EACH (
-        text, "kill A", "kill A C J", "kill leader", "kill B leader", "kill all",
-        "kill A leader all", "revive all", "stall A B", "stall leader mid-duty", "stall A mid-duty",
-        "wake all", "partition A B | C D E", "partition A | B | C | D | E | F | G | H | I | J",
-        "partition A B", "partition minority | majority", "partition A leader next | B others",
-        "cut others > leader", "cut A all", "heal next others", "delay 2TH leader > next",
-        "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority", "isolate leader",
-        "isolate C D", "heal", "heal A B", "cut A B", "cut B > A", "delay 40ms",
-        "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A", "loss 100", "duplicate 0",
-        "reorder 12.5 A > J", "drift A 20000", "drift A B -900000", "drift leader 500",
-        "drift all 0", "disk leader slow 0.5P", "disk A others fails", "free disk all",
-        "hang disk leader", "tell A B {\"type\":\"stand\"}",
-        "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
-        "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing", "note é€")
+    FOR_EACH (text, "kill A", "kill A C J", "kill leader", "kill B leader", "kill all",
+              "kill A leader all", "revive all", "pause A B", "pause leader before-write",
+              "pause A before-write", "resume all", "partition A B | C D E",
+              "partition A | B | C | D | E | F | G | H | I | J", "partition A B",
+              "partition minority | majority", "partition A leader next | B others",
+              "cut others > leader", "cut A all", "heal next others", "delay 2TH leader > next",
+              "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority",
+              "isolate leader", "isolate C D", "heal", "heal A B", "cut A B", "cut B > A",
+              "delay 40ms", "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A",
+              "loss 100", "duplicate 0", "reorder 12.5 A > J", "drift A 20000", "drift A B -900000",
+              "drift leader 500", "drift all 0", "disk leader slow 0.5P", "disk A others fails",
+              "free disk all", "hang disk leader", "tell A B {\"type\":\"stand\"}",
+              "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
+              "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
+              "note é€")
         is_canonical(text);
 }
 
@@ -76,9 +77,9 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
               "leader A in A B within 2s", "no leader within 3s", "no leader in A B within 3s",
               "never leader", "never leader in C others for 2P", "agreement within 5s",
               "agreement in C D E within 5s", "stable for 2s", "role A follower within 1s",
-              "role B C standing within 1s", "role leader leader within 1s",
+              "role B C pre-candidate within 1s", "role leader leader within 1s",
               "role A leader within 1s", "role all down within 1500ms", "role A elected within 0s",
-              "role A stalled within 1s", "term A >= 3 within 1s",
+              "role A paused within 1s", "term A >= 3 within 1s",
               "term leader >= 4294967295 within 1s", "violation S2 within 5s",
               "violation L1 within 5s", "write refused within 2s", "outage below 1500ms",
               "leader next in A majority within 20P", "agreement in minority within 1.5L",
@@ -88,8 +89,8 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
 
 TEST(every_form_of_line_in_a_lesson_is_printed_as_it_was_read) {
     FOR_EACH (text, "say", "say Who leads now?", "ask kill leader", "ask partition A B | C D E",
-              "ask stall leader mid-duty", "wait leader", "wait leader B in others",
-              "wait no leader in minority", "wait agreement", "wait role A stalled",
+              "ask pause leader before-write", "wait leader", "wait leader B in others",
+              "wait no leader in minority", "wait agreement", "wait role A paused",
               "wait term leader >= 2", "wait violation S2", "wait write refused", "wait key Enter",
               "wait key >", "end")
         is_canonical(text);
@@ -113,21 +114,22 @@ TEST(blanks_comments_and_order_do_not_matter) {
 }
 
 #define COMMAND_WORDS                                                                              \
-    "one of kill, revive, stall, wake, resign, tell, partition, isolate, heal, cut, delay, loss, " \
-    "duplicate, reorder, drift, disk, shutdown, read, note, hang"
+    "one of kill, revive, pause, resume, resign, tell, partition, isolate, heal, cut, delay, "     \
+    "loss, duplicate, reorder, drift, disk, shutdown, read, note, hang"
 #define ALL_WORDS                                                                                  \
-    COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, pause, slow or end"
+    COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
+                  "end"
 #define NODE_WORDS "a node (A to E), leader, next, others, minority, majority"
 #define WHO "one of " NODE_WORDS " or all"
 #define CONDITION_LIST "leader, no leader, agreement, stable, role, term, lease, violation"
 #define ENDS "the line ends here, but expected "
 
 TEST(the_word_of_another_tool_suggests_the_command_of_that_meaning) {
-    STORY(reprint, "pause A        => 1: `pause` is no command for nodes; did you mean `stall`?\n"
-                   "pause leader   => 1: [...]did you mean `stall`?\n"
-                   "pause J        => 1: [...]did you mean `stall`?\n"
-                   "resume A       => 1: [...]did you mean `wake`?\n"
-                   "resume         => 1: [...]did you mean `wake`?\n"
+    STORY(reprint, "freeze A       => 1: `freeze` is no command for nodes; did you mean `pause`?\n"
+                   "suspend leader => 1: [...]did you mean `pause`?\n"
+                   "thaw A         => 1: [...]did you mean `resume`?\n"
+                   "unpause        => 1: [...]did you mean `resume`?\n"
+                   "split A | B    => 1: [...]did you mean `partition`?\n"
                    "start A        => 1: [...]did you mean `revive`?\n"
                    "restart all    => 1: [...]did you mean `revive`?\n"
                    "crash A B      => 1: [...]did you mean `kill`?\n"
@@ -135,9 +137,11 @@ TEST(the_word_of_another_tool_suggests_the_command_of_that_meaning) {
                    "ask stop A     => 5: [...]did you mean `kill`?\n");
 }
 
-TEST(pause_without_nodes_is_the_statement_of_lessons) {
-    STORY(reprint, "pause    => pause\n"
-                   "pause 2s => 7: unexpected `2s`: expected the end of the line\n");
+TEST(earlier_spellings_are_read_and_printed_in_todays) {
+    STORY(reprint, "stall A mid-duty => pause A before-write\n"
+                   "ask wake all     => ask resume all\n"
+                   "pause            => stop-clock\n"
+                   "pause 2s         => 7: expected " WHO ", not `2s`\n");
 }
 
 TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
@@ -162,8 +166,9 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
           "kill AB => 6: separate the names: `A B`\n"
           "kill A A => 8: `A` is named twice\n"
           "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " WHO "\n"
-          "kill A mid-duty => 8: [...], all, mid-answer or the end of the line, not `mid-duty`\n"
-          "stall A mid-duty B => 18: unexpected `B`: expected the end of the line\n"
+          "kill A before-write => 8: [...], all, mid-answer or the end of the line, not "
+          "`before-write`\n"
+          "pause A before-write B => 22: unexpected `B`: expected the end of the line\n"
           "partition A B | => 16: " ENDS WHO "\n"
           "partition A | | B => 15: expected " WHO ", not `|`\n"
           "partition A | A => 15: `A` is named twice\n"
@@ -288,9 +293,9 @@ TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_electi
                       "tell A {\"type\":\"x\"}           => programs\n"
                       "ask tell A {\"type\":\"x\"}       => programs\n"
                       "disk A fails                      => programs\n"
-                      "stall A mid-duty                  => built-in\n"
+                      "pause A before-write                  => built-in\n"
                       "expect write refused within 1s    => built-in\n"
-                      "wait role A standing              => built-in\n"
+                      "wait role A pre-candidate              => built-in\n"
                       "expect violation S5 within 1s     => built-in\n");
 }
 
@@ -385,16 +390,17 @@ static void complete(const char *line, struct text *out) {
 
 TEST(completion_offers_what_can_come_at_the_cursor) {
     STORY(complete,
-          "_ => kill,revive,stall,wake,resign,tell,partition,isolate,heal,cut,delay,loss,duplicate,"
-          "reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,answer,"
-          "riddle,pause,slow,end\n"
+          "_ => kill,revive,pause,resume,resign,tell,partition,isolate,heal,cut,delay,loss,"
+          "duplicate,reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,"
+          "answer,"
+          "riddle,stop-clock,slow,end\n"
           "d_                     => delay,duplicate,drift,disk\n"
           "kill_                  => kill\n"
           "kill _                 => A,B,C,leader,next,others,minority,majority,all\n"
           "kill A _               => B,C,leader,next,others,minority,majority,all,mid-answer\n"
           "kill A B C _           => leader,next,others,minority,majority,all,mid-answer\n"
           "kill m_                => minority,majority\n"
-          "stall A mi_            => minority,mid-duty\n"
+          "pause A be_            => before-write\n"
           "partition minority _   => A,B,C,leader,next,others,majority,all,|\n"
           "partition A |_         => B,C,leader,next,others,minority,majority,all\n"
           "cut A _                => >,B,C,leader,next,others,minority,majority,all\n"
@@ -403,7 +409,7 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
           "loss 5 _               => A,B,C,leader,next,others,minority,majority,all\n"
           "ask kill l_            => leader\n"
           "wait _                 => key,leader,no leader,agreement,[...],violation,write refused\n"
-          "wait role A s_         => standing,stalled\n"
+          "wait role A p_         => pre-candidate,paused\n"
           "expect _ => leader,no leader,agreement,stable,role,term,lease,violation,write refused,"
           "outage below,never leader,nothing lost\n"
           "expect n_              => no leader,never leader,nothing lost\n"
@@ -453,7 +459,7 @@ static void condition(const char *text, struct text *out) {
 
 TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
     FOR_EACH (text, "leader", "leader B", "leader next in B majority", "no leader",
-              "no leader in minority", "agreement for 2P", "stable for 1500ms", "role A C stalled",
+              "no leader in minority", "agreement for 2P", "stable for 1500ms", "role A C paused",
               "role leader leader", "term 3", "term all >= 2", "lease < 0.5L for 0s", "violation",
               "violation S2", "write refused")
         STORY(condition, text_temp("%s => %s", text, text));
@@ -477,8 +483,8 @@ TEST(expect_wait_and_breakpoints_give_the_same_errors) {
           "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
           "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
           "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
-          "role A boss => 8: expected one of a node (A to E), follower, standing, elected, leader, "
-          "down, stalled or candidate, not `boss`\n"
+          "role A boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
+          "down, paused or candidate, not `boss`\n"
           "stable x    => 8: expected `for`, not `x`\n"
           "agreement for x => 15: expected a duration such as 200ms, 1.5s or 2P, not `x`\n");
 }
@@ -532,9 +538,11 @@ static void file(const char *lines, struct text *out) {
 TEST(a_file_is_printed_as_it_was_read) {
     static const char text[] =
         "nodes 3\nquorum none\nseed 18446744073709551615\nhop 2ms\nheartbeat 200ms\nlease 1s\n"
-        "promise 1200ms\nstand 300ms\nhop-timeout 30ms\ndrift 20000\nbreak vote-once hop-skip\n"
+        "vote-timeout 1200ms\npre-vote-interval 300ms\nhop-timeout 30ms\ndrift 20000\nbreak "
+        "vote-once "
+        "hop-skip\n"
         "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
-        "overlap 30ms\nrecover 2s\nmax-outage 3s\ntimeouts shipped\nfailover 40s\nmax-lost 100\n"
+        "overlap 30ms\nrecover 2s\nmax-outage 3s\ntimeouts default\nfailover 40s\nmax-lost 100\n"
         "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
         "+0s expect violation S2 within 1s\n+0.5P revive all\n"
         "say A leader dies.\nsay\nsay Watch the others.\n"
@@ -561,7 +569,8 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
     STORY(file,
           "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
           ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
-          "lease, promise, stand, hop-timeout, drift, break, engine, ring, name, unsafe, program, "
+          "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
+          "unsafe, program, "
           "names, leader-sends, overlap, recover, max-outage, state, client, timeouts, failover or "
           "max-lost, not `xyzzy`\n"
           "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
@@ -636,7 +645,8 @@ TEST(a_name_taken_from_a_file_names_no_folder_and_is_cut_between_characters) {
 
 /* ---- settings on the command line ---- */
 
-/* "nodes=3 break=need" overrides the header of the last file; the output is what is given then. */
+/* "nodes=3 break=higher-term" overrides the header of the last file; the output is what is given
+ * then. */
 static void override(const char *line, struct text *out) {
     struct settings options;
     struct statement_error error;
@@ -687,10 +697,16 @@ TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
     assert_int_equal(scenario.header.line[SETTING_QUORUM], 0);
 }
 
+TEST(settings_in_their_earlier_spelling_are_printed_in_todays) {
+    STORY(override, "timeouts=shipped seed=1  => seed 1;timeouts default;\n"
+                    "promise=2s break=abstain => vote-timeout 2s;break wait-after-revive;\n");
+}
+
 TEST(broken_rules_add_up_until_none) {
-    STORY(file, "break abstain => break abstain;");
-    STORY(override, "break=vote-once break=need => break vote-once abstain need;\n"
-                    "break=none+promise         => break none promise;\n");
+    STORY(file, "break wait-after-revive => break wait-after-revive;");
+    STORY(override,
+          "break=vote-once break=higher-term => break vote-once wait-after-revive higher-term;\n"
+          "break=none+vote-timeout         => break none vote-timeout;\n");
     assert_int_equal(scenario.header.broken.bits, 1u << RULE_PROMISE);
 }
 

@@ -202,25 +202,26 @@ TEST(a_kill_is_done_when_all_its_nodes_have_stopped) {
 }
 
 TEST(a_command_that_changes_nothing_is_not_waited_for) {
-    load("0s kill A\n+0s kill A\n+0s wake B\n+0s revive B\n+0s stall A\n+0s stall B mid-duty\n");
+    load("0s kill A\n+0s kill A\n+0s resume B\n+0s revive B\n+0s pause A\n+0s pause B "
+         "before-write\n");
     STORY(run, "0             => kill A\n"
                "0 A stop, ack => kill A\n"
-               "0 ack         => wake B\n"
+               "0 ack         => resume B\n"
                "0 ack         => revive B\n"
-               "0 ack         => stall A\n"
-               "0 ack         => stall B mid-duty\n"
+               "0 ack         => pause A\n"
+               "0 ack         => pause B before-write\n"
                "0 ack         => done\n");
 }
 
 TEST(revive_stall_and_wake_are_done_when_the_node_reports_it_or_dies) {
-    load("0s revive all\n+0s stall B\n+0s wake all\n+0s stall C\n");
+    load("0s revive all\n+0s pause B\n+0s resume all\n+0s pause C\n");
     STORY(run, "0 A stop  => revive A B C\n"
                "0 ack\n"
-               "0 A start => stall B\n"
+               "0 A start => pause B\n"
                "0 ack\n"
-               "0 B stall => wake A B C\n"
+               "0 B stall => resume A B C\n"
                "0 ack\n"
-               "0 B wake  => stall C\n"
+               "0 B wake  => pause C\n"
                "0 ack\n"
                "0 C stop  => done\n");
 }
@@ -575,7 +576,7 @@ TEST(a_task_is_done_by_any_commands_that_have_its_effect) {
     task("drift A -600000", "drift A -60000", "drift A B -600000");
     task("delay 2P", "delay 100ms", "delay 200ms");
     task("loss 20% A > B", "loss 20 B > A", "loss 20");
-    task("stall leader mid-duty", "stall C mid-duty", "stall A mid-duty");
+    task("pause leader before-write", "pause C before-write", "pause A before-write");
     task("note here", "note there", "note here");
 }
 

@@ -57,9 +57,9 @@ TEST(a_leader_is_elected_hands_over_and_is_killed) {
 
 TEST(a_leader_is_stalled_and_finds_another_when_it_wakes) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then, "1000 stall A => A is stalled; A's lease is over; promises over; B stands; "
+    STORY(then, "1000 pause A => A is stalled; A's lease is over; promises over; B stands; "
                 "B asks for votes; B leads term 2\n"
-                "1000 wake A => A wakes up; A follows B\n");
+                "1000 resume A => A wakes up; A follows B\n");
 }
 
 TEST(a_leader_is_cut_off_and_its_links_are_healed_one_by_one) {

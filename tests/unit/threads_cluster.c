@@ -51,7 +51,7 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
 
 TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
     start(2);
-    FOR_EACH (command, "kill A", "kill A", "stall A", "wake A", "revive B")
+    FOR_EACH (command, "kill A", "kill A", "pause A", "resume A", "revive B")
         submit(command);
     RUN_UNTIL(leader() == B && TOTAL(EVENT_COMMAND) == 5);
     assert_int_equal(TOTAL(EVENT_STOP), 1);
@@ -62,12 +62,12 @@ TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
 TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
     start(3);
     RUN_UNTIL(leader() == A);
-    submit("stall A");
+    submit("pause A");
     wait_for("A stall");
     const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
     while (next_before(until_us))
         assert_a_did_nothing();
-    submit("wake A");
+    submit("resume A");
     wait_for("A role");
     assert_true(event.role == ROLE_FOLLOWER && event.why == WHY_LEASE_ENDED);
     RUN_UNTIL(all_agree());
@@ -75,7 +75,7 @@ TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
 
 TEST(a_stalled_node_can_be_killed) {
     start(2);
-    FOR_EACH (command, "stall A B", "kill A B", "revive A B")
+    FOR_EACH (command, "pause A B", "kill A B", "revive A B")
         submit(command);
     RUN_UNTIL(TOTAL(EVENT_START) == 4 && all_agree());
     assert_int_equal(TOTAL(EVENT_STOP), 2);
@@ -84,7 +84,7 @@ TEST(a_stalled_node_can_be_killed) {
 TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
     start(3);
     RUN_UNTIL(leader() == A);
-    submit("stall A mid-duty");
+    submit("pause A before-write");
     struct event write_schedule = event;
     while (!text_equal(next_event(), "A stall"))
         write_schedule = event;
@@ -92,7 +92,7 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
                 write_schedule.t_us == event.t_us);
     wait_for("B write accepted");
     assert_int_equal(ring.refused, 0);
-    submit("wake A");
+    submit("resume A");
     wait_for("A write refused");
     assert_true(event.term == write_schedule.term &&
                 event.write_number == write_schedule.write_number &&
@@ -120,13 +120,13 @@ TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
     for (int fd = 3; fd < 64; fd++)
         (void)fcntl(fd, F_SETPIPE_SZ, 4096);
     RUN_UNTIL(all_agree());
-    submit("stall C");
+    submit("pause C");
     submit("duplicate 100");
     RUN_UNTIL(drops[DROP_FULL] > 0);
     for (int i = 0; i < 3; i++)
         wait_for("[...] leader_write");
     submit("duplicate 0");
-    submit("wake C");
+    submit("resume C");
     wait_for("C wake");
     RUN_UNTIL(all_agree());
 }

@@ -190,7 +190,7 @@ TEST(commands_work_during_a_pause) {
     start_and_agree();
     cluster_pause(cluster, true);
     const int64_t paused_us = cluster_now_us(cluster);
-    FOR_EACH (command, "partition A | B C", "stall B", "kill B", "revive B", "drift C 500")
+    FOR_EACH (command, "partition A | B C", "pause B", "kill B", "revive B", "drift C 500")
         submit(command);
     FOR_EACH (expected, "partition A | B C", "B stop", "B start again", "drift C 500")
         wait_for(expected);
@@ -216,7 +216,7 @@ static void assert_no_thread_spins(void) {
 
 TEST(no_thread_spins_at_rest_stalled_dead_delayed_or_paused) {
     start_and_agree();
-    FOR_EACH (command, "note at rest", "stall A", "kill B", "delay 10s") {
+    FOR_EACH (command, "note at rest", "pause A", "kill B", "delay 10s") {
         submit(command);
         assert_no_thread_spins();
     }

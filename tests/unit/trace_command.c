@@ -13,8 +13,8 @@ static void reprint(const char *line, struct text *out) {
 }
 
 TEST(canonical_texts_are_read_and_printed_the_same) {
-    FOR_EACH (line, "kill A", "kill A B J", "revive C", "stall A", "stall A B mid-duty", "wake B",
-              "partition A B | C D E", "partition A",
+    FOR_EACH (line, "kill A", "kill A B J", "revive C", "pause A", "pause A B before-write",
+              "resume B", "partition A B | C D E", "partition A",
               "partition J | I | H | G | F | E | D | C | B | A", "isolate A C", "heal", "heal A B",
               "heal B A", "cut A B", "cut B A", "cut A > B", "delay 0s", "delay 5ms",
               "delay 1500us A > B", "delay 2s", "loss 0", "loss 100", "loss 12.5",
@@ -43,8 +43,8 @@ TEST(other_spellings_become_canonical) {
 
 TEST(what_is_no_command_is_refused) {
     char texts[] =
-        "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A mid-duty;"
-        "stall;stall mid-duty;stall A mid-duty B;"
+        "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A before-write;"
+        "stall;stall before-write;pause A before-write B;"
         "partition;partition |;partition A |;partition | A;partition A || B;partition A | A;"
         "partition A A;"
         "heal A;heal A > B;heal A B C;heal A A;"

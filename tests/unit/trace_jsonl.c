@@ -167,12 +167,12 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
           "B asks for votes, term 4: a quorum is free to vote for it");
     EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
                 "B asks for votes, term 4: its candidacy came back while it was free to "
-                "vote; whoever passed it on (--break election-quorum)");
+                "vote; whoever passed it on (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
     record.event.why = WHY_QUORUM_VOTED;
     EXPECT_TEXT(words(rule_break(none, RULE_RETURNED_QUORUM)),
                 "B leads, term 4: its heartbeat came back in time, in its term; nobody "
-                "counts its votes (--break home-quorum)");
+                "counts its votes (--break reply-quorum)");
     EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
                 "B leads, term 4: its heartbeat came back, with the votes of a quorum in "
                 "its term; the lease counts from its arrival (--break lease-from-send)");

@@ -69,9 +69,9 @@ TEST(it_ends_by_expecting_agreement_among_those_that_can_agree) {
     STORY(act, "0                     => +0s expect agreement within [...]\n"
                "kill A                => +0s expect agreement within [...]\n"
                "partition A B | C D E => +0s expect agreement in C D E within [...]\n"
-               "stall C               => +0s expect no leader within [...]\n"
+               "pause C               => +0s expect no leader within [...]\n"
                "heal                  => +0s expect agreement within [...]\n"
-               "wake C                => +0s expect agreement within [...]\n"
+               "resume C                => +0s expect agreement within [...]\n"
                "kill B C              => +0s expect no leader within [...]\n");
     open_ring("quorum active");
     STORY(act, "kill A B C D          => +0s expect agreement within [...]\n"
@@ -132,9 +132,9 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
 /* Commands at random moments, some in the middle of an election. */
 static void act_at_random(struct rng *chance) {
     static const char *const commands[] = {
-        ":kill leader\n", ":stall leader\n", ":isolate leader\n",        ":kill C\n",
+        ":kill leader\n", ":pause leader\n", ":isolate leader\n",        ":kill C\n",
         ":heal\n",        ":revive all\n",   ":partition A B | C D E\n", ":partition A C D | B E\n",
-        ":wake all\n",    ":stall B D\n"
+        ":resume all\n",  ":pause B D\n"
     };
     for (uint32_t left = 1 + rng_below(chance, 4); left > 0; left--) {
         pass(rng_below(chance, 2) == 0 ? rng_below(chance, 2000) * US_PER_MS : 5 * US_PER_S);
@@ -213,7 +213,7 @@ static void undo_all(const char *keys, struct text *out) {
 }
 
 TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
-    STORY(undo_all, "k2s3i                                       => isolate C, stall B, kill A\n"
+    STORY(undo_all, "k2s3i                                       => isolate C, pause B, kill A\n"
                     "k2kr                                        => kill A\n"
                     ":loss 10;:loss 20;                          => loss 20\n"
                     ":loss 10 A > B;:loss 20 B > C;:loss 0 A > B; => loss 20 B > C\n"

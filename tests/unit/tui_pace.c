@@ -151,7 +151,7 @@ static void play(uint8_t nodes, enum quorum_policy policy, const char *story) {
 }
 
 TEST(every_election_is_slow_from_its_beginning_and_a_ring_at_rest_is_not) {
-    FOR_EACH (story, "kill A, revive A", "isolate A, heal", "stall A, wake A",
+    FOR_EACH (story, "kill A, revive A", "isolate A, heal", "pause A, resume A",
               "cut A B, kill A, heal", "cut A > B, heal", "kill A B, revive A B",
               "kill A, kill B, revive A, revive B") {
         for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
@@ -222,9 +222,9 @@ TEST(votes_that_are_lost_are_not_waited_for) {
 
 TEST(nodes_that_wake_late_start_an_election_at_once) {
     start(3, QUORUM_MAJORITY);
-    STORY(at, "5s stall A B C => slow, B is stalled\n"
+    STORY(at, "5s pause A B C => slow, B is stalled\n"
               "8999999us      => fast, B is stalled\n"
-              "9s wake A B C  => slow, B is [...]\n");
+              "9s resume A B C  => slow, B is [...]\n");
 }
 
 static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) {

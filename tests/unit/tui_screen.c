@@ -183,7 +183,7 @@ static int count_tokens(void) {
 TEST(tokens_travel_between_the_panels_and_never_over_one) {
     static const char *const faults[] = {
         "",        ":kill A\n",  ":revive A\n", ":partition A B | C\n",
-        ":heal\n", ":stall B\n", ":wake B\n",   ":cut C > D\n"
+        ":heal\n", ":pause B\n", ":resume B\n", ":cut C > D\n"
     };
     for (int nodes = 4; nodes <= NODES_MAX; nodes += 3) {
         int seen = 0;
@@ -365,7 +365,7 @@ TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
     violate(3100, PROPERTY_S5, false);
     violate(3101, PROPERTY_S2, false);
     violate(3102, PROPERTY_S1, false);
-    EXPECT_ON_SCREEN("lease within promises broken at 3.1 s +2   UNSAFE ✗");
+    EXPECT_ON_SCREEN("lease within votes broken at 3.1 s +2   UNSAFE ✗");
 }
 
 TEST(after_a_day_the_times_in_the_log_are_not_cut) {

@@ -178,14 +178,14 @@ TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
     ask(&role, &home, &sent);
     assert_null(strstr(why.line[0].text, "with a quorum"));
     says(WHY_IS_FAILED, "passed on by a quorum: 1 of 5 (B), 3 needed");
-    says(WHY_IS_BROKEN, "rule election-quorum is broken: rule 2 counts no quorum");
+    says(WHY_IS_BROKEN, "rule pre-vote-quorum is broken: a pre-vote succeeds without a quorum");
 
     five_without(RULE_RETURNED_QUORUM);
     struct event lease = event("500 B leases term 1 by B");
     lease.why = WHY_QUORUM_VOTED;
     ask(&lease, NULL, NULL);
     says(WHY_IS_FAILED, "the votes of a quorum: 1 of 5 (B), 3 needed");
-    says(WHY_IS_BROKEN, "rule home-quorum is broken: rule 4 takes too few votes");
+    says(WHY_IS_BROKEN, "rule reply-quorum is broken: a candidate leads with too few votes");
 }
 
 TEST(nor_is_a_promise_that_was_not_given) {
@@ -193,11 +193,11 @@ TEST(nor_is_a_promise_that_was_not_given) {
     const struct event vote = event("500 D votes for C in term 2 until 490");
     ask(&vote, NULL, NULL);
     says(WHY_IS_SAYS, "D votes for C in term 2 without a promise");
-    says(WHY_IS_BROKEN, "rule promise is broken: a vote for another (rule 3) sets no promise");
+    says(WHY_IS_BROKEN, "rule vote-timeout is broken: a vote for another node expires at once");
     says(WHY_IS_SO, "it is free to vote for another at once");
     fold(&vote);
     STORY(step, "500 why D => [...]");
-    says(WHY_IS_HELD, "free to vote: D is not bound by its vote for C (--break promise)");
+    says(WHY_IS_HELD, "free to vote: D is not bound by its vote for C (--break vote-timeout)");
 }
 
 TEST(every_reason_has_its_rule_and_its_conditions) {

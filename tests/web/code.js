@@ -226,7 +226,7 @@ await claims({
     await file.saveAs(`${cwd}/${file.suggestedFilename()}`);
     const events = (...program) => execFileSync(
       resolve(ROOT, process.env.RINGLEADER ?? 'build/gcc/ringleader'),
-      [...'run hand-over -n 3 -q --engine sim --seed 1 --trace - --'.split(' '), ...program],
+      [...'run leader-resigns -n 3 -q --engine sim --seed 1 --trace - --'.split(' '), ...program],
       { cwd, encoding: 'utf8', stdio: 'pipe' }).split('\n').slice(1);
     assert.deepEqual(events('node', 'election.js'), events('raft'));
     rmSync(cwd, { recursive: true });

@@ -171,7 +171,9 @@ const struct prompt_word prompt_words[] = {
       .action = toggle_projector },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
       help_open, .for_logs = true },
-    { "pause", "pause", "stop the clock, or let it run", .action = key_pause, .for_logs = true },
+    { "stop-clock", "stop-clock", "stop the clock, or let it run", .action = key_pause,
+      .for_logs = true },
+    { "pause", "pause", .action = key_pause, .for_logs = true }, /* its earlier spelling */
     { "undo", "undo", "undo the last fault", .action = key_undo },
     { "quit", "quit", "quit; so does :q", .action = key_quit, .for_logs = true },
     { "q", "q", .action = key_quit, .for_logs = true },
@@ -449,7 +451,7 @@ static bool run_line(struct dashboard *d) {
     const char *text = line + strspn(line, " ");
 
     /* `stop`, `pause` and `restart` are the prompt's own words, but not with nodes behind them. */
-    const struct prompt_word *own = statement_is_misnamed_command(text) ? NULL : find_word(text);
+    const struct prompt_word *own = statement_is_about_nodes(text) ? NULL : find_word(text);
     prompt.error_at = 0;
     if (*text == '\0')
         return true;

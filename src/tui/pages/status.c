@@ -255,7 +255,7 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
         strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
 }
 
-/* Adds the verdict on the right, such as "lease exclusivity broken at 3.1 s +1 · UNSAFE ✗": the
+/* Adds the verdict on the right, such as "single leader broken at 3.1 s +1 · UNSAFE ✗": the
  * property that broke first, and how many more did.  Violations that the setup makes expected
  * count only if there are no others. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,

@@ -10,7 +10,7 @@ short=${commit:0:7}
 source=build/earlier/$short
 earlier=$source/build/ringleader
 pairs=${PAIRS:-3}
-slowest='check -n 3 --quorum majority --kills 1 --stalls 1 --liveness'
+slowest='check -n 3 --quorum majority --kills 1 --pauses 1 --liveness'
 
 build_commit "$commit" || exit 0
 
@@ -60,7 +60,7 @@ count() { # OPTIONS: for both programs
 part_row() {
     alternate "$earlier $slowest --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
     echo "\`$slowest\`, user CPU | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states), $(counted transitions)"
-    count 'check -n 3 --quorum majority --kills 0 --stalls 1 --liveness'
+    count 'check -n 3 --quorum majority --kills 0 --pauses 1 --liveness'
 }
 
 part_jobs() {

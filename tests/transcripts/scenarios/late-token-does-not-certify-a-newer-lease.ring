@@ -8,7 +8,7 @@ engine sim
 seed 1176
 ring C B A
 drift 10000
-106331us stall A mid-duty
+106331us pause A before-write
 143025us kill B
 469131us revive B
 525735us kill C
