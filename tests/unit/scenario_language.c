@@ -698,8 +698,13 @@ TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
 }
 
 TEST(settings_in_their_earlier_spelling_are_printed_in_todays) {
-    STORY(override, "timeouts=shipped seed=1  => seed 1;timeouts default;\n"
-                    "promise=2s break=abstain => vote-timeout 2s;break wait-after-revive;\n");
+    struct settings settings;
+    struct statement_error error;
+    struct text printed = text_local(200);
+
+    assert_true(settings_parse(&settings, "promise=2s,break=abstain,timeouts=shipped", &error));
+    settings_print(&settings, &printed);
+    EXPECT_TEXT(printed.data, "vote-timeout 2s\nbreak wait-after-revive\ntimeouts default\n");
 }
 
 TEST(broken_rules_add_up_until_none) {
