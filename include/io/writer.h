@@ -21,6 +21,7 @@
 
 #include "election/rules.h"
 #include "judge/unjudged.h"
+#include "trace/summary.h"
 
 struct writer {
     FILE *out;
@@ -63,5 +64,9 @@ void writer_literal(struct writer *self, const char *key, const char *value, con
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format);
 /* The names of the broken rules; only in the JSON. */
 void writer_rules(struct writer *self, const char *key, struct rule_set broken);
+/* {"failover_us":…,"downtime_us":…,"split_brain_us":…,"lost_writes":…} with null for what is not
+ * measured; only in the JSON.  A range has its upper end there, and adds "failover_least_us" or the
+ * like. */
+void writer_summary(struct writer *self, const char *key, const struct summary *summary);
 /* [{"property":"S2","why":"..."}], or "; not judged: S2 (...)" if there is any. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged);

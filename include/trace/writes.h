@@ -20,10 +20,19 @@ struct write_span {
     bool lost;
 };
 
+/* Several nodes claimed to lead, and a write through the client beside one of them cannot have gone
+ * to another. */
+struct write_rivalry {
+    int64_t from_us, until_us; /* until_us is TIME_NEVER while it lasts */
+    struct node_set nodes;
+};
+enum { WRITE_RIVALRIES_MAX = 16 };
+
 struct write_cost {
     int64_t pause_us, pause_from_us; /* the longest time without a durable write */
     int64_t paused_us;               /* all such times together */
     int64_t two_us;                  /* how long two leaders acknowledged writes */
+    struct node_set two_nodes;       /* those leaders */
     int64_t until_us;                /* counted up to here */
     int64_t kept_us;                 /* the last durable write before that */
 };
@@ -34,12 +43,15 @@ struct writes {
     int64_t last_us;    /* the last acknowledgement */
     int64_t checked_us; /* all that was acknowledged until then was read back, or TIME_PAST */
     int64_t asked_us;   /* the last `read` command, or TIME_NEVER */
+    int64_t faulted_us; /* the last command that acted on nodes or links */
     uint64_t acknowledged, lost;
     struct node_writes {
         uint64_t acknowledged, lost;
         struct write_span lost_span; /* from its first lost write to its last */
     } node[NODES_MAX];
     struct write_cost past; /* of the spans that are no longer kept */
+    int rivalry_count;
+    struct write_rivalry rivalry[WRITE_RIVALRIES_MAX]; /* oldest first */
     int span_count;
     struct write_span span[WRITE_SPANS_MAX];
 };
@@ -52,6 +64,8 @@ static inline bool writes_ready(const struct writes *self) {
 static inline bool writes_read_back(const struct writes *self) {
     return self->checked_us >= self->asked_us;
 }
+/* Have the writes been read back since the last fault, so that "none is lost" means something? */
+bool writes_are_checked(const struct writes *self);
 /* For how long no write has been acknowledged; 0 while they are, and during the start. */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
 enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
@@ -61,6 +75,19 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
                             int64_t until_us);
 /* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */
 struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
+
+/* Is told each stretch that a cost counts: a pause, or else a time in which two leaders wrote. */
+struct write_listener {
+    void (*tell)(void *context, bool is_pause, int64_t from_us, int64_t until_us);
+    void *context;
+};
+/* Tells what writes_cost(self, 0, until_us) adds to self->past. */
+void writes_tell(const struct writes *self, int64_t until_us,
+                 const struct write_listener *listener);
+/* Tells what is added to self->past when that advances to until_us. */
+void writes_tell_past(const struct writes *self, int64_t until_us,
+                      const struct write_listener *listener);
+
 /* "6,665 confirmed, 1,616 of them gone, written to A from 16.0 s to 51.2 s" */
 void writes_describe(const struct writes *self, struct text *out);
 /* Returns a number with a comma between thousands: "6,665". */
@@ -72,5 +99,7 @@ struct event;
 
 /* Folds the next event of a trace into the writes.  Events of other kinds are ignored. */
 void writes_event(struct writes *self, const struct event *event);
+/* From t_us on these nodes claim to lead.  are_apart: there is no path between any two of them. */
+void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart);
 /* Describes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
 void writes_describe_event(const struct event *event, struct text *out);

@@ -15,14 +15,14 @@ enum tone { TONE_CALM, TONE_WARN, TONE_BAD };
 /* What would bring a leader back, or keep the current one. */
 enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_WAKE, REMEDY_REVIVE, REMEDY_ASK_WHY };
 
-struct summary {
+struct synopsis {
     enum tone tone;
     enum remedy remedy;
     char says[BELIEFS_TEXT_BYTES];
 };
 
 /* One sentence for the status line: why things are as they are, or what comes next. */
-void situation_summarize(const struct state *state, int64_t now_us, struct summary *out);
+void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out);
 
 enum beliefs_case {
     BELIEFS_VIOLATED,   /* S2 (single leader) or S1 (election safety) is broken */

@@ -1,9 +1,13 @@
-/* Text for reports in JUnit's XML. */
+/* Reports in JUnit's XML: one suite with its counts and its time, and a case for each test. */
 #include "commands/junit.h"
 
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
+#include "base/time.h"
 #include "io/print.h"
 
 /* Prints `markup` as it is, and then `text` with XML's special characters escaped. */
@@ -19,4 +23,103 @@ void junit_print(FILE *out, const char *markup, const char *text) {
         /* print_character() prints one character, of one or more bytes, and returns how many. */
         text += found != NULL ? 1 : print_character(out, text);
     }
+}
+
+/* Prints the attribute `time`, which is in seconds. */
+static void print_time(FILE *out, int64_t us) {
+    print(out, " time=\"%" PRId64 ".%06" PRId64 "\"", us / US_PER_S, us % US_PER_S);
+}
+
+/* Prints what comes before the cases.  The counts are left out if they are not known yet. */
+static void print_head(const struct junit *self, bool knows_counts) {
+    const uint64_t *count = self->count;
+    junit_print(self->out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"",
+                self->suite);
+    fputc('"', self->out);
+
+    if (knows_counts) {
+        print(self->out,
+              " tests=\"%" PRIu64 "\" failures=\"%" PRIu64 "\" errors=\"%" PRIu64
+              "\" skipped=\"%" PRIu64 "\"",
+              count[JUNIT_PASSED] + count[JUNIT_FAILED] + count[JUNIT_ERROR] + count[JUNIT_SKIPPED],
+              count[JUNIT_FAILED], count[JUNIT_ERROR], count[JUNIT_SKIPPED]);
+        print_time(self->out, self->time_us);
+    }
+
+    fputs(">\n", self->out);
+}
+
+void junit_begin(struct junit *self, FILE *out, const char *suite) {
+    *self = (struct junit){ .out = out, .suite = suite };
+    self->cases = open_memstream(&self->buffer, &self->bytes);
+    if (self->cases != NULL)
+        return;
+
+    /* Without memory the cases are written at once, and the reader has to count them. */
+    self->cases = out;
+    print_head(self, false);
+}
+
+/* Closes the element that is open within a case, if there is one. */
+static void close_element(struct junit *self) {
+    if (self->element != NULL)
+        print(self->cases, "</%s>\n", self->element);
+    self->element = NULL;
+}
+
+/* Closes the last case, if there is one. */
+static void close_case(struct junit *self) {
+    close_element(self);
+    if (self->is_in_case)
+        fputs("  </testcase>\n", self->cases);
+    self->is_in_case = false;
+}
+
+void junit_case(struct junit *self, const char *name, int64_t time_us, enum junit_result result,
+                const char *message) {
+    static const char *const elements[JUNIT_RESULTS] = { NULL, "failure", "error", "skipped" };
+    close_case(self);
+    self->count[result]++;
+    self->time_us += time_us;
+    self->is_in_case = true;
+
+    junit_print(self->cases, "  <testcase classname=\"ringleader\" name=\"", name);
+    fputc('"', self->cases);
+    print_time(self->cases, time_us);
+    fputs(">\n", self->cases);
+    self->element = elements[result];
+    if (self->element == NULL)
+        return;
+
+    junit_print(self->cases, text_temp("    <%s message=\"", self->element), message);
+    fputs("\">", self->cases);
+}
+
+void junit_line(struct junit *self, const char *line) {
+    if (self->element == NULL) {
+        self->element = "system-out";
+        fputs("    <system-out>", self->cases);
+    }
+
+    junit_print(self->cases, "", line);
+    fputc('\n', self->cases);
+}
+
+void junit_output(struct junit *self, const char *line) {
+    if (self->element != NULL && !text_equal(self->element, "system-out"))
+        close_element(self);
+    junit_line(self, line);
+}
+
+void junit_end(struct junit *self) {
+    close_case(self);
+    if (self->cases != self->out) {
+        fclose(self->cases);
+        print_head(self, true);
+        if (self->buffer != NULL)
+            fwrite(self->buffer, 1, self->bytes, self->out);
+        free(self->buffer);
+    }
+
+    fputs("</testsuite>\n", self->out);
 }

@@ -10,6 +10,7 @@
 #include "run/setup.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
 
@@ -44,6 +45,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->verdict = monitor->verdict;
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
+    self->summary = summary_of(&monitor->state, now_us);
     self->unjudged = monitor_unjudged(monitor, now_us);
     self->logs = monitor->state.logs;
     self->writes = monitor->state.writes;

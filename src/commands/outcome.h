@@ -11,6 +11,7 @@
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/state.h"
+#include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
 
@@ -31,6 +32,7 @@ struct outcome {
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */
     char hint[OUTCOME_LINE_BYTES];         /* that --leader-sends is missing or wrong, or "" */
+    struct summary summary;                /* the four numbers */
     struct availability availability;
     struct writes writes;   /* of a real system's clients */
     struct logs_state logs; /* for logs, instead of `availability` */

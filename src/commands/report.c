@@ -245,6 +245,7 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
     for (int i = 0; i < outcome_failures_kept(outcome); i++)
         writer_put(out, NULL, outcome->failure[i].text);
     writer_end(out);
+    writer_summary(out, "summary", &outcome->summary);
     writer_end(out);
     if (!out->json && verdict->exit != EXIT_HOLDS)
         put_failures(self, outcome);

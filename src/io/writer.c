@@ -19,6 +19,7 @@
 #include "io/print.h"
 #include "judge/unjudged.h"
 #include "trace/property.h"
+#include "trace/summary.h"
 
 /* Prints what comes before a JSON value: a comma if it is not the first, and its key if it has
  * one. */
@@ -121,6 +122,26 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_broken(broken, rule))
             writer_put(self, NULL, spelling_in_data(rule_table[rule].name));
+    }
+    writer_end(self);
+}
+
+/* States the four numbers of a run, only in the JSON. */
+void writer_summary(struct writer *self, const char *key, const struct summary *summary) {
+    static const char *const least_keys[SUMMARY_TIMES] = { "failover_least_us", "downtime_least_us",
+                                                           "split_brain_least_us" };
+    writer_begin(self, key, '{');
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        const int64_t value = summary_value(summary, number);
+        if (value == SUMMARY_UNMEASURED)
+            writer_literal(self, summary_info[number].key, "null", NULL);
+        else
+            writer_put(self, summary_info[number].key, value);
+    }
+
+    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++) {
+        if (summary->is_range[number])
+            writer_put(self, least_keys[number], summary->range[number].least_us);
     }
     writer_end(self);
 }

@@ -19,6 +19,7 @@
 #include "trace/writes.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/node.h"
 #include "base/text.h"
@@ -28,13 +29,15 @@
 #include "trace/leaders.h"
 
 /* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
- * remembers it if it is the longest. */
-static void count_pause(struct write_cost *cost) {
+ * remembers it if it is the longest.  `listener` may be NULL, here and below. */
+static void count_pause(struct write_cost *cost, const struct write_listener *listener) {
     const int64_t pause_us = cost->until_us - cost->kept_us;
     if (pause_us <= WRITES_GAP_US)
         return;
 
     cost->paused_us += pause_us;
+    if (listener != NULL)
+        listener->tell(listener->context, true, cost->kept_us, cost->until_us);
     if (pause_us <= cost->pause_us)
         return;
 
@@ -42,13 +45,31 @@ static void count_pause(struct write_cost *cost) {
     cost->pause_from_us = cost->kept_us;
 }
 
+/* Returns the nodes of the rivalry that covers t_us, if any, and lowers *next_us to the next time
+ * at which that changes. */
+static struct node_set rivals_at(const struct writes *self, int64_t t_us, int64_t *next_us) {
+    for (int i = 0; i < self->rivalry_count; i++) {
+        const struct write_rivalry *rivalry = &self->rivalry[i];
+        if (rivalry->until_us <= t_us)
+            continue;
+
+        const bool begun = rivalry->from_us <= t_us;
+        *next_us = time_min(*next_us, begun ? rivalry->until_us : rivalry->from_us);
+        return begun ? rivalry->nodes : SET_EMPTY;
+    }
+
+    return SET_EMPTY;
+}
+
 /* Advances the cost to until_us.  It walks from one edge of a span to the next, since the same
  * nodes write between two edges.  A pause is counted once it is over, and so is time in which
  * two leaders acknowledged writes. */
-static void count_until(const struct writes *self, int64_t until_us, struct write_cost *cost) {
+static void count_until(const struct writes *self, int64_t until_us, struct write_cost *cost,
+                        const struct write_listener *listener) {
     while (cost->until_us < until_us) {
         struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
         int64_t next_us = until_us;
+        const struct node_set rivals = rivals_at(self, cost->until_us, &next_us);
 
         /* Find the spans that cover cost->until_us, and the next edge after it. */
         for (int i = 0; i < self->span_count; i++) {
@@ -65,17 +86,22 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
                 losers = set_with(losers, span->node);
             else
                 writers = set_with(writers, span->node);
-            if (span->by_leader)
+            if (span->by_leader || set_has(rivals, span->node))
                 leaders = set_with(leaders, span->node);
         }
 
         /* leaders_conflict() means more than one. */
-        if (leaders_conflict(leaders))
+        if (leaders_conflict(leaders)) {
             cost->two_us += next_us - cost->until_us;
+            cost->two_nodes = set_or(cost->two_nodes, leaders);
+            if (listener != NULL)
+                listener->tell(listener->context, false, cost->until_us, next_us);
+        }
+
         /* If some node's writes are not lost, this stretch is durable up to its last
          * microsecond, and ends any pause before it. */
         if (!set_is_empty(set_minus(writers, losers))) {
-            count_pause(cost);
+            count_pause(cost, listener);
             cost->kept_us = next_us - 1;
         }
 
@@ -94,7 +120,8 @@ int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
 /* Returns the pauses, and the time with two leaders, between from_us and until_us.  If from_us
  * reaches back into the spans that are no longer kept, the sums cover the whole run; but a
  * longest pause that ended before from_us is left out. */
-struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
+static struct write_cost count_cost(const struct writes *self, int64_t from_us, int64_t until_us,
+                                    const struct write_listener *listener) {
     struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
     if (!writes_ready(self) || self->acknowledged == 0)
         return cost;
@@ -105,9 +132,30 @@ struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_
         cost.pause_us = 0;
     if (until_us > self->last_us && writes_stopped_us(self, until_us) == 0)
         until_us = self->last_us + 1; /* later writes may not be reported yet */
-    count_until(self, until_us, &cost);
-    count_pause(&cost);
+    count_until(self, until_us, &cost, listener);
+    count_pause(&cost, listener);
     return cost;
+}
+
+struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
+    return count_cost(self, from_us, until_us, NULL);
+}
+
+void writes_tell(const struct writes *self, int64_t until_us,
+                 const struct write_listener *listener) {
+    (void)count_cost(self, 0, until_us, listener);
+}
+
+void writes_tell_past(const struct writes *self, int64_t until_us,
+                      const struct write_listener *listener) {
+    struct write_cost cost = self->past;
+    count_until(self, until_us, &cost, listener);
+}
+
+/* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
+bool writes_are_checked(const struct writes *self) {
+    const bool is_waiting = self->asked_us != TIME_NEVER && !writes_read_back(self);
+    return self->checked_us >= self->faulted_us && !is_waiting;
 }
 
 /* Tells what became of the writes that a node acknowledged in [from_us, until_us): there were
@@ -164,7 +212,7 @@ static void add_span(struct writes *self, struct write_span added) {
         return;
     }
 
-    count_until(self, oldest->until_us + 1, &self->past);
+    count_until(self, oldest->until_us + 1, &self->past, NULL);
     *oldest = added;
 }
 
@@ -181,6 +229,8 @@ void writes_event(struct writes *self, const struct event *event) {
         self->checked_us = event->checked_until_us;
     if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
         self->asked_us = event->t_us;
+    if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
+        self->faulted_us = event->t_us;
     /* The event of a trace may name no node. */
     if ((event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST) ||
         event->node >= NODES_MAX)
@@ -200,6 +250,43 @@ void writes_event(struct writes *self, const struct event *event) {
         self->lost += event->write_count;
         node->lost += event->write_count;
     }
+}
+
+/* Have several nodes of the rivalry acknowledged writes in it shortly before t_us? */
+static bool rivals_write(const struct writes *self, const struct write_rivalry *rivalry,
+                         int64_t t_us) {
+    const int64_t from_us = time_max(rivalry->from_us, t_us - WRITES_LAG_US);
+    struct node_set writers = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(rivalry->nodes, i) && writes_fate(self, i, from_us, t_us) != WRITES_NONE)
+            writers = set_with(writers, i);
+    }
+
+    return leaders_conflict(writers);
+}
+
+/* Begins or ends a rivalry.  It begins only while a partition separates the claimants, because a
+ * stale leader that reaches the real one may pass its client's writes on.  It outlasts the
+ * partition if they were both acknowledging writes. */
+void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart) {
+    struct write_rivalry *last =
+        &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
+    if (last->until_us == TIME_NEVER) {
+        if (set_equal(last->nodes, claimants) && (are_apart || rivals_write(self, last, t_us)))
+            return;
+        last->until_us = t_us;
+    }
+
+    if (!leaders_conflict(claimants) || !are_apart)
+        return;
+
+    if (self->rivalry_count == WRITE_RIVALRIES_MAX) { /* of the oldest only the cost is kept */
+        count_until(self, self->rivalry[0].until_us, &self->past, NULL);
+        self->rivalry_count--;
+        memmove(self->rivalry, self->rivalry + 1, sizeof self->rivalry - sizeof self->rivalry[0]);
+    }
+
+    self->rivalry[self->rivalry_count++] = (struct write_rivalry){ t_us, TIME_NEVER, claimants };
 }
 
 /* ---- words ---- */

@@ -170,7 +170,7 @@ static bool votes_outlast_leases(const struct state *state) {
 /* The status line when several nodes of the built-in election hold leases.  If the resource has
  * already refused a write of one (fencing), it says so and offers no remedy. */
 static struct phrase split_brain(const struct state *state, struct node_set leaders,
-                                 struct summary *out) {
+                                 struct synopsis *out) {
     const struct phrase who = with_lease_terms(state, leaders);
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
@@ -209,7 +209,7 @@ static const char *both_or_all(struct node_set leaders) {
 /* The status line when several members of a real system lead.  Whether the old leader does harm
  * shows only in its clients' writes. */
 static struct phrase rival_members(const struct state *state, struct node_set leaders,
-                                   struct summary *out) {
+                                   struct synopsis *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct node_set old = set_without(leaders, newest);
     const bool lingers = situation_old_leaders_linger(state, leaders);
@@ -229,7 +229,7 @@ static struct phrase rival_members(const struct state *state, struct node_set le
 /* The status line when several programs lead.  It is only a warning if the old leaders are
  * merely out of date and at most one leader is `able`, that is, can commit. */
 static struct phrase rival_programs(const struct state *state, struct node_set leaders,
-                                    struct summary *out) {
+                                    struct synopsis *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct state_node *node_state = &state->node[newest];
     const struct node_set old = set_without(leaders, newest), able = state->availability.able;
@@ -273,7 +273,7 @@ static struct phrase all_awake(const struct state *state) {
 
 /* What keeps the only leader of the built-in election from its work.  Empty if nothing does. */
 static struct phrase lease_trouble(const struct state *state, uint8_t leader, int64_t now_us,
-                                   struct summary *out) {
+                                   struct synopsis *out) {
     const struct state_node *node_state = &state->node[leader];
     const char *name = node_name(leader);
     if (node_state->stalled) {
@@ -299,7 +299,7 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
  * applies: a lapsed leader, trouble with the lease, nodes that are cut off or do not acknowledge
  * it, a shrunken list of voters; else that all is well. */
 static struct phrase one_holds_lease(const struct state *state, uint8_t leader, int64_t now_us,
-                                     struct summary *out) {
+                                     struct synopsis *out) {
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
@@ -357,7 +357,7 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
 
 /* What keeps the only program that leads from its work.  Empty if nothing does. */
 static struct phrase program_trouble(const struct state *state, uint8_t leader, int64_t now_us,
-                                     struct summary *out) {
+                                     struct synopsis *out) {
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
         out->remedy = REMEDY_FREE;
@@ -389,7 +389,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
 /* The status line when one program or member leads: its own trouble, else who is cut off from it
  * or does not follow it yet, else that all agree. */
 static struct phrase one_program_leads(const struct state *state, uint8_t leader, int64_t now_us,
-                                       struct summary *out) {
+                                       struct synopsis *out) {
     const char *name = node_name(leader);
     const struct phrase problem = program_trouble(state, leader, now_us, out);
     if (!why_phrase_is_empty(&problem)) {
@@ -426,7 +426,7 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
 /* The status line when no program or member leads: who is a candidate, or else who still follows
  * a former leader. */
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
-                                      struct summary *out) {
+                                      struct synopsis *out) {
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
     /* If both apply, healing is the remedy that is offered. */
     if (!set_is_empty(state->hung_disks))
@@ -503,7 +503,7 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
 /* The status line when no node of the built-in election leads: that no quorum is connected, or
  * else how far the election has got. */
 static struct phrase nobody_holds_lease(const struct state *state, int64_t now_us,
-                                        struct summary *out) {
+                                        struct synopsis *out) {
     const struct node_set voters = state_voters(state), connected = state_connected(state);
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
@@ -734,11 +734,11 @@ static enum beliefs_case describe_election(const struct state *state, int64_t no
 
 static const struct teller {
     /* The sentence of the status line. */
-    struct phrase (*no_leader)(const struct state *state, int64_t now_us, struct summary *out);
+    struct phrase (*no_leader)(const struct state *state, int64_t now_us, struct synopsis *out);
     struct phrase (*one_leader)(const struct state *state, uint8_t leader, int64_t now_us,
-                                struct summary *out);
+                                struct synopsis *out);
     struct phrase (*rivals)(const struct state *state, struct node_set leaders,
-                            struct summary *out);
+                            struct synopsis *out);
     /* The page of beliefs: what the nodes say, and what that means. */
     enum beliefs_case (*describe)(const struct state *state, int64_t now_us, struct text *says,
                                   struct text *means);
@@ -753,7 +753,7 @@ SUBJECT_TABLE_CHECK(tellers);
 
 /* Returns the sentence of the status line, and sets tone and remedy in *out unless all is calm.
  * A run that has not begun or has no live node comes first; else the number of leaders decides. */
-static struct phrase summarize(const struct state *state, int64_t now_us, struct summary *out) {
+static struct phrase summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     const struct teller *teller = &tellers[state->subject];
     const struct node_set leaders = situation_leaders(state, now_us);
     bool started = false;
@@ -781,8 +781,8 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
 }
 
 /* Fills in the status line: calm and without a remedy, unless summarize() says otherwise. */
-void situation_summarize(const struct state *state, int64_t now_us, struct summary *out) {
-    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
+void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
+    *out = (struct synopsis){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
     text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
 }
 

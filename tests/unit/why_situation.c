@@ -63,7 +63,7 @@ static void step(const char *line, struct text *out) {
                                                       "no leader" };
     line = take_time(line);
     if (take(&line, "summary")) {
-        struct summary summary;
+        struct synopsis summary;
         situation_summarize(&ring, trace.now_us, &summary);
         text_addf(out, "%s%s", summary.says, remedies[summary.remedy]);
     } else if (take(&line, "beliefs")) {

@@ -387,7 +387,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
 
-    struct summary summary, other;
+    struct synopsis summary, other;
     situation_summarize(view->state, d->now_us, &summary);
     /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
     if (d->second != NULL && dashboard_is_home(d)) {

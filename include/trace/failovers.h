@@ -1,0 +1,41 @@
+/* The failovers of a run: each time that leadership has moved from one node to another. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+
+struct command;
+struct state;
+
+struct failover {
+    int64_t from_us, length_us;
+    uint8_t old_leader, new_leader;
+};
+
+/* Part of struct availability.  A time that has not happened is TIME_PAST. */
+struct failovers {
+    uint64_t count;
+    struct failover longest, last; /* only if count > 0 */
+    uint8_t leader;                /* the node that was elected last, or NODE_NONE */
+    int64_t lost_us;               /* since when it cannot act as the leader */
+    int64_t struck_us;             /* when a fault last took it away or partitioned it */
+    int64_t spared_us;             /* when that fault ended; TIME_NEVER while it lasts */
+    int64_t cut_us[NODES_MAX];     /* when its link with each node was cut, while that lasts */
+    struct node_set cut;           /* the nodes with which it has no working link */
+    bool is_shutting_down;
+};
+
+/* Before the first leader. */
+void failovers_init(struct failovers *self);
+/* Takes a command that the state has just applied. */
+void failovers_command(struct failovers *self, const struct state *state,
+                       const struct command *command);
+/* From t_us on, `leaders` can act, and `able` can also commit.  `elected` has won an election at
+ * this instant, or is NODE_NONE. */
+void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
+                      struct node_set leaders, struct node_set able, uint8_t elected);
+/* When the failover that is due began: the leader is lost, or a fault has struck it and lasts.
+ * TIME_PAST: none is due. */
+int64_t failovers_due_us(const struct failovers *self);

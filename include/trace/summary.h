@@ -1,0 +1,126 @@
+/* The four numbers of a run: failover time, downtime, split brain and lost writes.
+ *
+ * This is the only place that computes and words them; assets/manual/results.md defines them.
+ * writer_summary() in io/writer.h writes them as JSON.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/logged.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+
+#define SUMMARY_UNMEASURED INT64_C(-1) /* null in JSON */
+
+/* In the order in which they are always shown.  The first three are times. */
+enum summary_number {
+    SUMMARY_FAILOVER,
+    SUMMARY_DOWNTIME,
+    SUMMARY_SPLIT_BRAIN,
+    SUMMARY_LOST_WRITES,
+    SUMMARY_NUMBERS,
+    SUMMARY_TIMES = SUMMARY_LOST_WRITES
+};
+
+extern const struct summary_info {
+    const char *name; /* "split brain" */
+    const char *key;  /* in JSON and CSV: "split_brain_us" */
+} summary_info[SUMMARY_NUMBERS];
+
+/* What became of the leadership.  It tells why a failover time is not measured. */
+enum leadership {
+    LEADERSHIP_UNKNOWN, /* "failover not measured" */
+    LEADERSHIP_NEVER,   /* no leader was elected, or a real system never became ready */
+    LEADERSHIP_STAYED,  /* "no failover": the only leader that there was still leads */
+    LEADERSHIP_VACANT,  /* "no new leader": the last leader is lost, and nobody has taken over */
+    LEADERSHIP_MOVED,   /* there was a failover, and its new leader still leads */
+};
+
+struct summary {
+    /* Each of these four may be SUMMARY_UNMEASURED. */
+    int64_t failover_us;    /* the longest */
+    int64_t downtime_us;    /* the total */
+    int64_t split_brain_us; /* the total */
+    int64_t lost_writes;
+
+    enum leadership leadership;
+    bool has_clients;
+    uint64_t acknowledged_writes;
+    uint64_t failovers;
+    int64_t failover_due_us;     /* for how long the leader has been lost or struck; else 0 */
+    struct outage longest;       /* the longest stretch of the downtime; length 0: none */
+    int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
+    struct node_set split_nodes; /* the nodes that took part in a split brain */
+
+    /* Logs give ranges instead of points: see summary_set_range(). */
+    bool is_range[SUMMARY_TIMES];
+    struct duration_range range[SUMMARY_TIMES];
+};
+
+/* Returns a summary in which nothing is measured. */
+struct summary summary_unmeasured(void);
+/* Returns the numbers from the start of the run to now_us, which must not be before the state's
+ * last event.  For log files nothing is measured: their analysis uses summary_set_range(). */
+struct summary summary_of(const struct state *state, int64_t now_us);
+/* Sets one of the three times to a range.  Its plain value becomes the upper end, or
+ * SUMMARY_UNMEASURED if the range has none. */
+void summary_set_range(struct summary *self, enum summary_number number,
+                       struct duration_range range);
+/* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
+int64_t summary_value(const struct summary *self, enum summary_number number);
+
+/* ---- words ---- */
+
+/* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
+struct short_text summary_time(int64_t us);
+/* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" or "never" for
+ * a failover that was not needed or did not come; "-" if it is not measured. */
+struct short_text summary_cell(const struct summary *self, enum summary_number number);
+/* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
+ * "split brain not measured", "134 lost writes". */
+void summary_describe_number(const struct summary *self, enum summary_number number,
+                             struct text *out);
+
+enum summary_style {
+    SUMMARY_ASCII = 1,     /* commas instead of middle dots */
+    SUMMARY_WITH_LOST = 2, /* the lost writes too, if there are clients */
+    SUMMARY_SHORT = 4,     /* for narrow places: "failover 2.5s · down 3.3s · split 11.0s" */
+};
+/* Writes "failover 2.5 s · downtime 3.3 s · split brain 11.0 s", or "no leader was elected".
+ * `style` is a sum of enum summary_style. */
+void summary_describe(const struct summary *self, unsigned style, struct text *out);
+/* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
+ * acknowledged writes, not read back".  Writes nothing without clients. */
+void summary_describe_writes(const struct summary *self, struct text *out);
+
+/* ---- the intervals behind the numbers, for a timeline ---- */
+
+struct summary_interval {
+    enum summary_number number; /* one of the three times */
+    int64_t from_us, until_us;
+    uint8_t old_leader, new_leader; /* of a failover */
+};
+
+/* Finds the intervals while a state is folded.  Those of downtime and of split brain add up to the
+ * numbers of summary_of(), and the longest failover is its failover time.  Those of one number come
+ * in order.  Begin with zeroes and `put`. */
+struct summary_intervals {
+    void (*put)(struct summary_intervals *self, const struct summary_interval *interval);
+
+    /* The rest is private. */
+    int64_t now_us, downtime_us, split_brain_us;
+    uint64_t failovers;
+    struct summary_interval open[SUMMARY_TIMES];
+    struct writes writes;
+};
+
+/* Call this before each state_event(), with the time of that event. */
+void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
+                               int64_t t_us);
+/* Call this once after the last event, with the time at which the run ended. */
+void summary_intervals_end(struct summary_intervals *self, const struct state *state,
+                           int64_t now_us);

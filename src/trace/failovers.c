@@ -1,0 +1,179 @@
+/* Finds the failovers of a run, and when each began.
+ *
+ * A failover ends when another node leads.  It begins at the first of these that there is:
+ *   1. the fault that struck the leader: it was killed, paused, shut down, asked to resign or
+ *      partitioned from the majority, or its disk hung;
+ *   2. the cut of the link between the old leader and the new one;
+ *   3. the old leader's loss of leadership.
+ * A leader that is elected again, with no other in between, has had no failover.
+ *
+ * Of struct failovers: `leader` is the node that was elected last, and lost_us since when it cannot
+ * act.  A fault struck it from struck_us to spared_us.  A time that has not happened is TIME_PAST.
+ */
+#include "trace/failovers.h"
+
+#include "base/node.h"
+#include "base/time.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+
+/* Makes `leader` the one whose loss is watched.  The links that it lacks already are no fault that
+ * struck it. */
+static void begin_reign(struct failovers *self, uint8_t leader) {
+    self->leader = leader;
+    self->lost_us = TIME_PAST;
+    self->struck_us = TIME_PAST;
+    self->spared_us = TIME_PAST;
+    self->is_shutting_down = false;
+    for (int i = 0; i < NODES_MAX; i++)
+        self->cut_us[i] = TIME_PAST;
+}
+
+void failovers_init(struct failovers *self) {
+    *self = (struct failovers){ 0 };
+    begin_reign(self, NODE_NONE);
+}
+
+/* Returns the nodes with which `node` has no link that works both ways. */
+static struct node_set cut_from(const struct state *state, uint8_t node) {
+    return set_minus(set_all(state->elect.nodes), cuts_mutual(&state->cuts, node));
+}
+
+/* Has one of the leader's links been cut since it was elected, and not been healed? */
+static bool has_new_cut(const struct failovers *self) {
+    for (uint8_t i = 0; i < NODES_MAX && !set_is_empty(self->cut); i++) {
+        if (self->cut_us[i] != TIME_PAST)
+            return true;
+    }
+    return false;
+}
+
+/* Does a fault keep the leader from its work now?  The built-in election passes messages on round
+ * the ring, so that a path to a node is enough; others need a direct link. */
+static bool is_struck(const struct failovers *self, const struct state *state) {
+    const struct state_node *node = &state->node[self->leader];
+    if (!node->live || node->stalled || self->is_shutting_down)
+        return true;
+    if (set_has(state->hung_disks, self->leader))
+        return true;
+    if (!has_new_cut(self))
+        return false;
+
+    const struct node_set reached =
+        subject_info[state->subject].has_known_rules
+            ? cuts_group(&state->cuts, set_all(state->elect.nodes), self->leader)
+            : cuts_mutual(&state->cuts, self->leader);
+    return !state_is_majority(state, reached);
+}
+
+/* Is the last fault that struck the leader to blame for what happens at t_us?  It is while it
+ * lasts, and for the time of one election after its end, since it may have set one off. */
+static bool blames_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
+    if (self->struck_us == TIME_PAST)
+        return false;
+    return t_us <= time_plus(self->spared_us, state->elect.timers.promise_us);
+}
+
+/* Notes that a fault strikes the leader at t_us.  If it has lost its leadership already, the
+ * failover has begun before. */
+static void strike(struct failovers *self, int64_t t_us) {
+    if (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST)
+        return;
+    self->struck_us = t_us;
+    self->spared_us = TIME_NEVER;
+}
+
+/* Notes which of the leader's links the command has cut or healed, and whether it tells the leader
+ * to leave.  failovers_update() follows each command. */
+void failovers_command(struct failovers *self, const struct state *state,
+                       const struct command *command) {
+    if (self->leader == NODE_NONE)
+        return;
+
+    const struct node_set cut = cut_from(state, self->leader);
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (!set_has(cut, i))
+            self->cut_us[i] = TIME_PAST;
+        else if (!set_has(self->cut, i))
+            self->cut_us[i] = state->now_us;
+    }
+    self->cut = cut;
+
+    const bool leaves = command->kind == COMMAND_SHUTDOWN || command->kind == COMMAND_RESIGN;
+    if (!leaves || !set_has(command->who, self->leader))
+        return;
+
+    strike(self, state->now_us);
+    self->is_shutting_down |= command->kind == COMMAND_SHUTDOWN;
+}
+
+/* Records that `successor` has taken over at t_us. */
+static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
+                           uint8_t successor) {
+    /* An old leader that has not noticed yet loses its leadership at this instant. */
+    const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
+    int64_t from_us = lost_us;
+    if (blames_fault(self, state, lost_us))
+        from_us = self->struck_us;
+    else if (self->cut_us[successor] != TIME_PAST)
+        from_us = time_min(self->cut_us[successor], lost_us);
+
+    self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor };
+    if (self->count++ == 0 || self->last.length_us > self->longest.length_us)
+        self->longest = self->last;
+}
+
+/* Notes whether a fault strikes the leader at t_us, and whether it can still act. */
+static void watch_leader(struct failovers *self, const struct state *state, int64_t t_us,
+                         struct node_set leaders) {
+    const bool leads = set_has(leaders, self->leader);
+    if (leads)
+        self->lost_us = TIME_PAST;
+
+    self->is_shutting_down &= state->node[self->leader].live;
+    if (is_struck(self, state))
+        strike(self, t_us);
+    else if (self->spared_us == TIME_NEVER)
+        self->spared_us = t_us;
+
+    if (!leads && self->lost_us == TIME_PAST)
+        self->lost_us = t_us;
+}
+
+/* Follows the leader, and counts a failover if another node has taken its place. */
+void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
+                      struct node_set leaders, struct node_set able, uint8_t elected) {
+    if (self->leader != NODE_NONE)
+        watch_leader(self, state, t_us, leaders);
+
+    /* Without an election, a node that has been leading beside the leader may be left over. */
+    uint8_t successor = elected;
+    const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
+    if (successor == NODE_NONE && is_vacant && !set_is_empty(able))
+        successor = set_first(able);
+    if (successor == NODE_NONE)
+        return;
+
+    /* The end of a split brain, in which one of two leaders remains, is no failover. */
+    const bool remains = elected == NODE_NONE && self->lost_us == t_us;
+    if (self->leader != NODE_NONE && successor != self->leader && !remains)
+        count_failover(self, state, t_us, successor);
+
+    begin_reign(self, successor);
+    self->cut = cut_from(state, successor);
+
+    /* A leader that is left over in a minority needs a successor from now on. */
+    for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {
+        if (set_has(self->cut, i))
+            self->cut_us[i] = t_us;
+    }
+}
+
+int64_t failovers_due_us(const struct failovers *self) {
+    if (self->struck_us != TIME_PAST && self->spared_us >= self->lost_us &&
+        (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST))
+        return self->struck_us;
+    return self->lost_us;
+}

@@ -1,0 +1,311 @@
+/* Computes and words the four numbers of a run: failover time, downtime, split brain and lost
+ * writes.  assets/manual/results.md defines them.
+ *
+ * The state has summed up what they need.  Its availability knows which leaders could act and
+ * commit, and has the failovers.  Where a real system has clients, their writes know better than a
+ * node that says it leads: in a write_cost, paused_us is the time without a durable write, and
+ * two_us the time in which two leaders acknowledged writes. */
+#include "trace/summary.h"
+
+#include <stddef.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/failovers.h"
+#include "trace/logged.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/writes.h"
+
+const struct summary_info summary_info[SUMMARY_NUMBERS] = {
+    [SUMMARY_FAILOVER] = { "failover", "failover_us" },
+    [SUMMARY_DOWNTIME] = { "downtime", "downtime_us" },
+    [SUMMARY_SPLIT_BRAIN] = { "split brain", "split_brain_us" },
+    [SUMMARY_LOST_WRITES] = { "lost writes", "lost_writes" },
+};
+
+/* ---- the numbers ---- */
+
+struct summary summary_unmeasured(void) {
+    return (struct summary){ .failover_us = SUMMARY_UNMEASURED,
+                             .downtime_us = SUMMARY_UNMEASURED,
+                             .split_brain_us = SUMMARY_UNMEASURED,
+                             .lost_writes = SUMMARY_UNMEASURED };
+}
+
+/* Fills in the failover time, and what became of the leadership. */
+static void take_failovers(struct summary *self, const struct failovers *failovers,
+                           int64_t now_us) {
+    self->failovers = failovers->count;
+    if (failovers->count > 0)
+        self->failover_us = failovers->longest.length_us;
+
+    const int64_t due_us = failovers_due_us(failovers);
+    if (due_us != TIME_PAST)
+        self->failover_due_us = now_us - due_us;
+
+    if (failovers->lost_us != TIME_PAST)
+        self->leadership = LEADERSHIP_VACANT;
+    else
+        self->leadership = failovers->count > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
+}
+
+/* Fills in what the clients of a real system have measured.  Clients that never had a write
+ * acknowledged may be at fault themselves, and have measured nothing. */
+static void take_writes(struct summary *self, const struct state *state, int64_t now_us) {
+    const struct writes *writes = &state->writes;
+    if (writes->acknowledged == 0)
+        return;
+
+    const struct write_cost cost = writes_cost(writes, 0, now_us);
+    self->downtime_us = cost.paused_us;
+    self->longest = state_write_outage(state, 0, now_us);
+    self->split_brain_us = cost.two_us;
+    self->split_nodes = cost.two_nodes;
+    if (writes->lost > 0 || writes_are_checked(writes))
+        self->lost_writes = (int64_t)writes->lost;
+}
+
+/* Without clients, is it known whether a node that claims to lead can also commit?  Of a real
+ * system it is not. */
+static bool knows_who_commits(const struct state *state) {
+    return !subject_info[state->subject].is_polled;
+}
+
+struct summary summary_of(const struct state *state, int64_t now_us) {
+    struct summary self = summary_unmeasured();
+    if (subject_info[state->subject].has_log_events)
+        return self;
+
+    const struct availability availability = state_availability(state, now_us);
+    self.has_clients = state->has_clients;
+    self.acknowledged_writes = state->writes.acknowledged;
+    self.leadership = LEADERSHIP_NEVER;
+    if (!writes_ready(&state->writes) || availability.failovers.leader == NODE_NONE)
+        return self;
+
+    take_failovers(&self, &availability.failovers, now_us);
+    self.claimed_us = availability.split_us;
+    if (state->has_clients) {
+        take_writes(&self, state, now_us);
+        return self;
+    }
+
+    self.downtime_us = availability.downtime_us;
+    self.longest = availability.longest_down;
+    if (knows_who_commits(state) || availability.harm_us == 0) {
+        self.split_brain_us = availability.harm_us;
+        self.split_nodes = availability.harmful;
+    }
+
+    return self;
+}
+
+void summary_set_range(struct summary *self, enum summary_number number,
+                       struct duration_range range) {
+    REQUIRE(number < SUMMARY_TIMES);
+
+    int64_t *const values_us[] = { &self->failover_us, &self->downtime_us, &self->split_brain_us };
+    /* An unknown end is TIME_NEVER, or close to it after arithmetic. */
+    *values_us[number] = range.most_us > TIME_NEVER / 4 ? SUMMARY_UNMEASURED : range.most_us;
+    self->is_range[number] = true;
+    self->range[number] = range;
+}
+
+int64_t summary_value(const struct summary *self, enum summary_number number) {
+    REQUIRE(number < SUMMARY_NUMBERS);
+
+    const int64_t values[] = { self->failover_us, self->downtime_us, self->split_brain_us,
+                               self->lost_writes };
+    return values[number];
+}
+
+/* ---- words ---- */
+
+struct short_text summary_time(int64_t us) {
+    if (us == 0)
+        return short_format("0 s");
+    if (us < 100)
+        return short_format("<0.1 ms");
+    return us < US_PER_S ? short_time(us) : short_seconds(us);
+}
+
+/* Is the number a range of which more is known than that it is 0, or that it is unknown? */
+static bool shows_range(const struct summary *self, enum summary_number number) {
+    if (number >= SUMMARY_TIMES || !self->is_range[number])
+        return false;
+    return summary_value(self, number) > 0 || self->range[number].least_us > 0;
+}
+
+struct short_text summary_cell(const struct summary *self, enum summary_number number) {
+    const int64_t value = summary_value(self, number);
+    if (shows_range(self, number)) {
+        struct short_text cell;
+        struct text text = text_in(cell.data, sizeof cell.data);
+        duration_range_describe(self->range[number], &text);
+        return cell;
+    }
+
+    if (value != SUMMARY_UNMEASURED) {
+        const bool is_time = number < SUMMARY_TIMES && value > 0;
+        return is_time ? summary_time(value) : short_count((uint64_t)value);
+    }
+
+    if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_STAYED)
+        return short_format("none");
+    if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
+        return short_format("never");
+    return short_format("-");
+}
+
+void summary_describe_number(const struct summary *self, enum summary_number number,
+                             struct text *out) {
+    const char *name = summary_info[number].name;
+    const int64_t value = summary_value(self, number);
+    const bool is_failover = number == SUMMARY_FAILOVER;
+
+    if (shows_range(self, number))
+        text_addf(out, "%s %s", name, summary_cell(self, number).data);
+    else if (value > 0 && number == SUMMARY_LOST_WRITES)
+        text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
+    else if (value > 0 || (value == 0 && is_failover))
+        text_addf(out, "%s %s", name, summary_time(value).data);
+    else if (value == 0 || (is_failover && self->leadership == LEADERSHIP_STAYED))
+        text_addf(out, "no %s", name);
+    else if (is_failover && self->leadership == LEADERSHIP_VACANT)
+        text_add(out, "no new leader");
+    else
+        text_addf(out, "%s not measured", name);
+}
+
+/* Writes a number as briefly as it can still be understood: "down 3.3s". */
+static void describe_briefly(const struct summary *self, enum summary_number number,
+                             struct text *out) {
+    static const char *const names[SUMMARY_NUMBERS] = { "failover", "down", "split", "lost" };
+    const struct short_text cell = summary_cell(self, number);
+    text_addf(out, "%s ", names[number]);
+
+    for (const char *at = cell.data; *at != '\0'; at++) {
+        if (*at != ' ' || shows_range(self, number))
+            text_add_char(out, *at);
+    }
+}
+
+void summary_describe(const struct summary *self, unsigned style, struct text *out) {
+    if (self->leadership == LEADERSHIP_NEVER) {
+        text_add(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
+        return;
+    }
+
+    const bool with_lost = (style & SUMMARY_WITH_LOST) != 0 && self->has_clients;
+    const enum summary_number end = with_lost ? SUMMARY_NUMBERS : SUMMARY_TIMES;
+    for (enum summary_number number = 0; number < end; number++) {
+        if (number > 0)
+            text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
+        if ((style & SUMMARY_SHORT) != 0)
+            describe_briefly(self, number, out);
+        else
+            summary_describe_number(self, number, out);
+    }
+}
+
+void summary_describe_writes(const struct summary *self, struct text *out) {
+    if (!self->has_clients)
+        return;
+
+    const struct short_text all = short_count(self->acknowledged_writes);
+    const char *ending = plural(self->acknowledged_writes);
+    if (self->acknowledged_writes == 0)
+        text_add(out, "no write was acknowledged");
+    else if (self->lost_writes == SUMMARY_UNMEASURED)
+        text_addf(out, "%s acknowledged write%s, not read back", all.data, ending);
+    else
+        text_addf(out, "%s of %s acknowledged write%s lost",
+                  self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
+                  all.data, ending);
+}
+
+/* ---- intervals ---- */
+
+/* Hands out the interval of this number that is being collected, if there is one. */
+static void close_interval(struct summary_intervals *self, enum summary_number number) {
+    struct summary_interval *open = &self->open[number];
+    if (open->until_us > open->from_us)
+        self->put(self, open);
+    open->from_us = open->until_us;
+}
+
+/* Adds a stretch of downtime or split brain.  Stretches that touch become one interval. */
+static void add_stretch(struct summary_intervals *self, enum summary_number number, int64_t from_us,
+                        int64_t until_us) {
+    struct summary_interval *open = &self->open[number];
+    if (until_us <= from_us)
+        return;
+
+    if (from_us != open->until_us)
+        close_interval(self, number);
+    if (open->until_us > open->from_us)
+        from_us = open->from_us;
+    *open = (struct summary_interval){ number, from_us, until_us, NODE_NONE, NODE_NONE };
+}
+
+/* Receives the stretches that the clients' writes show. */
+static void on_write_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    add_stretch(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us, until_us);
+}
+
+/* Without clients the intervals follow from how the totals grow.  Between two events leases can
+ * only expire, so a split brain lies at the beginning of that time, and downtime at its end. */
+static void follow_totals(struct summary_intervals *self, const struct state *state,
+                          const struct availability *now, int64_t t_us) {
+    add_stretch(self, SUMMARY_DOWNTIME, t_us - (now->downtime_us - self->downtime_us), t_us);
+    if (knows_who_commits(state))
+        add_stretch(self, SUMMARY_SPLIT_BRAIN, self->now_us,
+                    self->now_us + now->harm_us - self->split_brain_us);
+
+    self->downtime_us = now->downtime_us;
+    self->split_brain_us = now->harm_us;
+}
+
+/* With clients the intervals are known only at the end, since a write may yet turn out to be lost.
+ * But the state keeps only the latest writes.  If it has just summed up older ones, their intervals
+ * are taken from the copy that was made before. */
+static void follow_writes(struct summary_intervals *self, const struct state *state) {
+    const struct write_listener listener = { on_write_stretch, self };
+    if (self->writes.acknowledged > 0)
+        writes_tell_past(&self->writes, state->writes.past.until_us, &listener);
+    self->writes = state->writes;
+}
+
+void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
+                               int64_t t_us) {
+    if (!writes_ready(&state->writes) || subject_info[state->subject].has_log_events)
+        return;
+
+    const struct availability now = state_availability(state, t_us);
+    if (now.failovers.count > self->failovers) {
+        const struct failover *last = &now.failovers.last;
+        self->put(self, &(struct summary_interval){ SUMMARY_FAILOVER, last->from_us,
+                                                    last->from_us + last->length_us,
+                                                    last->old_leader, last->new_leader });
+        self->failovers = now.failovers.count;
+    }
+
+    if (state->has_clients)
+        follow_writes(self, state);
+    else
+        follow_totals(self, state, &now, t_us);
+    self->now_us = t_us;
+}
+
+void summary_intervals_end(struct summary_intervals *self, const struct state *state,
+                           int64_t now_us) {
+    summary_intervals_advance(self, state, now_us);
+    if (state->has_clients)
+        writes_tell(&state->writes, now_us, &(struct write_listener){ on_write_stretch, self });
+
+    close_interval(self, SUMMARY_DOWNTIME);
+    close_interval(self, SUMMARY_SPLIT_BRAIN);
+}
