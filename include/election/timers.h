@@ -48,7 +48,7 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
     X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)", "safety: a lease ends before its promises")  \
     X(TIMEOUT_COVERS_HOP, "TH > 2*d", "a healthy node must not be skipped")                        \
     X(LEASE_COVERS_HEARTBEAT, "L > H + R", "a leader must renew before its lease runs out")        \
-    X(PRE_VOTE_COVERS_RING, "E > R", "a candidacy must be back before its node stands again")      \
+    X(PRE_VOTE_COVERS_RING, "E > R", "a pre-vote must return before its node starts another")      \
     X(HEARTBEAT_COVERS_RING, "H >= R", "one heartbeat under way at a time")
 
 enum timer_inequality {

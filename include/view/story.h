@@ -1,7 +1,8 @@
 /* The story of the last incident, in five to ten steps.
  *
- * An incident begins with a cause and is over when a node leads steadily again: "cut: AB | CDE,
- * heartbeat lost, A's lease is over, promises over, C stands, C asks for votes, C leads term 2".
+ * An incident begins with a cause and is over when a node leads steadily again: "partition: AB |
+ * CDE, heartbeat lost, A's lease expires, the votes for A expire, C starts a pre-vote, C requests
+ * votes, C leads term 2".  Each sentence is true at the time of its step.
  * Copy a story with `=`.
  */
 #pragma once
@@ -21,24 +22,25 @@
     X(START, "▸", FOLLOWER, true, "@ {starts|start}", "")                                          \
     X(KILL, "✖", WARN, true, "@ {is|are} killed", "")                                              \
     X(REVIVE, "●", FOLLOWER, true, "@ {is|are} back", "")                                          \
-    X(STALL, "‖", STALLED, true, "@ {is|are} stalled", "")                                         \
-    X(WAKE, "▸", FOLLOWER, true, "@ {wakes|wake} up", "")                                          \
-    X(RESIGN, "○", FOLLOWER, true, "@ {hands|hand} over", "")                                      \
+    X(STALL, "‖", STALLED, true, "@ {is|are} paused", "")                                         \
+    X(WAKE, "▸", FOLLOWER, true, "@ {resumes|resume}", "")                                          \
+    X(RESIGN, "○", FOLLOWER, true, "@ {resigns|resign}", "")                                      \
     X(CUT, "✂", CUT, true, "", "")                                                                 \
     X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
     X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
     X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
-    X(LAPSE, "☆", WARN, false, "$'s lease is over", "$'s lease is over: it leads nobody")          \
-    X(FREE, "·", FOLLOWER, false, "promises over", "votes are no longer promised to $")            \
+    X(LAPSE, "☆", WARN, false, "$'s lease expires", "")          \
+    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the votes for $ expire")            \
     X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
-    X(PRE_VOTE, "◇", PRE_VOTE, false, "@ {stands|stand}", "")                                      \
+    X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                      \
     X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
     X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
     X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
     X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
     X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
-    X(TWO_LEADERS, "!", BAD, false, "", "@ {leads|lead at the same time}")                         \
-    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $: old term")         \
+    X(TWO_LEADERS, "!", BAD, false, "split brain", "split brain: @ lead")                         \
+    X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */ \
+    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")         \
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
     X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
@@ -55,7 +57,8 @@ enum story_kind {
 
 /* A comment that begins with kinds (STORY_...) says which steps have the member. */
 struct story_step {
-    int64_t t_us, last_us; /* when it happened first and last */
+    int64_t t_us;          /* the time at which its sentence is true */
+    int64_t first_us, last_us; /* when it happened first and last, to any of its nodes */
     uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
     union {
         int64_t delay_us;     /* FAULT `delay`; 0: the fault ends */
@@ -65,7 +68,7 @@ struct story_step {
         uint8_t weight;       /* LOGGED: enum logged_weight */
     };
     enum story_kind kind;
-    uint32_t term;       /* of the lease, election or promise that the step is about, or 0 */
+    uint32_t term;       /* of the lease, election or vote that the step is about, or 0 */
     uint32_t times;      /* how often it happened */
     struct node_set who; /* the nodes that its sentence calls @ */
     uint8_t node;        /* the one node that it is about, $ in its sentence; or NODE_NONE */
@@ -79,6 +82,8 @@ struct story_step {
         uint8_t command;     /* CUT HEAL FAULT: enum command_kind */
         uint8_t logged_kind; /* LOGGED: enum logged_kind */
     };
+    bool hits_leader;     /* a cause: it happened to a leader, or left one without a majority */
+    bool has_rival;       /* LEAD: another node was leading at that time */
     uint8_t property;     /* VIOLATION */
     uint8_t from, to;     /* CUT HEAL FAULT: the link; NODE_NONE: all */
     uint8_t other_member; /* LOGGED: as in its event */
@@ -102,11 +107,16 @@ void story_init(struct story *self);
 void story_event(struct story *self, const struct state *before, const struct event *event);
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
+/* Returns the story cut down to at most `rows` steps.  It keeps the step `picked` (-1: none), the
+ * fault, the first new leader and the damage, then the last cause, and then the newest steps.
+ * index[i] is set to the place in `self` of step i of the result. */
+struct story story_fit(const struct story *self, int rows, int picked,
+                       int index[static STORY_STEPS_MAX]);
 /* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
 bool story_step_is_cause(const struct story_step *step);
 /* Returns the step's symbol, which is one column wide. */
 const char *story_step_glyph(const struct story_step *step);
-/* Writes the step's sentence, in at most 35 columns, or if `brief` in 18. */
+/* Writes the step's sentence, in at most 35 columns, or if `brief` in 18 (RIVAL: 20). */
 void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 
 /* Adds the step for an event of log files, if it is important enough to have one. */

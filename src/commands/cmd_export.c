@@ -873,7 +873,7 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
         if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE)
             return;
         /* The event's sentence, without the checks that rules broken by --break skip. */
-        event_describe_broken(event, elect->broken, &name);
+        event_describe_in(event, elect, &name);
         begin_instant(self, event, event->node, name.data, NULL);
     }
 

@@ -23,6 +23,7 @@
 #include "io/output.h"
 #include "io/print.h"
 #include "run/history.h"
+#include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/logged.h"
@@ -39,7 +40,7 @@ static void narrate_logs_header(FILE *out, const struct trace_header *header) {
     names_add(&text, &names, set_all(header->elect.nodes));
     text_add(&text, "; from ");
     logs_add_moment(&header->logs, 0, &text);
-    print(out, "logs of %s: %s, by the clock of %s; ~: approximate\n", header->logs.system,
+    print(out, "logs of %s: %s, by the clock of %s; ~ marks an approximate time\n", header->logs.system,
           text.data, names.of[header->logs.clock]);
 }
 
@@ -65,15 +66,13 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
  * the rules that are broken on purpose. */
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
-    struct text timers = text_local(800);
-#define X(symbol, field, word, help)                                                               \
-    text_addf(&timers, ", " word " %s", short_duration(elect->timers.field).data);
-    TIMERS(X)
-#undef X
-
-    print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", scenario_name(header),
-          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
-          timers.data + strlen(", "));
+    const struct timers *timers = &elect->timers;
+    print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
+          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine), header->seed);
+    print(out, "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
+          short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
+          short_time(timers->promise_us).data, short_time(timers->pre_vote_interval_us).data,
+          short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
     print_broken_rules(out, elect->broken);
 }
 
@@ -97,6 +96,24 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     fflush(out);
 }
 
+/* Returns why a node of the built-in election becomes a follower, as it would say that itself. */
+static const char *own_reason(enum reason why) {
+    switch (why) {
+    case WHY_LEASE_ENDED:
+        return "my lease expired before I could renew it";
+    case WHY_NEVER_LED:
+        return "too few nodes voted for me in time";
+    case WHY_RESIGNED:
+        return "I was asked to resign";
+    case WHY_VOTED_FOR_ANOTHER:
+        return "I have voted for another node";
+    case WHY_BETTER_LEADER:
+        return "I have heard from a better leader";
+    default:
+        return reason_table[why].words;
+    }
+}
+
 /* Appends what a node says about the new role in `event`, if that is news.  A new leader says
  * nothing yet: it speaks when it gets its lease. */
 static void quote_role(const struct narrator *self, const struct event *event, struct text *out) {
@@ -107,9 +124,9 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
     if (!subject_info[self->header->subject].reports_roles) {
         if (event->role == ROLE_CANDIDATE)
-            text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
+            text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
-            text_addf(out, "%s: %s.", giving_up, reason_table[event->why].words);
+            text_addf(out, "%s: %s.", giving_up, own_reason(event->why));
         return;
     }
 
@@ -145,6 +162,36 @@ static bool is_routine(const struct event *event) {
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
+/* Notes which nodes are down or paused after the event. */
+static void note_life(struct narrator *self, const struct event *event) {
+    if (event->node >= NODES_MAX)
+        return;
+
+    if (event->kind == EVENT_STOP)
+        self->down = set_with(self->down, event->node);
+    if (event->kind == EVENT_START)
+        self->down = set_without(self->down, event->node);
+    if (event->kind == EVENT_STALL)
+        self->paused = set_with(self->paused, event->node);
+    if (event->kind == EVENT_WAKE || event->kind == EVENT_STOP)
+        self->paused = set_without(self->paused, event->node);
+}
+
+/* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
+ * are any: `revive all` does nothing to a node that runs. */
+static void describe_command(const struct narrator *self, struct command command, struct text *out) {
+    struct node_set affected = SET_EMPTY;
+    if (command.kind == COMMAND_REVIVE)
+        affected = set_and(command.who, self->down);
+    if (command.kind == COMMAND_WAKE)
+        affected = set_and(command.who, self->paused);
+    if (!set_is_empty(affected))
+        command.who = affected;
+
+    text_add(out, "--- ");
+    command_print(&command, out);
+}
+
 /* Updates what the narrator remembers of the event's node, and puts the event into words.  They
  * go to `quote` if the node says them, to `line` if they are a plain report, or nowhere if
  * nothing has changed. */
@@ -165,7 +212,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         if (event->kind != EVENT_PRE_VOTE)
             break;
         if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
-            text_add(quote, "I stand for election.");
+            text_add(quote, "I am starting a pre-vote.");
         self->is_candidate[node] = true;
         return;
     case EVENT_ROLE:
@@ -196,12 +243,12 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = false;
         return;
     case EVENT_LEADER_WRITE:
-        text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->write_number,
+        text_addf(quote, "Periodic work: write %" PRIu32 " in term %" PRIu32 ".", event->write_number,
                   event->term);
         return;
     case EVENT_COMMAND:
-        text_add(line, "--- ");
-        break;
+        describe_command(self, event->command, line);
+        return;
     case EVENT_EXPECT:
         text_add(line, event->met ? "ok      " : "FAILED  ");
         break;
@@ -209,8 +256,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         break;
     }
 
-    /* Describe it without claiming a check that a rule broken by --break has skipped. */
-    event_describe_broken(event, self->header->elect.broken, line);
+    event_describe_in(event, &self->header->elect, line);
 }
 
 /* Prints an event of logs with the file and line that it comes from, after the date if that has
@@ -262,6 +308,7 @@ void narrator_event(struct narrator *self, const struct event *event) {
             return;
 
         struct text quote = text_local(1000), line = text_local(1000);
+        note_life(self, event);
         put_into_words(self, event, &quote, &line);
         if (quote.length > 0)
             text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);

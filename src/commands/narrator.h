@@ -19,6 +19,7 @@ struct narrator {
     bool leads[NODES_MAX];             /* has said that it leads */
     bool is_candidate[NODES_MAX];      /* has said so since it last knew a leader */
     uint8_t follows[NODES_MAX];        /* the leader that it has named, or NODE_NONE */
+    struct node_set down, paused;      /* the nodes that `revive` and `resume` can affect */
     int64_t dated_us;                  /* of logs: a time on the day that was printed last */
 };
 

@@ -19,14 +19,19 @@
  */
 #include "trace/event.h"
 
+#include <string.h>
+
 #include "base/node.h"
+#include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "election/config.h"
 #include "election/elect.h"
 #include "election/message.h"
 #include "election/reasons.h"
 #include "election/rules.h"
+#include "election/timers.h"
 #include "trace/command.h"
 #include "trace/term.h"
 #include "trace/writes.h"
@@ -97,10 +102,9 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
     const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
     const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
     if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
-        text_add(out, "its candidacy came back while it was free to vote; whoever passed it on "
-                      "(--break pre-vote-quorum)");
+        text_add(out, "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
     } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
-        text_addf(out, "its heartbeat came back%s", in_time ? " in time" : "");
+        text_addf(out, "its heartbeat returned%s", in_time ? " in time" : "");
         if (quorum)
             text_add(out, ", with the votes of a quorum");
         if (term)
@@ -120,7 +124,7 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
  * quoted in its own words. */
 static void describe_role(const struct event *event, struct rule_set broken, struct text *out) {
     static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
-                                           [ROLE_CANDIDATE] = "asks for votes",
+                                           [ROLE_CANDIDATE] = "requests votes",
                                            [ROLE_LEADER] = "leads" };
     const char *node = node_name(event->node);
     if (event->role_name[0] == '\0') {
@@ -150,12 +154,12 @@ static void describe_start(const struct event *event, struct text *out) {
     if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
         return;
 
-    text_addf(out, ", had voted for %s; ", node_name(event->voted_for));
+    text_addf(out, "; it had voted for %s, and ", node_name(event->voted_for));
     if (event->promise_until_us > event->t_us) {
         text_addf(out, "votes for nobody else for %s",
                   short_time(time_minus(event->promise_until_us, event->t_us)).data);
     } else {
-        text_add(out, "does not wait");
+        text_add(out, "is free to vote at once");
     }
 }
 
@@ -165,10 +169,10 @@ static void describe_vote(const struct event *event, struct text *out) {
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
 
     if (event->promise_until_us > event->t_us) {
-        text_addf(out, " (promised for %s)",
+        text_addf(out, " (valid for %s)",
                   short_time(time_minus(event->promise_until_us, event->t_us)).data);
     } else {
-        text_add(out, " without a promise");
+        text_add(out, " (the vote expires at once)");
     }
 }
 
@@ -189,13 +193,33 @@ static void describe_lease(const struct event *event, struct text *out) {
     }
 }
 
-void event_describe(const struct event *event, struct text *out) {
-    event_describe_broken(event, (struct rule_set){ 0 }, out);
+void event_add_statement(const char *statement, const struct timers *timers, struct text *out) {
+    for (const char *at = statement; *at != '\0';) {
+        const size_t length = *at == ' ' ? 1 : strcspn(at, " ");
+        struct duration duration;
+        struct reader word;
+        reader_init(&word, at, length, NODES_MAX);
+
+        const bool is_multiple = *at >= '0' && *at <= '9' && reader_counted(&word, &duration) &&
+                                 duration.unit != DURATION_US;
+        const int64_t us = is_multiple ? timers_duration_us(timers, duration) : 0;
+        /* A timer that the run does not have is 0, and is left as it was written. */
+        if (us > 0)
+            text_add(out, short_time(us).data);
+        else
+            text_add_n(out, at, length);
+
+        at += length;
+    }
 }
 
-/* Writes any event as one sentence.  `broken` holds the rules that are switched off in its run,
- * so that the sentence claims no check that was skipped. */
-void event_describe_broken(const struct event *event, struct rule_set broken, struct text *out) {
+void event_describe(const struct event *event, struct text *out) {
+    static const struct elect_config unknown = { 0 };
+    event_describe_in(event, &unknown, out);
+}
+
+/* Writes any event as one sentence. */
+void event_describe_in(const struct event *event, const struct elect_config *elect, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
     case EVENT_START:
@@ -208,19 +232,19 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
         describe_lease(event, out);
         return;
     case EVENT_STOP:
-        text_addf(out, "%s is dead", node);
+        text_addf(out, "%s is down", node);
         return;
     case EVENT_STALL:
-        text_addf(out, "%s is stalled", node);
+        text_addf(out, "%s is paused", node);
         return;
     case EVENT_WAKE:
-        text_addf(out, "%s wakes up", node);
+        text_addf(out, "%s resumes", node);
         return;
     case EVENT_PRE_VOTE:
-        text_addf(out, "%s stands for election", node);
+        text_addf(out, "%s starts a pre-vote", node);
         return;
     case EVENT_ROLE:
-        describe_role(event, broken, out);
+        describe_role(event, elect->broken, out);
         return;
     case EVENT_FOLLOW:
         /* A program may follow no leader: node_name() gives "nobody" for NODE_NONE. */
@@ -230,7 +254,7 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
             text_addf(out, ": %s", event->explanation);
         return;
     case EVENT_RELEASE:
-        text_addf(out, "%s is free: %s has resigned", node, node_name(event->leader));
+        text_addf(out, "%s is free to vote: %s has resigned", node, node_name(event->leader));
         return;
     case EVENT_LEADER_WRITE:
         text_addf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
@@ -255,18 +279,19 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
         text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
         return;
     case EVENT_MEMBERSHIP:
-        text_addf(out, "active list %u: %s", event->membership_version,
+        text_addf(out, "the membership is %s",
                   set_is_empty(event->members) ? "empty" : short_set(event->members).data);
         if (!set_is_empty(event->joining))
-            text_addf(out, "; to join: %s", short_set(event->joining).data);
+            text_addf(out, "; waiting to join: %s", short_set(event->joining).data);
         if (!set_is_empty(event->leaving))
-            text_addf(out, "; to leave: %s", short_set(event->leaving).data);
+            text_addf(out, "; waiting to leave: %s", short_set(event->leaving).data);
         return;
     case EVENT_COMMAND:
         command_print(&event->command, out);
         return;
     case EVENT_EXPECT:
-        text_addf(out, "%s: %smet", event->statement, event->met ? "" : "not ");
+        event_add_statement(event->statement, &elect->timers, out);
+        text_add(out, event->met ? ": met" : ": not met");
         return;
     case EVENT_VIOLATION:
         text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION",
@@ -277,7 +302,7 @@ void event_describe_broken(const struct event *event, struct rule_set broken, st
                   short_time(event->left_out_us).data);
         return;
     case EVENT_ALARM:
-        text_addf(out, "%s is woken, as it had asked", node);
+        text_addf(out, "%s's timer fires", node);
         return;
     case EVENT_HANG:
         text_addf(out, "%s waits for its disk", node);

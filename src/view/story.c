@@ -1,16 +1,20 @@
 /* The story of the last incident: which steps it has, and their words.
  *
- * An incident begins with a cause, such as a kill or a cut.  Its effects follow as further
- * steps: a heartbeat is lost, a lease ends, a node asks for votes.  It is `over` once one node
- * leads steadily, and the next step then begins a new story.  A step that happens again is
- * counted, not added.  Each step knows its range of events, from `first` to `last`.
+ * An incident begins with a cause, such as a kill or a partition.  Its effects follow as further
+ * steps: a heartbeat is lost, a lease expires, a node requests votes.  It is `over` once one node
+ * leads steadily, and the next step then begins a new story.  Each step knows its range of events,
+ * from `first` to `last`.
+ *
+ * A step's sentence must be true at its time, t_us.  What happens again to the same node is only
+ * counted, and changes neither.  What happens to several nodes at nearly the same time is joined
+ * into one step, which then carries the time of the last of them.
  *
  * `before` is the state before the current event.  A promise is a voter's pledge to vote for
  * nobody else for the time P; a hop is the time that one message takes; a side is a group of
  * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
  *
  * Of a step: `node` is the one node that it is about and `who` all that its sentence names.  It
- * happened `times` times, from t_us to last_us.  `term` is that of its lease, election or promise,
+ * happened `times` times, from first_us to last_us.  `term` is that of its lease, election or promise,
  * or 0.  `nodes`, `voters` and `need` are the sizes of the cluster, of those who vote and of a
  * quorum; the last two are 0 for programs.  Among the kinds, HEARTBEAT is a lost heartbeat, LAPSE
  * the end of a lease, FREE the end of the promises, STUCK that no side has a majority, ASK that a
@@ -30,6 +34,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -69,6 +74,97 @@ void story_init(struct story *self) {
     *self = (struct story){ .over = true };
 }
 
+/* ---- which steps matter most ---- */
+
+/* Is it a cause that can only help, and so cannot cost a leader its majority? */
+static bool is_repair(enum story_kind kind) {
+    return kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
+}
+
+/* Returns the place of the first step of this kind from place `from` on, or -1. */
+static int first_of(const struct story *self, enum story_kind kind, int from) {
+    for (int i = from; i < self->count; i++) {
+        if (self->step[i].kind == kind)
+            return i;
+    }
+
+    return -1;
+}
+
+/* Returns the place of the fault from which a reader counts the failover.  That is the first
+ * cause that hit a leader, or else the last harmful one before a node became leader. */
+static int find_fault(const struct story *self) {
+    for (int i = 0; i < self->count; i++) {
+        if (self->step[i].hits_leader)
+            return i;
+    }
+
+    int fault = 0;
+    for (int i = 0; i < self->count && self->step[i].kind != STORY_LEAD; i++) {
+        if (story_step_is_cause(&self->step[i]) && !is_repair(self->step[i].kind))
+            fault = i;
+    }
+
+    return fault;
+}
+
+/* Marks the `count` steps that matter most in kept[], with the step `picked` (-1: none) first. */
+static void choose_steps(const struct story *self, int count, int picked,
+                         bool kept[static STORY_STEPS_MAX]) {
+    int last_cause = self->count - 1;
+    while (last_cause > 0 && !story_step_is_cause(&self->step[last_cause]))
+        last_cause--;
+
+    /* The first new leader comes before every later step.  Without it, a later leader or
+     * follower would read as the end of the failover. */
+    const int fault = find_fault(self);
+    const int wanted[] = { picked,
+                           fault,
+                           first_of(self, STORY_LEAD, fault),
+                           first_of(self, STORY_LOST, 0),
+                           first_of(self, STORY_TWO_LEADERS, 0),
+                           first_of(self, STORY_VIOLATION, 0),
+                           0,
+                           last_cause };
+    memset(kept, 0, STORY_STEPS_MAX * sizeof kept[0]);
+    for (size_t i = 0; i < COUNT_OF(wanted) && count > 0; i++) {
+        if (wanted[i] < 0 || wanted[i] >= self->count || kept[wanted[i]])
+            continue;
+        kept[wanted[i]] = true;
+        count--;
+    }
+
+    for (int i = self->count - 1; i >= 0 && count > 0; i--) {
+        count -= !kept[i];
+        kept[i] = true;
+    }
+}
+
+struct story story_fit(const struct story *self, int rows, int picked,
+                       int index[static STORY_STEPS_MAX]) {
+    bool kept[STORY_STEPS_MAX];
+    choose_steps(self, rows, picked, kept);
+    const int split = first_of(self, STORY_TWO_LEADERS, 0);
+    const bool hides_split = split >= 0 && !kept[split];
+
+    struct story fitted = *self;
+    fitted.count = 0;
+    for (int i = 0; i < self->count; i++) {
+        if (!kept[i])
+            continue;
+
+        /* A split brain without a row of its own is told with the leader that began it. */
+        struct story_step step = self->step[i];
+        if (hides_split && step.kind == STORY_LEAD && step.has_rival && i < split)
+            step.kind = STORY_RIVAL;
+
+        index[fitted.count] = i;
+        fitted.step[fitted.count++] = step;
+    }
+
+    return fitted;
+}
+
 /* ---- the list of steps ---- */
 
 /* Returns the last step of this kind about this node, or NULL.  With `recent` it looks back only
@@ -93,12 +189,50 @@ static struct story_step *newest(struct story *self, enum story_kind kind) {
                                                                    : NULL;
 }
 
+/* Returns the newest step if it is of this kind and began so shortly before t_us that one sentence
+ * may tell both, else NULL.  Causes have a tenth of a second, which is what the dashboard shows
+ * of a time.  Effects also have the time in which a message visits every node. */
+static struct story_step *joinable(struct story *self, const struct state *state,
+                                   enum story_kind kind, int64_t t_us) {
+    enum { TOGETHER_US = US_PER_S / 10 };
+    const int64_t round_us = state->elect.nodes * state->elect.timers.hop_us;
+    const int64_t span_us = kinds[kind].is_cause ? TOGETHER_US : time_max(TOGETHER_US, round_us);
+    struct story_step *step = newest(self, kind);
+    return step != NULL && t_us - step->first_us <= span_us ? step : NULL;
+}
+
+/* Adds nodes to the newest step.  Its sentence is true of them all only from t_us on, so
+ * that becomes its time. */
+static void join(struct story_step *step, const struct state *state, struct node_set nodes,
+                 int64_t t_us) {
+    story_repeat(step, state, t_us);
+    step->who = set_or(step->who, nodes);
+    step->t_us = t_us;
+}
+
+/* Returns the step of this kind since the last cause whose sentence names the node, or NULL.  It
+ * must be about the node `about`, unless that is NODE_NONE. */
+static struct story_step *find_naming(struct story *self, enum story_kind kind, uint8_t node,
+                                      uint8_t about) {
+    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
+        struct story_step *step = &self->step[i];
+        if (story_step_is_cause(step))
+            break;
+        if (step->kind == kind && set_has(step->who, node) &&
+            (about == NODE_NONE || step->node == about))
+            return step;
+    }
+
+    return NULL;
+}
+
 /* Makes a step that happens once, at t_us and with the current event.  `node` may be NODE_NONE. */
 static struct story_step new_step(const struct state *state, enum story_kind kind, int64_t t_us,
                                   uint8_t node) {
     return (struct story_step){
         .kind = kind,
         .t_us = t_us,
+        .first_us = t_us,
         .last_us = t_us,
         .first = state->events,
         .last = state->events,
@@ -114,13 +248,24 @@ static struct story_step new_step(const struct state *state, enum story_kind kin
     };
 }
 
-/* Appends a step and returns its place.  A full story drops its second step, since the first is
- * the cause. */
+/* Removes the step at this place. */
+static void remove_step(struct story *self, int at) {
+    self->count--;
+    memmove(&self->step[at], &self->step[at + 1], (size_t)(self->count - at) * sizeof self->step[0]);
+}
+
+/* Appends a step and returns its place.  A full story drops the step that matters least. */
 static struct story_step *append(struct story *self, struct story_step step) {
-    if (self->count == STORY_STEPS_MAX) { /* drop the second step: the first is the cause */
-        self->count--;
-        memmove(&self->step[1], &self->step[2], (STORY_STEPS_MAX - 2) * sizeof step);
+    if (self->count == STORY_STEPS_MAX) {
+        bool kept[STORY_STEPS_MAX];
+        choose_steps(self, STORY_STEPS_MAX - 1, -1, kept);
+
+        int least = 0;
+        while (kept[least])
+            least++;
+        remove_step(self, least);
     }
+
     self->step[self->count] = step;
     return &self->step[self->count++];
 }
@@ -174,8 +319,7 @@ static void extend(struct story *self, const struct state *state, enum story_kin
 static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
         const enum story_kind kind = self->step[i].kind;
-        const bool repairs = kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
-        if (kinds[kind].is_cause && !(harmful && repairs))
+        if (kinds[kind].is_cause && !(harmful && is_repair(kind)))
             return self->step[i].last_us;
     }
 
@@ -188,24 +332,28 @@ static bool is_led(const struct state *state, uint8_t node, int64_t t_us) {
     return !set_is_empty(leaders) && !set_is_empty(set_and(leaders, state_component(state, node)));
 }
 
-/* ---- causes: several of one kind in a row are one step ---- */
+/* ---- causes: several of one kind at nearly the same time are one step ---- */
 
-/* Adds a cause that happens to the event's node, or adds the node to the newest step if that is
- * of the same kind.  If the node was leading, the step notes its term. */
+/* Adds a cause that happens to the event's node, or adds the node to the newest step if it can
+ * be joined.  If the node was leading, the step notes its term. */
 static void add_cause(struct story *self, const struct state *before, const struct event *event,
                       enum story_kind kind) {
-    struct story_step *step = newest(self, kind), *first = &self->step[0];
+    struct story_step *step = joinable(self, before, kind, event->t_us), *first = &self->step[0];
 
     /* The common start is one step, whatever programs say in between. */
     if (kind == STORY_START && !self->over && first->kind == kind && first->t_us == event->t_us)
         step = first;
-    step = step != NULL ? story_repeat(step, before, event->t_us)
-                        : story_add(self, before, kind, event->t_us, event->node);
-    step->who = set_with(step->who, event->node);
+    if (step != NULL)
+        join(step, before, set_of(event->node), event->t_us);
+    else
+        step = story_add(self, before, kind, event->t_us, event->node);
 
-    const uint32_t term = before->node[event->node].lease_term;
-    if (term != 0 && state_leads(before, event->node, event->t_us))
-        step->term = term;
+    if (!state_leads(before, event->node, event->t_us))
+        return;
+
+    step->hits_leader |= !is_repair(kind);
+    if (before->node[event->node].lease_term != 0)
+        step->term = before->node[event->node].lease_term;
 }
 
 /* Adds that a node was killed or has exited.  A program's exit comes as an ERROR and as a STOP,
@@ -217,6 +365,18 @@ static void add_end(struct story *self, const struct state *before, const struct
         other->kind = STORY_ENDED;
     else
         add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
+}
+
+/* Does the step's partition leave a leader on a side that has at most half of the nodes? */
+static bool partitions_leader(const struct story_step *step, const struct state *state) {
+    const struct node_set leaders = state_leaders(state, step->t_us);
+    for (uint8_t i = 0; i < step->side_count; i++) {
+        if (2 * set_count(step->side[i]) <= step->nodes &&
+            !set_is_empty(set_and(step->side[i], leaders)))
+            return true;
+    }
+
+    return false;
 }
 
 /* Adds a cause for a command that changes links, clocks or disks, unless its effect is in place
@@ -241,14 +401,14 @@ static void on_command(struct story *self, const struct state *before, const str
     if (ends_fault && self->over)
         return; /* the fault did no harm */
 
-    /* Cuts in a row are one step, and so are heals, and faults of one kind; the step names a
+    /* Cuts at nearly the same time are one step, and so are heals, and faults of one kind; the step names a
      * link only if all name the same.  A disk command is never merged: each gets its own step. */
     enum story_kind kind = STORY_FAULT;
     if (cut)
         kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
-    struct story_step *step = newest(self, kind);
+    struct story_step *step = joinable(self, before, kind, event->t_us);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
-        story_repeat(step, before, event->t_us);
+        join(step, before, command->who, event->t_us);
         if (step->from != command->from || step->to != command->to) {
             step->from = NODE_NONE;
             step->to = NODE_NONE;
@@ -270,6 +430,8 @@ static void on_command(struct story *self, const struct state *before, const str
         step->delay_us = command->delay_us;
     else
         step->ppm = command_amount(command);
+
+    step->hits_leader = kind == STORY_CUT && partitions_leader(step, before);
 }
 
 /* ---- effects ---- */
@@ -314,7 +476,7 @@ static void on_drop(struct story *self, const struct state *before, const struct
 }
 
 /* Adds that a node without a leader starts a pre-vote.  Nodes that do so one after the other
- * share a step, and so does a node that tries again. */
+ * share a step, and a node that tries again is only counted. */
 static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
     if (self->over || is_led(before, event->node, event->t_us))
         return;
@@ -323,22 +485,14 @@ static void on_pre_vote(struct story *self, const struct state *before, const st
         state_is_quorum(before, state_connected(before)))
         return;
 
-    /* Look among the steps since the last cause for a pre-vote that has this node already, or
-     * that is the very last step.  Only a second try counts as a repeat. */
-    for (int i = self->count - 1; i >= 0 && !story_step_is_cause(&self->step[i]); i--) {
-        struct story_step *step = &self->step[i];
-        const bool again = set_has(step->who, event->node);
-        if (step->kind != STORY_PRE_VOTE || (!again && i < self->count - 1))
-            continue;
-        if (again)
-            story_repeat(step, before, event->t_us);
-
-        step->who = set_with(step->who, event->node);
-        step->last = before->events;
-        return;
-    }
-
-    story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
+    struct story_step *known = find_naming(self, STORY_PRE_VOTE, event->node, NODE_NONE);
+    struct story_step *step = newest(self, STORY_PRE_VOTE);
+    if (known != NULL)
+        story_repeat(known, before, event->t_us);
+    else if (step != NULL)
+        join(step, before, set_of(event->node), event->t_us);
+    else
+        story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
 }
 
 /* Adds the step for a change of role in the built-in election: a node asks for votes, resigns,
@@ -369,6 +523,19 @@ static void on_role(struct story *self, const struct state *before, const struct
     }
 }
 
+/* Is the sentence of a step of candidates or of followers still true of all that it names? */
+static bool still_holds(const struct story_step *step, const struct state *state) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const struct state_node *node = &state->node[i];
+        const bool holds =
+            step->kind == STORY_ASK ? node->role == ROLE_CANDIDATE : node->follows == step->node;
+        if (set_has(step->who, i) && !holds)
+            return false;
+    }
+
+    return true;
+}
+
 /* Adds the step for a program's change of role: a leader steps down, or a candidate asks for
  * votes. */
 static void on_program_role(struct story *self, const struct state *before,
@@ -384,15 +551,19 @@ static void on_program_role(struct story *self, const struct state *before,
         !set_is_empty(state_leaders(before, event->t_us)))
         return;
 
-    struct story_step *ask = newest(self, STORY_ASK); /* several in a row are one step */
-    ask = ask != NULL ? story_repeat(ask, before, event->t_us)
-                      : add_or_repeat(self, before, STORY_ASK, event->t_us, node);
-    ask->who = set_with(ask->who, node);
-    ask->term = event->term;
+    /* A step keeps the term of its first candidacy, which belongs to its time. */
+    struct story_step *known = find_naming(self, STORY_ASK, node, NODE_NONE);
+    struct story_step *step = joinable(self, before, STORY_ASK, event->t_us);
+    if (known != NULL)
+        story_repeat(known, before, event->t_us);
+    else if (step != NULL && still_holds(step, before))
+        join(step, before, set_of(node), event->t_us);
+    else
+        story_add(self, before, STORY_ASK, event->t_us, node)->term = event->term;
 }
 
-/* Adds that a node leads, if this is its first lease.  A renewal only updates the term of that
- * step. */
+/* Adds that a node leads, if this is its first lease.  A renewal in the same instant updates the
+ * term of that step. */
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
     struct story_step *lead = find(self, STORY_LEAD, event->node, true);
     /* A lease shows that an earlier lost heartbeat did no harm. */
@@ -402,14 +573,15 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
         /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
+        lead->has_rival = !set_is_empty(set_without(state_leaders(before, event->t_us), event->node));
     }
 
-    if (lead != NULL)
+    if (lead != NULL && lead->t_us == event->t_us)
         lead->term = event->term;
 }
 
 /* Adds that a node has found a leader that is new to it, by a VOTE of the built-in election or a
- * program's FOLLOW.  All followers of one leader share a step. */
+ * program's FOLLOW.  Nodes that find the same leader at nearly the same time share a step. */
 static void on_follow(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t leader = event->leader;
     if (self->over || leader == event->node || leader >= before->elect.nodes)
@@ -424,38 +596,62 @@ static void on_follow(struct story *self, const struct state *before, const stru
          state_acknowledged(before, event->node, event->t_us) == leader))
         return;
 
-    struct story_step *step = add_or_repeat(self, before, STORY_FOLLOW, event->t_us, leader);
-    /* A new step begins with its own node, the leader, in `who`; that is to list only followers. */
-    step->who = set_with(set_without(step->who, leader), event->node);
+    struct story_step *known = find_naming(self, STORY_FOLLOW, event->node, leader);
+    struct story_step *step = joinable(self, before, STORY_FOLLOW, event->t_us);
+    if (known != NULL)
+        story_repeat(known, before, event->t_us);
+    else if (step != NULL && step->node == leader && still_holds(step, before))
+        join(step, before, set_of(event->node), event->t_us);
+    else
+        story_add(self, before, STORY_FOLLOW, event->t_us, leader)->who = set_of(event->node);
 }
 
-/* Adds or repeats a step for a refused write, lost writes or a violation, and returns it.
+/* Adds or repeats a step for a refused write or a violation.
  * Damage never begins an incident: it is added to the last one even if that is over. */
-static struct story_step *add_damage(struct story *self, const struct state *before,
+static void add_damage(struct story *self, const struct state *before,
                                      const struct event *event, enum story_kind kind) {
     const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
     struct story_step *step = find(self, kind, node, false);
     if (step != NULL && step->property == event->property)
-        return story_repeat(step, before, event->t_us);
-
-    step = append(self, new_step(before, kind, event->t_us, node));
-    step->property = event->property;
-    return step;
+        story_repeat(step, before, event->t_us);
+    else
+        append(self, new_step(before, kind, event->t_us, node))->property = event->property;
 }
 
-/* Adds that these nodes lead at once, unless the story already tells of as many.  More leaders
- * within P of that step update it; later ones get a step of their own. */
+/* Adds that acknowledged writes are lost, as damage.  An incident has one such step, with their
+ * total.  It moves to the time at which the last of them were found missing. */
+static void add_lost(struct story *self, const struct state *before, const struct event *event) {
+    struct story_step step = new_step(before, STORY_LOST, event->t_us, NODE_NONE);
+    step.lost_writes = event->write_count;
+
+    const int known = first_of(self, STORY_LOST, 0);
+    if (known >= 0) {
+        step.lost_writes += self->step[known].lost_writes;
+        step.first = self->step[known].first;
+        step.first_us = self->step[known].first_us;
+        remove_step(self, known);
+    }
+
+    append(self, step);
+}
+
+/* Adds that these nodes lead at once, unless the story already tells of as many.  More leaders at
+ * nearly the same time join that step; later ones get a step of their own. */
 static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                             int64_t now_us) {
     struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
     if (step != NULL && set_count(leaders) <= set_count(step->who))
         return;
-    if (step == NULL || now_us - step->t_us > state->elect.timers.promise_us)
+
+    step = joinable(self, state, STORY_TWO_LEADERS, now_us);
+    if (step != NULL)
+        join(step, state, leaders, now_us);
+    else
         step = story_add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
     step->who = leaders;
 }
 
-/* Adds a violation as damage.  One of S2 (single leader) is told as two leaders instead. */
+/* Adds a violation as damage.  One of S2 (single leader) is told as a split brain instead. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct node_set leaders = state_leaders(before, event->t_us);
@@ -701,7 +897,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
             on_follow(self, before, event);
         break;
     case EVENT_LOST:
-        add_damage(self, before, event, STORY_LOST)->lost_writes += event->write_count;
+        add_lost(self, before, event);
         break;
     case EVENT_WRITE:
         /* A write that the resource did not accept was stopped by fencing. */
@@ -745,19 +941,32 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
     }
 }
 
-/* Writes a cut as its sides, "cut: AB | CDE", or as their number if there are many.  If all
- * nodes are still connected, it names the link where it can. */
-static void describe_cut(const struct story_step *step, struct text *out) {
+/* Writes a partition as its sides, "partition: AB | CDE".  The brief form has only their sizes if
+ * the nodes are many.  If all nodes are still connected, it names the link where it can. */
+static void describe_cut(const struct story_step *step, bool brief, struct text *out) {
+    enum { BRIEF_COLS = 8 }; /* These are left for the sides in a brief sentence. */
     if (step->side_count == 1 && step->command == COMMAND_CUT && step->from < NODES_MAX) {
-        text_addf(out, "cut: %s from %s", node_name(step->from), node_name(step->to));
-    } else if (step->side_count == 1) {
+        text_addf(out, "link %s-%s is cut", node_name(step->from), node_name(step->to));
+        return;
+    }
+    if (step->side_count == 1) {
         text_add(out, "some links are cut");
-    } else if (step->side_count > 3) {
-        text_addf(out, "cut into %u sides", step->side_count);
-    } else {
-        const char *bar = step->side_count > 2 ? "|" : " | ";
-        for (uint8_t i = 0; i < step->side_count; i++)
-            text_addf(out, "%s%s", i == 0 ? "cut: " : bar, short_letters(step->side[i]).data);
+        return;
+    }
+    if (step->side_count > 3) {
+        text_addf(out, brief ? "%u-way partition" : "partition into %u sides", step->side_count);
+        return;
+    }
+
+    const bool only_sizes = brief && step->nodes + step->side_count - 1 > BRIEF_COLS;
+    text_add(out, brief ? "partition " : "partition: ");
+    for (uint8_t i = 0; i < step->side_count; i++) {
+        if (i > 0)
+            text_add(out, brief ? "|" : " | ");
+        if (only_sizes)
+            text_addf(out, "%u", set_count(step->side[i]));
+        else
+            text_add(out, short_letters(step->side[i]).data);
     }
 }
 
@@ -808,9 +1017,9 @@ static void describe_details(const struct story_step *step, struct text *out) {
             text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
         break;
     case STORY_PRE_VOTE:
-        /* Each repeat is a node's second try; they are called "again and again" once the step
-         * has happened more often than it has nodes. */
-        text_add(out, step->times <= count ? " for election" : " again and again");
+        /* Some node has tried again if the step has happened more often than it has nodes. */
+        expand(step->times <= count ? "{starts a pre-vote|have begun pre-votes}"
+                                    : "{keeps|keep} trying pre-votes", step, false, out);
         break;
     case STORY_ASK:
         if (step->need > 1)
@@ -818,16 +1027,13 @@ static void describe_details(const struct story_step *step, struct text *out) {
         else if (step->need == 1)
             text_add(out, " that it leads");
         else if (step->term != TERM_NONE && count == 1)
-            expand(" in*", step, false, out);
+            expand(step->times > 1 ? ", from* on" : " in*", step, false, out);
         break;
     case STORY_LEAD:
     case STORY_STILL_LEAD:
         /* With a longer term the sentence would be too wide. */
         if (step->need > 1 && step->term < 100)
             text_addf(out, " with %u of %u votes", step->votes, step->voters);
-        break;
-    case STORY_VIOLATION:
-        text_addf(out, " (%s)", property_info[step->property].name);
         break;
     default:
         break;
@@ -845,23 +1051,21 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
 
     switch (step->kind) {
     case STORY_CUT:
-        describe_cut(step, out);
+        describe_cut(step, brief, out);
         break;
     case STORY_FAULT:
         describe_fault(step, out);
         break;
     case STORY_ASK:
-        if (step->need == 0)
-            expand("@ {is a candidate|want to lead}", step, brief, out);
+        if (step->need > 0)
+            expand(step->need > 1 ? "$ requests votes" : "$ tells the others", step, brief, out);
+        else if (brief && count > 3)
+            text_addf(out, "%u candidates", count);
         else
-            expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
-        break;
-    case STORY_TWO_LEADERS:
-        if (brief)
-            text_add(out, count > 2 ? "several leaders" : "two leaders");
+            expand("@ {is a candidate|are candidates}", step, brief, out);
         break;
     case STORY_LOST:
-        text_addf(out, "%s write%s gone", short_count(step->lost_writes).data,
+        text_addf(out, "%s %swrite%s lost", short_count(step->lost_writes).data, brief ? "" : "acknowledged ",
                   plural(step->lost_writes));
         break;
     case STORY_VIOLATION:

@@ -561,7 +561,7 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     *out = (struct why){ .rule = -1 };
     /* The description leaves out the checks that a broken rule skips.  Only the built-in
      * election has known rules. */
-    event_describe_broken(event, before->elect.broken, &says);
+    event_describe_in(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
     if (subject_info[before->subject].has_known_rules)
         explain_election(before, about, out);

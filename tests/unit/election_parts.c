@@ -355,8 +355,7 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
           "lease runs out)" },
         { INEQUALITY_PRE_VOTE_COVERS_RING, offsetof(struct timers, pre_vote_interval_us), 55001,
           55000,
-          "E > R does not hold: E = 55ms, R = 55ms (a candidacy must be back before its node "
-          "stands again)" },
+          "E > R does not hold: E = 55ms, R = 55ms (a pre-vote must return before its node starts another)" },
         { INEQUALITY_HEARTBEAT_COVERS_RING, offsetof(struct timers, heartbeat_us), 55000, 54999,
           "H >= R does not hold: H = 54999us, R = 55ms (one heartbeat under way at a time)" },
     };

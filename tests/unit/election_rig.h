@@ -1,7 +1,7 @@
 /* One node of the election, step by step.  A story gives its state, and then inputs:
  *
  *     B follower, term 4, voted C, promise 10
- *     10 A's candidacy => pass to C, votes AB | tried 10
+ *     10 A's pre-vote => pass to C, votes AB | tried 10
  *
  * A state is a node, its role, and any of
  *     term N, voted X, follows, promise T   its vote, and until when it is bound by it

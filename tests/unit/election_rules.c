@@ -25,11 +25,11 @@ TEST(rule_1_a_follower_campaigns_once_it_is_free) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower, term 1, voted C, follows, promise 300\n"
                 "299\n"
-                "300 => campaign; candidacy to B | no leader, answers A\n"
+                "300 => campaign; pre-vote to B | no leader, answers A\n"
                 /* The third node waits 2 D longer. */
                 "C follower\n"
                 "3\n"
-                "4 => campaign; candidacy to A | answers C\n"
+                "4 => campaign; pre-vote to A | answers C\n"
                 /* No other role campaigns. */
                 "A candidate, promise 0, beat 150\n"
                 "149\n"
@@ -37,95 +37,95 @@ TEST(rule_1_a_follower_campaigns_once_it_is_free) {
                 "149\n");
 }
 
-TEST(rule_1_after_a_failed_candidacy_nodes_ask_directly_in_turns_of_th) {
+TEST(rule_1_after_a_failed_pre_vote_nodes_ask_directly_in_turns_of_th) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower, tried 0\n"
                 "49\n"
-                "50 => campaign; candidacy directly to BC | answers A\n"
+                "50 => campaign; pre-vote directly to BC | answers A\n"
                 "A follower, tried 0, promise 80\n"
                 "79\n"
                 /* Only worse nodes are asked, and slow links change no turn. */
                 "B follower, tried 100, answers B, backoff 3\n"
                 "159\n"
-                "160 => campaign; candidacy directly to C\n"
+                "160 => campaign; pre-vote directly to C\n"
                 "C follower, tried 100, answers C\n"
                 "169\n"
                 "170 => campaign\n"
                 "A follower, tried 0\n"
-                "50 absent B => campaign; candidacy directly to C | answers A\n"
+                "50 absent B => campaign; pre-vote directly to C | answers A\n"
                 /* After a vote it begins with the ring again. */
                 "B follower, tried 0, answers B\n"
                 "5 A's heartbeat, direct, sent 4 => store term 1 for A; promise 305; follow A; "
                 "answer A, votes AB | tried never, answers -\n"
-                "307 => campaign; candidacy to C | no leader, answers B\n");
+                "307 => campaign; pre-vote to C | no leader, answers B\n");
 }
 
-TEST(rule_2_a_candidacy_that_returns_with_a_quorum_elects_a_free_follower) {
+TEST(rule_2_a_pre_vote_that_returns_with_a_quorum_elects_a_free_follower) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower, term 4, voted C, follows, promise 10, tried 9, answers A\n"
-                "10 A's candidacy, votes A => drop: no-quorum\n"
-                "10 A's candidacy, votes AC => store term 5 for A; candidate by rule 2; "
+                "10 A's pre-vote, votes A => drop: no-quorum\n"
+                "10 A's pre-vote, votes AC => store term 5 for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | no leader, since 10, beat 110\n"
                 "A follower, term 4, voted C, promise 11, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => drop: promised-meanwhile\n"
+                "10 A's pre-vote, votes ABC => drop: promised-meanwhile\n"
                 "A candidate, promise 10\n"
-                "10 A's candidacy, votes ABC => drop: not-follower\n"
+                "10 A's pre-vote, votes ABC => drop: not-follower\n"
                 "A leader, promise 11, lease 11\n"
-                "10 A's candidacy, votes ABC => drop: not-follower\n"
+                "10 A's pre-vote, votes ABC => drop: not-follower\n"
                 /* The last term does not wrap, and there is no second vote in it. */
                 "A follower, term max, voted C, promise 10, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => drop: promised-meanwhile\n"
+                "10 A's pre-vote, votes ABC => drop: promised-meanwhile\n"
                 "A follower, term max, voted A, promise 10, tried 9, answers A\n"
-                "10 A's candidacy, votes ABC => store term max for A; candidate by rule 2; "
+                "10 A's pre-vote, votes ABC => store term max for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | since 10, beat 110\n");
     ring_of(2, QUORUM_MAJORITY);
     STORY(step, "B follower, tried 5\n"
-                "10 A's candidacy => pass to A, votes AB | tried 10\n"
+                "10 A's pre-vote => pass to A, votes AB | tried 10\n"
                 "A follower, tried 5, answers A\n"
-                "10 A's candidacy, votes AB => store term 1 for A; candidate by rule 2; "
+                "10 A's pre-vote, votes AB => store term 1 for A; candidate by rule 2; "
                 "promise 310; heartbeat to B | since 10, beat 110\n");
 }
 
 TEST(rule_2_a_free_node_passes_better_candidates_on_and_promises_nothing) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, term 4, voted C, promise 10, tried 9\n"
-                "10 C's candidacy, votes AC => drop: worse\n"
-                "10 A's candidacy => pass to C, votes AB | tried 10\n"
+                "10 C's pre-vote, votes AC => drop: worse\n"
+                "10 A's pre-vote => pass to C, votes AB | tried 10\n"
                 "C follower, term 4, voted C, promise 10, tried 9\n"
-                "10 A's candidacy, votes AB => pass to A, votes ABC | tried 10\n"
+                "10 A's pre-vote, votes AB => pass to A, votes ABC | tried 10\n"
                 "B candidate, promise 10\n"
-                "10 A's candidacy => pass to C, votes AB | tried 10\n"
+                "10 A's pre-vote => pass to C, votes AB | tried 10\n"
                 "B follower, term 4, voted C, promise 11, tried 9\n"
-                "10 A's candidacy => drop: not-free\n"
-                "10 C's candidacy, votes AC => drop: not-free\n"
+                "10 A's pre-vote => drop: not-free\n"
+                "10 C's pre-vote, votes AC => drop: not-free\n"
                 "B follower, term 4, voted C, promise 8\n" /* Its own turn has come. */
-                "10 C's candidacy, votes AC "
-                "=> drop: worse; campaign; candidacy to C | answers B\n");
+                "10 C's pre-vote, votes AC "
+                "=> drop: worse; campaign; pre-vote to C | answers B\n");
 }
 
 TEST(rule_2_a_candidate_gives_way_only_to_a_better_one_and_is_then_not_elected) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, tried 0, answers B\n"
-                "3 C's candidacy, votes AC => drop: worse\n"
-                "4 B's candidacy => drop: no-quorum\n"
-                "5 A's candidacy => pass to C, votes AB | tried 5, answers -\n"
-                "7 B's candidacy, direct, from C, votes BC => drop: gave-way\n"
-                "8 B's candidacy, votes ABC => drop: gave-way\n");
+                "3 C's pre-vote, votes AC => drop: worse\n"
+                "4 B's pre-vote => drop: no-quorum\n"
+                "5 A's pre-vote => pass to C, votes AB | tried 5, answers -\n"
+                "7 B's pre-vote, direct, from C, votes BC => drop: gave-way\n"
+                "8 B's pre-vote, votes ABC => drop: gave-way\n");
 }
 
 /* A better node that asks directly may be half connected, and fail for ever. */
 TEST(rule_2_a_node_waits_e_for_a_direct_candidate_once_and_then_only_th) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower\n"
-                "0 A's candidacy, direct => answer A, votes AB | tried 0\n"
+                "0 A's pre-vote, direct => answer A, votes AB | tried 0\n"
                 "deadline => 60\n"
-                "55 A's candidacy, direct => answer A, votes AB | tried 5\n"
+                "55 A's pre-vote, direct => answer A, votes AB | tried 5\n"
                 "deadline => 65\n"
-                "65 => campaign; candidacy directly to C | answers B\n"
+                "65 => campaign; pre-vote directly to C | answers B\n"
                 /* No wait gets shorter. */
-                "66 A's candidacy, direct => answer A, votes AB | answers -\n"
+                "66 A's pre-vote, direct => answer A, votes AB | answers -\n"
                 /* The ring works: E again. */
-                "90 A's candidacy => pass to C, votes AB | tried 90\n");
+                "90 A's pre-vote => pass to C, votes AB | tried 90\n");
 }
 
 TEST(rule_3_a_free_node_votes_in_a_higher_term_or_asks_for_one) {
@@ -271,9 +271,9 @@ TEST(rule_6_a_leader_steps_down_when_its_lease_ends_and_before_anything_else) {
                 "200 => follower by rule 6 | promise 200, tried 250, answers -\n"
                 /* It campaigns no sooner than its promise would have ended. */
                 "299\n"
-                "300 => campaign; candidacy directly to BC | answers A\n"
+                "300 => campaign; pre-vote directly to BC | answers A\n"
                 "A leader, beat 250, promise 200\n"
-                "200 => follower by rule 6; campaign; candidacy directly to BC | answers A\n"
+                "200 => follower by rule 6; campaign; pre-vote directly to BC | answers A\n"
                 "A leader, beat 200\n"
                 "200 => follower by rule 6 | promise 200, tried 250\n"
                 "A leader, beat 250\n"
@@ -291,19 +291,19 @@ TEST(rule_6_a_leader_steps_down_when_its_lease_ends_and_before_anything_else) {
 TEST(rule_7_a_node_that_does_not_acknowledge_within_th_is_skipped) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(step, "A follower\n"
-                "0 => campaign; candidacy to B | answers A\n"
+                "0 => campaign; pre-vote to B | answers A\n"
                 "1 ack 9\n"
-                "waiting => A's candidacy at B until 10\n"
+                "waiting => A's pre-vote at B until 10\n"
                 "9.999\n"
                 "10 => skip B; pass to C\n"
                 "12 ack 1, took 12 => | backoff 1\n" /* The next hop waits longer. */
                 "20 => skip C; pass to D\n"
-                "waiting => A's candidacy at D until 40\n"
+                "waiting => A's pre-vote at D until 40\n"
                 "21 ack 3, from D, took 1 => | backoff 0\n"
                 "40\n"
                 /* Only time skips a node, not a message that comes when it is due. */
                 "A follower\n"
-                "0 => campaign; candidacy to B | answers A\n"
+                "0 => campaign; pre-vote to B | answers A\n"
                 "10 ack 9\n"
                 "11 ack 1, took 11 => | backoff 1\n"
                 "waiting\n");
@@ -330,7 +330,7 @@ TEST(rule_7_an_answer_that_comes_after_the_wait_doubles_it_up_to_about_h) {
 TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower\n"
-                "0 => campaign; candidacy to B | answers A\n"
+                "0 => campaign; pre-vote to B | answers A\n"
                 "10 => skip B; pass to C\n"
                 "20 => skip C; drop: no-quorum\n"
                 "B follower, voted C, promise 100\n"
@@ -338,7 +338,7 @@ TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
                 "10 => skip C; pass to A\n"
                 "20 => skip A; drop: unanswered\n"
                 /* Hop 0 marks an own message that never left; one that came did leave. */
-                "30 A's candidacy, hop 0 => drop: not-free\n");
+                "30 A's pre-vote, hop 0 => drop: not-free\n");
     ring_of(3, QUORUM_NONE);
     STORY(step, "A candidate, beat 0\n"
                 "0 => promise 300; heartbeat to B | beat 100, answers A\n"
@@ -349,17 +349,17 @@ TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
 TEST(rule_7_messages_wait_side_by_side_unless_kind_and_origin_are_the_same) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(step, "C follower, tried 0\n"
-                "1 B's candidacy => pass to D, votes BC | tried 1\n"
-                "2 A's candidacy, votes AB => pass to D, votes ABC | tried 2\n"
+                "1 B's pre-vote => pass to D, votes BC | tried 1\n"
+                "2 A's pre-vote, votes AB => pass to D, votes ABC | tried 2\n"
                 "3 A's heartbeat, votes AB, sent 1 => store term 1 for A; promise 303; follow A; "
                 "pass to D, votes ABC | tried never\n"
                 /* One is given up at each step: by kind and origin, not by age. */
                 "20 => skip D; pass to A\n"
-                "waiting => B's candidacy at D until 11, A's heartbeat at D until 13, A's "
-                "candidacy at A until 30\n"
+                "waiting => B's pre-vote at D until 11, A's heartbeat at D until 13, A's "
+                "pre-vote at A until 30\n"
                 "20 => skip D; pass to A\n"
-                "waiting => A's heartbeat at D until 13, A's candidacy at A until 30, B's "
-                "candidacy at A until 30\n"
+                "waiting => A's heartbeat at D until 13, A's pre-vote at A until 30, B's "
+                "pre-vote at A until 30\n"
                 "deadline => 13\n"
                 "B follower, voted C, promise 100\n"
                 "0 A's heartbeat => pass to C\n"
@@ -369,10 +369,10 @@ TEST(rule_7_messages_wait_side_by_side_unless_kind_and_origin_are_the_same) {
                 "7 ack 2\n"
                 "waiting\n"
                 "C follower, tried 0\n" /* The same when they came in the other order. */
-                "1 A's candidacy, votes AB => pass to D, votes ABC | tried 1\n"
-                "2 B's candidacy => pass to D, votes BC | tried 2\n"
+                "1 A's pre-vote, votes AB => pass to D, votes ABC | tried 1\n"
+                "2 B's pre-vote => pass to D, votes BC | tried 2\n"
                 "20 => skip D; pass to A\n"
-                "waiting => B's candidacy at D until 12, A's candidacy at A until 30\n");
+                "waiting => B's pre-vote at D until 12, A's pre-vote at A until 30\n");
 }
 
 TEST(rule_7_all_messages_of_ten_nodes_can_wait_at_once) {
@@ -381,18 +381,18 @@ TEST(rule_7_all_messages_of_ten_nodes_can_wait_at_once) {
     given("J follower, tried 0");
     for (int i = 0; i < 27; i++) {
         struct text ignored = text_local(200);
-        const char *kind = i < 9 ? "candidacy" : "heartbeat";
+        const char *kind = i < 9 ? "pre-vote" : "heartbeat";
         if (i == 18)
             step("900", &ignored); /* it campaigns, and then all heartbeats come again */
         step(text_temp("%d %s's %s", i < 18 ? 1 : 900, node_name(i % 9), kind), &ignored);
     }
-    assert_int_equal(node.waiting_count, 19); /* with its own candidacy */
+    assert_int_equal(node.waiting_count, 19); /* with its own pre-vote */
 }
 
 TEST(rule_7_absent_nodes_are_skipped_at_once) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(step, "A follower\n"
-                "0 absent BC => campaign; candidacy to D | answers A\n"
+                "0 absent BC => campaign; pre-vote to D | answers A\n"
                 "B follower, voted C, promise 100\n"
                 "0 A's heartbeat, from D, absent C => pass to D\n"
                 "10 absent AC => skip D; drop: unanswered\n"
@@ -404,7 +404,7 @@ TEST(rule_7_messages_follow_the_order_of_the_ring) {
     ring_of(4, QUORUM_MAJORITY);
     elect_ring(&config, (const uint8_t[]){ B, D, A, C }, 4);
     STORY(step, "A follower\n"
-                "0 => campaign; candidacy to C | answers A\n"
+                "0 => campaign; pre-vote to C | answers A\n"
                 "10 => skip C; pass to B\n"
                 "20 => skip B; pass to D\n");
 }
@@ -430,31 +430,31 @@ TEST(the_last_node_of_the_active_list_leads_in_one_step) {
 TEST(rule_8_a_direct_message_is_answered_directly_by_a_node_that_agrees) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "C follower, promise 10\n"
-                "10 A's candidacy, direct, from A => answer A, votes AC | tried 10\n"
+                "10 A's pre-vote, direct, from A => answer A, votes AC | tried 10\n"
                 "C follower, promise 10\n"
-                "10 B's candidacy, direct => answer B, votes BC | tried 10\n"
+                "10 B's pre-vote, direct => answer B, votes BC | tried 10\n"
                 "C follower, promise 10\n"
                 "10 A's heartbeat, direct, from A, sent 9 "
                 "=> store term 1 for A; promise 310; follow A; answer A, votes AC\n"
                 "C follower, term 4, voted B, promise 10, tried 9\n"
                 "10 A's heartbeat, direct, from A, sent 9 => answer A, need 5\n"
                 "C follower, voted B, promise 11\n"
-                "10 A's candidacy, direct, from A => drop: not-free\n"
+                "10 A's pre-vote, direct, from A => drop: not-free\n"
                 "10 A's heartbeat, direct, from A\n"
                 "A follower, promise 10, tried 9\n"
-                "10 B's candidacy, direct, from B => drop: worse\n");
+                "10 B's pre-vote, direct, from B => drop: worse\n");
 }
 
 TEST(rule_8_direct_answers_add_up_to_an_election) {
     ring_of(5, QUORUM_MAJORITY);
     STORY(step, "A follower, tried 0\n"
-                "50 => campaign; candidacy directly to BCDE | answers A\n"
-                "52 A's candidacy, direct, from D, votes AD => | answers AD\n"
-                "52 A's candidacy, direct, from D, votes AD\n"
-                "53 A's candidacy, direct, from B, votes AB => store term 1 for A; "
+                "50 => campaign; pre-vote directly to BCDE | answers A\n"
+                "52 A's pre-vote, direct, from D, votes AD => | answers AD\n"
+                "52 A's pre-vote, direct, from D, votes AD\n"
+                "53 A's pre-vote, direct, from B, votes AB => store term 1 for A; "
                 "candidate by rule 2; promise 353; heartbeat directly to BCDE "
                 "| since 53, beat 153, answers A\n"
-                "54 A's candidacy, direct, from C, votes AC => drop: not-follower\n");
+                "54 A's pre-vote, direct, from C, votes AC => drop: not-follower\n");
 }
 
 TEST(rule_8_after_a_lost_heartbeat_the_leader_asks_directly_until_all_answer) {
@@ -515,7 +515,7 @@ TEST(rule_9_only_a_leader_with_a_lease_resigns) {
 TEST(rule_9_a_resignation_ends_only_promises_to_that_leader_up_to_that_term) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, term 1, voted A, follows, promise 300\n"
-                "10 A's resignation => free of A; pass to C; campaign; candidacy to C "
+                "10 A's resignation => free of A; pass to C; campaign; pre-vote to C "
                 "| promise 8, no leader, answers B\n"
                 "C follower, term 1, voted A, follows, promise 300\n"
                 "10 A's resignation => free of A; pass to A | promise 8\n"
@@ -535,13 +535,13 @@ TEST(rule_9_a_resignation_ends_only_promises_to_that_leader_up_to_that_term) {
 TEST(rule_9_the_old_leader_lets_worse_candidates_pass_until_it_votes_or_campaigns) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower, term 1, voted A, promise 10, tried 250, resigned\n"
-                "10 B's candidacy, votes BC => pass to B, votes ABC\n"
+                "10 B's pre-vote, votes BC => pass to B, votes ABC\n"
                 "20 B's heartbeat, term 2, sent 18, votes BC => store term 2 for B; promise 320; "
                 "follow B; pass to B, votes ABC | tried never, not resigned\n"
                 "A follower, term 1, voted A, promise 10, tried 5, resigned\n"
-                "20 B's candidacy, votes BC => pass to B, votes ABC | tried 20\n"
+                "20 B's pre-vote, votes BC => pass to B, votes ABC | tried 20\n"
                 "A follower, term 1, voted A, promise 10, tried 250, resigned\n"
-                "300 => campaign; candidacy directly to BC | answers A, not resigned\n");
+                "300 => campaign; pre-vote directly to BC | answers A, not resigned\n");
 }
 
 /* Or the heartbeat would come after it, and bind the nodes that it has just set free. */
@@ -551,23 +551,23 @@ TEST(rule_9_a_resignation_replaces_a_waiting_heartbeat_of_its_term_and_nothing_e
                 "10 A's heartbeat => promise 310; pass to C, votes AB\n"
                 "11 A's resignation, term 0 => pass to C\n"
                 "12 A's resignation => free of A; drop A's heartbeat: superseded; "
-                "drop A's resignation: superseded; pass to C; campaign; candidacy to C "
+                "drop A's resignation: superseded; pass to C; campaign; pre-vote to C "
                 "| promise 10, no leader, answers B\n"
                 "C follower, term 1, voted A, promise 9, tried 9\n"
-                "10 A's candidacy, votes AB => pass to A, votes ABC | tried 10\n"
+                "10 A's pre-vote, votes AB => pass to A, votes ABC | tried 10\n"
                 "11 A's resignation => pass to A\n"
                 "12 A's heartbeat, term 2, votes AB => store term 2 for A; promise 312; "
                 "follow A; pass to A, votes ABC | tried never\n");
 }
 
-/* Or the node after a dead one gets the candidacy first, and is not yet free. */
+/* Or the node after a dead one gets the pre-vote first, and is not yet free. */
 TEST(past_a_silent_node_a_release_goes_ahead_of_the_candidate) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(step, "B follower, term 1, voted A, follows, promise 300\n"
-                "12 A's resignation => free of A; pass to C; campaign; candidacy to C "
+                "12 A's resignation => free of A; pass to C; campaign; pre-vote to C "
                 "| promise 10, no leader, answers B\n"
                 "22 => skip C; pass to D\n"
-                "waiting => B's candidacy at C until 22, A's resignation at D until 32\n");
+                "waiting => B's pre-vote at C until 22, A's resignation at D until 32\n");
 }
 
 TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
@@ -579,13 +579,13 @@ TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
                 "10 B's heartbeat, votes BC => pass to B\n"
                 /* One vote is enough. */
                 "A follower, promise 10, tried 9, answers A\n"
-                "10 A's candidacy => store term 1 for A; candidate by rule 2; promise 310; "
+                "10 A's pre-vote => store term 1 for A; candidate by rule 2; promise 310; "
                 "heartbeat to B | since 10, beat 110\n"
                 /* No node gives way, or asks directly. */
                 "B follower, tried 5, answers B\n"
-                "10 A's candidacy => pass to C, votes AB\n"
+                "10 A's pre-vote => pass to C, votes AB\n"
                 "B follower, tried 0\n"
-                "52 => campaign; candidacy to C | answers B\n"
+                "52 => campaign; pre-vote to C | answers B\n"
                 "A leader, answers A\n"
                 "100 => promise 400; heartbeat to B | beat 200\n");
 }
@@ -593,8 +593,8 @@ TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
 TEST(messages_that_cannot_be_change_nothing) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, term 1, voted C, promise 300, tried 9\n"
-                "10 D's candidacy\n"
-                "10 A's candidacy, from D\n"
+                "10 D's pre-vote\n"
+                "10 A's pre-vote, from D\n"
                 "10 A's heartbeat, from B\n"
                 "10 A's postcard\n"
                 "10 ack 99\n"
@@ -646,13 +646,13 @@ TEST(a_message_says_why_it_was_sent) {
     const char *bound = "B follower, term 2, voted A, follows, promise 300";
     ring_of(3, QUORUM_MAJORITY);
     assert_int_equal(why_sent("A leader", "50 resign"), WHY_RESIGNED);
-    assert_int_equal(why_sent(resigned, "10 C's candidacy"), WHY_GOES_FIRST);
-    assert_int_equal(why_sent(resigned, "10 A's candidacy"), WHY_BETTER);
-    assert_int_equal(why_sent(free, "10 A's candidacy"), WHY_BETTER);
+    assert_int_equal(why_sent(resigned, "10 C's pre-vote"), WHY_GOES_FIRST);
+    assert_int_equal(why_sent(resigned, "10 A's pre-vote"), WHY_BETTER);
+    assert_int_equal(why_sent(free, "10 A's pre-vote"), WHY_BETTER);
     assert_int_equal(why_sent(bound, "10 A's resignation, term 2"), WHY_RELEASED);
     assert_int_equal(why_sent(bound, "10 A's resignation, term 1"), WHY_NOT_ITS_LEADER);
     config.broken = rule_break(config.broken, RULE_EXTINCTION);
-    assert_int_equal(why_sent(free, "10 C's candidacy"), WHY_BETTER);
+    assert_int_equal(why_sent(free, "10 C's pre-vote"), WHY_BETTER);
 }
 
 /* ---- `--break RULE` changes just what the rule's row says ---- */
@@ -691,7 +691,7 @@ TEST(broken_rules_of_voting) {
                 "without lease-within-votes => [...]promise 110[...]\n"
                 "B follower, term 3, voted A, follows, promise 300\n"
                 "10 A's resignation, term 2 => pass to C\n"
-                "without release-term => free of A; pass to C; campaign; candidacy to C "
+                "without release-term => free of A; pass to C; campaign; pre-vote to C "
                 "| promise 8, no leader, answers B\n");
 }
 
@@ -740,22 +740,22 @@ TEST(broken_rules_of_leading) {
 TEST(broken_rules_of_campaigning) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "B follower, promise 10, tried 9, answers B\n"
-                "10 C's candidacy => drop: worse\n"
+                "10 C's pre-vote => drop: worse\n"
                 "without extinction => pass to C, votes BC\n"
-                "10 A's candidacy => pass to C, votes AB | tried 10, answers -\n"
+                "10 A's pre-vote => pass to C, votes AB | tried 10, answers -\n"
                 "without give-way => pass to C, votes AB\n"
                 "B follower, term 4, voted C, promise 11, tried 9\n"
-                "10 A's candidacy => drop: not-free\n"
+                "10 A's pre-vote => drop: not-free\n"
                 "without leader-stickiness => pass to C, votes AB | tried 10\n"
                 "A follower, tried 9, answers A\n"
-                "10 A's candidacy => drop: no-quorum\n"
+                "10 A's pre-vote => drop: no-quorum\n"
                 "without pre-vote-quorum => store term 1 for A; candidate by rule 2[...]\n"
                 "B follower, tried 0\n"
                 "52\n"
-                "without directly => campaign; candidacy to C | answers B\n"
+                "without directly => campaign; pre-vote to C | answers B\n"
                 "A follower\n"
-                "0 absent B => campaign; candidacy to C | answers A\n"
-                "without hop-skip => campaign; candidacy to B | answers A\n"
+                "0 absent B => campaign; pre-vote to C | answers A\n"
+                "without hop-skip => campaign; pre-vote to B | answers A\n"
                 "10 => skip B; pass to C\n"
                 "without hop-skip => skip B; drop: unanswered\n");
 }

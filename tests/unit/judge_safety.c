@@ -276,7 +276,7 @@ TEST(s5_a_new_clock_rate_is_judged_when_promise_and_lease_have_both_been_restate
 
 TEST(s6_a_node_follows_only_a_leader_that_has_sent_a_heartbeat_in_that_term) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 A sends candidacy to B\n"
+    STORY(judge, "0 A sends pre-vote to B\n"
                  "0 B follows A in term 1 => S6\n"
                  "details => S6 known leader: B acknowledges A in term 1, in which it sent no "
                  "heartbeat\n"

@@ -55,7 +55,7 @@ static inline int64_t next_time(char **line) {
     return text_equal(word, "never") ? TIME_PAST : (int64_t)(strtod(word, NULL) * 1000 + 0.5);
 }
 
-/* "candidacy", "heartbeat" and so on; MESSAGE_COUNT for other words. */
+/* "pre-vote", "heartbeat" and so on; MESSAGE_COUNT for other words. */
 static inline enum message_kind message_by_word(const char *word) {
     enum message_kind kind = 0;
     while (kind < MESSAGE_COUNT && !text_equal(word, message_table[kind].words))

@@ -69,7 +69,7 @@ static int candidacies(uint8_t nodes, enum quorum_policy policy, int hop_ms, boo
     return sent[MESSAGE_PRE_VOTE];
 }
 
-TEST(a_common_start_costs_one_candidacy_round_the_ring) {
+TEST(a_common_start_costs_one_pre_vote_round_the_ring) {
     assert_int_equal(candidacies(10, QUORUM_ACTIVE, 1, false), 10);
     assert_int_equal(candidacies(10, QUORUM_MAJORITY, 1, false), 10);
 }

@@ -81,7 +81,7 @@ static void event(const char *fields) {
 static const char *words(struct rule_set broken) {
     static char buffer[512];
     struct text text = text_in(buffer, sizeof buffer);
-    event_describe_broken(&record.event, broken, &text);
+    event_describe_in(&record.event, &(struct elect_config){ .broken = broken }, &text);
     return buffer;
 }
 
@@ -93,24 +93,24 @@ static void check(const char *fields, const char *expected) {
 TEST(events_of_the_election_are_read_written_and_said) {
     begin();
     check("'start','node':'B','term':3,'voted':'C','promise_until_us':1770000,'revived':true",
-          "B is revived, term 3, had voted for C; votes for nobody else for 270 ms");
+          "B is revived, term 3; it had voted for C, and votes for nobody else for 270 ms");
     check("'start','node':'B','term':3,'voted':'C','promise_until_us':1500000,'revived':true",
-          "B is revived, term 3, had voted for C; does not wait");
+          "B is revived, term 3; it had voted for C, and is free to vote at once");
     check("'start','node':'B','term':0,'voted':null,'promise_until_us':0,'revived':false",
           "B starts, term 0");
-    check("'stop','node':'B'", "B is dead");
-    check("'stall','node':'B'", "B is stalled");
-    check("'wake','node':'B'", "B wakes up");
-    check("'pre_vote','node':'B','term':3", "B stands for election");
+    check("'stop','node':'B'", "B is down");
+    check("'stall','node':'B'", "B is paused");
+    check("'wake','node':'B'", "B resumes");
+    check("'pre_vote','node':'B','term':3", "B starts a pre-vote");
     check("'vote','node':'B','term':1,'leader':'B','promise_until_us':1770000",
-          "B votes for itself in term 1 (promised for 270 ms)");
+          "B votes for itself in term 1 (valid for 270 ms)");
     check("'vote','node':'B','term':1,'leader':'A','promise_until_us':1490000",
-          "B votes for A in term 1 without a promise");
+          "B votes for A in term 1 (the vote expires at once)");
     check("'lease','node':'B','term':4,'until_us':1700000,'votes':['B','D','E'],'membership_"
           "version':2",
           "B holds the lease of term 4 for 200 ms, by the votes of BDE");
     check("'follow','node':'B','term':4,'leader':'A'", "B follows A in term 4");
-    check("'release','node':'B','term':4,'leader':'D'", "B is free: D has resigned");
+    check("'release','node':'B','term':4,'leader':'D'", "B is free to vote: D has resigned");
     check("'leader_write','node':'B','term':4,'count':9", "B sends write 9 of term 4");
     check("'write','node':'B','term':4,'count':9,'accepted':false,'highest':5",
           "resource REFUSES B's write 9, fencing token 4 (it has seen 5)");
@@ -124,7 +124,7 @@ TEST(events_of_the_election_are_read_written_and_said) {
     check("'skip','node':'B','skipped':'D','message':'PRE_VOTE','origin':'E'",
           "B skips D: no answer");
     check("'membership','version':3,'members':['A','B','D'],'pending':['+C','-B']",
-          "active list 3: A B D; to join: C; to leave: B");
+          "the membership is A B D; waiting to join: C; waiting to leave: B");
     check("'command','text':'partition A B | C D E'", "partition A B | C D E");
     check("'expect','text':'expect leader A','line':12,'met':true", "expect leader A: met");
     check("'violation','property':'S2','detail':'two \\'leases\\'\\u000a\\\\','expected':true,"
@@ -143,7 +143,7 @@ TEST(so_are_the_events_of_programs_and_systems) {
           "B is looking, term 3/B: no beat");
     check("'lease','node':'B','term':[3,null],'until_us':null", "B leads until it says otherwise");
     check("'follow','node':'B','term':null,'leader':null", "B follows nobody");
-    check("'alarm','node':'B'", "B is woken, as it had asked");
+    check("'alarm','node':'B'", "B's timer fires");
     check("'hang','node':'B'", "B waits for its disk");
     check("'store','node':'B','value':'[1]'", "B stores [1]");
     check("'error','node':'B','detail':'B ended','ended':true", "B ended");
@@ -164,17 +164,16 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     const struct rule_set none = { 0 };
     check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
           "'why':'its pre-vote returned with a quorum while it was free'",
-          "B asks for votes, term 4: a quorum is free to vote for it");
+          "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");
     EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
-                "B asks for votes, term 4: its candidacy came back while it was free to "
-                "vote; whoever passed it on (--break pre-vote-quorum)");
+                "B requests votes, term 4: its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
     record.event.why = WHY_QUORUM_VOTED;
     EXPECT_TEXT(words(rule_break(none, RULE_RETURNED_QUORUM)),
-                "B leads, term 4: its heartbeat came back in time, in its term; nobody "
+                "B leads, term 4: its heartbeat returned in time, in its term; nobody "
                 "counts its votes (--break reply-quorum)");
     EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
-                "B leads, term 4: its heartbeat came back, with the votes of a quorum in "
+                "B leads, term 4: its heartbeat returned, with the votes of a quorum in "
                 "its term; the lease counts from its arrival (--break lease-from-send)");
 }
 

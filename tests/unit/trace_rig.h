@@ -7,7 +7,7 @@
  *     A leases term 1 by AB until T [list N]   leads: is leader, and leases
  *     A wins term 1 by AB until T [promised T] votes, heartbeat, followers, role and lease at once
  *     A writes in term 1                       passes, bounces: its write, at the fence
- *     A sends [C's candidacy] [#1] to B        direct, reordered, copy N, term N, type WORD
+ *     A sends [C's pre-vote] [#1] to B        direct, reordered, copy N, term N, type WORD
  *     B gets [#1] from A                       drops [#1] from A, reason WORD
  *     A fails saying TEXT                      stores saying TEXT
  *

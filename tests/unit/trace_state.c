@@ -1,5 +1,5 @@
 /* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
- * explains the notation.  A candidacy lasts 110, a lease 275 and a promise 280.556. */
+ * explains the notation.  A pre-vote lasts 110, a lease 275 and a promise 280.556. */
 #include "base/calendar.h"
 #include "base/node.h"
 #include "base/text.h"
@@ -58,37 +58,37 @@ static void five(enum quorum_policy policy) {
     put_line("ABCDE start");
 }
 
-TEST(a_candidacy_ends_when_it_fails_or_its_time_is_over_but_not_when_a_hop_is_lost) {
+TEST(a_pre_vote_ends_when_it_fails_or_its_time_is_over_but_not_when_a_hop_is_lost) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 D campaigns\n"
-                "10 D sends candidacy to E\n"
-                "11 E sends D's candidacy to D\n"
+                "10 D sends pre-vote to E\n"
+                "11 E sends D's pre-vote to D\n"
                 "11 status of D => candidate\n"
-                "12 D drops D's candidacy from E, reason no-quorum\n"
+                "12 D drops D's pre-vote from E, reason no-quorum\n"
                 "12 status of D => follower\n"
                 "20 B campaigns\n"
-                "20 B sends candidacy to C\n"
-                "21 C drops candidacy from B, reason partition\n"
+                "20 B sends pre-vote to C\n"
+                "21 C drops pre-vote from B, reason partition\n"
                 "21 status of B => candidate\n"
-                "22 C drops candidacy from B, reason unanswered\n"
+                "22 C drops pre-vote from B, reason unanswered\n"
                 "22 status of B => follower\n"
                 "30 AB campaign\n"
-                "30 B sends candidacy to C\n"
+                "30 B sends pre-vote to C\n"
                 "31 A votes for C in term 1\n"
                 "31 status of A => follower\n"
                 "139.999 status of B => candidate\n"
                 "140 status of B => follower\n");
 }
 
-TEST(a_direct_candidacy_lasts_while_an_answer_may_come) {
+TEST(a_direct_pre_vote_lasts_while_an_answer_may_come) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 C campaigns\n"
-                "10 C sends candidacy to D, direct\n"
-                "10 C sends candidacy to E, direct\n"
-                "11 D drops candidacy from C, direct, reason down\n"
+                "10 C sends pre-vote to D, direct\n"
+                "10 C sends pre-vote to E, direct\n"
+                "11 D drops pre-vote from C, direct, reason down\n"
                 "11 status of C => candidate\n"
-                "11 E sends C's candidacy to C, direct\n"
-                "12 C gets C's candidacy from E\n"
+                "11 E sends C's pre-vote to C, direct\n"
+                "12 C gets C's pre-vote from E\n"
                 "12 status of C => follower\n");
 }
 
@@ -96,9 +96,9 @@ TEST(a_direct_candidacy_lasts_while_an_answer_may_come) {
 TEST(a_node_that_wins_is_at_no_moment_a_follower_or_a_lapsed_leader) {
     five(QUORUM_NONE);
     STORY(step, "10 D campaigns\n"
-                "10 D sends candidacy to E, direct\n"
-                "11 E sends D's candidacy to D, direct\n"
-                "12 D gets D's candidacy from E\n"
+                "10 D sends pre-vote to E, direct\n"
+                "11 E sends D's pre-vote to D, direct\n"
+                "12 D gets D's pre-vote from E\n"
                 "12 status of D => candidate\n"
                 "12 D is elected in term 1\n"
                 "12 status of D => elected\n"

@@ -94,7 +94,7 @@ TEST(a_node_has_an_answer_at_each_stage_of_an_election) {
                 "0 why B => B does not lead yet: it is free to vote, and stands in a moment "
                 "(rule 1)\n"
                 "0 A campaigns\n"
-                "0 A sends candidacy to B\n"
+                "0 A sends pre-vote to B\n"
                 "40 why A => A does not lead yet: it stands for election, for 40 ms so far\n"
                 "40 A is elected in term 1\n"
                 "40 AB vote for A in term 1\n"
@@ -170,8 +170,8 @@ static void five_without(enum rule rule) {
 
 TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
     five_without(RULE_PRE_VOTE_QUORUM);
-    const struct event sent = event("500 B sends candidacy to B, by B");
-    const struct event home = event("500 B gets candidacy from B");
+    const struct event sent = event("500 B sends pre-vote to B, by B");
+    const struct event home = event("500 B gets pre-vote from B");
     struct event role = event("500 B is in term 1");
     role.role = ROLE_CANDIDATE;
     role.why = WHY_PRE_VOTE_WON;
@@ -192,7 +192,7 @@ TEST(nor_is_a_promise_that_was_not_given) {
     five_without(RULE_PROMISE);
     const struct event vote = event("500 D votes for C in term 2 until 490");
     ask(&vote, NULL, NULL);
-    says(WHY_IS_SAYS, "D votes for C in term 2 without a promise");
+    says(WHY_IS_SAYS, "D votes for C in term 2 (the vote expires at once)");
     says(WHY_IS_BROKEN, "rule vote-timeout is broken: a vote for another node expires at once");
     says(WHY_IS_SO, "it is free to vote for another at once");
     fold(&vote);
@@ -206,7 +206,7 @@ TEST(every_reason_has_its_rule_and_its_conditions) {
         if (reason == WHY_NONE || reason == WHY_CLOCK)
             continue;
         const struct event skip = blank_event(EVENT_SKIP, B);
-        struct event about = event("B sends candidacy to C");
+        struct event about = event("B sends pre-vote to C");
         if (reason != WHY_SILENCE)
             about.kind = EVENT_ROLE;
         about.why = reason;
@@ -221,7 +221,7 @@ TEST(every_broken_rule_is_named_in_some_answer) {
         bool named = false;
         five(QUORUM_ACTIVE);
         ring.elect.broken = rule_break(ring.elect.broken, rule);
-        struct event about = event("A sends B's candidacy to C");
+        struct event about = event("A sends B's pre-vote to C");
         about.leader = B;
         for (about.kind = 0; about.kind < EVENT_COUNT && !named; about.kind++) {
             about.message = about.kind % 2 == 0 ? MESSAGE_PRE_VOTE : MESSAGE_HEARTBEAT;

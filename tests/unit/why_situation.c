@@ -115,7 +115,7 @@ TEST(the_summary_follows_an_election_step_by_step) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "0 summary => A stands for election in a moment\n"
                 "0 A campaigns\n"
-                "0 A sends candidacy to B\n"
+                "0 A sends pre-vote to B\n"
                 "0 summary => ◇ asks: is there a better candidate than A?\n"
                 "120 A is elected in term 1\n"
                 "120 summary => ◉ goes round: A needs 2 of 3 votes\n"
@@ -138,7 +138,7 @@ TEST(the_summary_does_not_wait_for_a_candidate_that_cannot_win) {
                 "400 partition A B | C D E\n"
                 "2500 A is follower in term 1\n"
                 "2500 B campaigns\n"
-                "2500 B sends candidacy to C\n"
+                "2500 B sends pre-vote to C\n"
                 "2500 summary => C stands for election in a moment\n");
 }
 
@@ -266,7 +266,7 @@ TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
                 "1410 B is candidate in term 2\n"
                 "1410 B leads term 2\n"
                 "1410 summary => A does no harm: 1 of 3 nodes back it, too few to commit (heal)\n"
-                "1410 story => cut: A | BC; B is a candidate; B leads term 2; two leaders\n");
+                "1410 story => partition A|BC; B is a candidate; B leads term 2; split brain\n");
     assert_true(set_count(situation_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
     put_line("C leads term 2");
     assert_false(old_leader_lingers());

@@ -61,7 +61,7 @@ await claims({
     const page = await led();
     await page.keyboard.press('K');
     await shows(page, '★ B leads');
-    await shows(page, /A is killed[^]*B asks for votes[^]*B leads term 2/, '[aria-live]');
+    await shows(page, /A is killed[^]*B requests votes[^]*B leads term 2/, '[aria-live]');
     const told = await text(page, '#told'), since = await clock(page);
     await until('time to pass', async () => await clock(page) > since + 2);
     assert.equal(await text(page, '#told'), told);

@@ -58,7 +58,7 @@ await claims({
     const page = await open('#--seed 7 --at 600s');
     await shows(page, /PAUSED +1× +600\.000 s|PAUSED.*10:00/);
     await page.keyboard.press('ArrowLeft');
-    await shows(page, /PAST.*0\.400 s[^]*A leads term 1[^]*A asks for votes/);
+    await shows(page, /PAST.*0\.400 s[^]*A leads term 1[^]*A requests votes/);
   },
 
   async 'check counts the same states, and finds the same way to a violation'() {

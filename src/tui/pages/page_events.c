@@ -53,7 +53,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
         logs_add_line(view, event, out);
     } else if (event->kind != EVENT_SEND) {
         /* `broken` is the set of rules that were switched off on purpose. */
-        event_describe_broken(event, view->header.elect.broken, out);
+        event_describe_in(event, &view->header.elect, out);
     } else if (subject_info[view->header.subject].names_messages) {
         /* Programs and real systems name their own types of message. */
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);

@@ -79,11 +79,13 @@ static void draw_story(const struct scene *self, struct rect rect) {
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
     const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
 
-    for (int row = 0; row < rect.rows && row < story.count; row++) {
-        /* If there are more steps than rows some are left out, but never the first, the newest
-         * or the picked one (-1: none). */
-        const int at = incident_step_in_row(&story, picked, rect.rows, row);
-        const struct story_step *step = &story.step[at];
+    /* Steps are left out if there are more than rows.  index[] has their places in `story`. */
+    int index[STORY_STEPS_MAX];
+    const struct story shown = story_fit(&story, rect.rows, picked, index);
+
+    for (int row = 0; row < shown.count; row++) {
+        const int at = index[row];
+        const struct story_step *step = &shown.step[row];
         const bool ahead = step->t_us > self->now_us;
         const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
         struct text time = text_local(24), text = text_local(64);
@@ -100,10 +102,18 @@ static void draw_story(const struct scene *self, struct rect rect) {
         story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
-        cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
-                   story_step_glyph(step));
-        draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
-                      text.data);
+
+        /* A sentence that is too long for its place takes that of the glyph, too. */
+        if (step->kind == STORY_RIVAL && rect.cols < SENTENCE_COLS) {
+            draw_text_cut(self->cells, rect, row, GLYPH_COL, rect.cols,
+                          ahead ? STYLE_DIM : step_style(step), text.data);
+        } else {
+            cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
+                       story_step_glyph(step));
+            draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols,
+                          ahead ? STYLE_DIM : STYLE_PLAIN, text.data);
+        }
+
         if (at == picked)
             cells_mark(self->cells, rect, row, 0, rect.cols, true);
 

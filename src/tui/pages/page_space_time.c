@@ -576,7 +576,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
     /* `broken` is the set of rules that were switched off on purpose. */
-    event_describe_broken(event, canvas->d->view->header.elect.broken, &what);
+    event_describe_in(event, &canvas->d->view->header.elect, &what);
     /* `body` is the content of a program's message. */
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);

@@ -1,0 +1,147 @@
+/* Each line of a story is true at its time, and a story that is cut to fit keeps what matters. */
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "view/story.h"
+
+#include "trace_rig.h"
+
+static struct state seen;
+static struct story incident;
+
+static void put(const struct event *event) {
+    story_event(&incident, &seen, event);
+    state_event(&seen, event);
+}
+
+/* Besides those of trace_rig.h there are the lines `lost N`, which loses N writes, `story`, which
+ * tells the steps with their milliseconds, and `rows N`, which tells the brief ones that fit. */
+static void tell(const char *text, struct text *out) {
+    const char *line = take_time(text);
+    if (text_starts(line, "lost ")) {
+        struct event event = blank_event(EVENT_LOST, A);
+        event.write_count = (uint32_t)strtoul(line + strlen("lost "), NULL, 10);
+        story_event(&incident, &seen, &event);
+        return;
+    }
+
+    const bool brief = text_starts(line, "rows ");
+    if (!brief && !text_equal(line, "story")) {
+        put_line(line);
+        return;
+    }
+
+    int index[STORY_STEPS_MAX];
+    const int rows = brief ? (int)strtol(line + strlen("rows "), NULL, 10) : STORY_STEPS_MAX;
+    const struct story shown = story_fit(&incident, rows, -1, index);
+    for (int i = 0; i < shown.count; i++) {
+        text_addf(out, "%s%d ", i > 0 ? "; " : "", (int)(shown.step[i].t_us / US_PER_MS));
+        story_step_describe(&shown.step[i], brief, out);
+    }
+}
+
+/* Three programs, of which A leads steadily. */
+static void a_leads(void) {
+    trace_begin_programs(put);
+    state_init(&seen, &trace.header);
+    story_init(&incident);
+    STORY(tell, "0 ABC start\n"
+                "10 A leads term 1\n"
+                "20 BC follow A\n");
+}
+
+TEST(a_late_follower_has_a_line_of_its_own) {
+    a_leads();
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n"
+                "1400 C follows B\n"
+                "9000 heal\n"
+                "9100 A is follower\n"
+                "9100 A follows B\n"
+                "story => 1000 partition: A | BC; 1300 B leads term 2; "
+                "1300 split brain: A and B lead; 1400 C follows B; 9000 links are healed; "
+                "9100 A steps down; 9100 A follows B\n");
+    a_leads();
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n"
+                "1400 C follows B\n"
+                "9000 A follows B\n"
+                "story => [...] 1400 C follows B; 9000 A follows B\n");
+}
+
+TEST(a_joined_line_has_the_time_of_its_last_part) {
+    a_leads();
+    STORY(tell, "1000 A stops\n"
+                "1040 B stops\n"
+                "story => 1040 A and B are killed\n"
+                "1200 C stops\n"
+                "story => 1040 A and B are killed; 1200 C is killed\n");
+}
+
+TEST(a_candidate_keeps_the_term_of_its_time) {
+    a_leads();
+    STORY(tell, "1000 A stops\n"
+                "1400 C is candidate in term 2\n"
+                "story => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2\n"
+                "5000 C is candidate in term 121\n"
+                "6000 B is candidate in term 122\n"
+                "story => 1000 A is killed: it led term 1; 1400 C is a candidate, from term 2 on; "
+                "6000 B is a candidate in term 122\n");
+}
+
+TEST(a_later_fault_does_not_change_the_line_of_an_earlier_one) {
+    a_leads();
+    STORY(tell, "900 A stops\n"
+"1000 cut A B\n"
+                "1200 cut A C\n"
+                "story => [...] 1000 link A-B is cut; 1200 partition: A | BC\n");
+}
+
+TEST(lost_writes_are_counted_as_of_their_time) {
+    a_leads();
+    STORY(tell, "1000 A stops\n"
+                "1100 lost 3\n"
+                "1400 B leads term 2\n"
+                "1400 lost 4\n"
+                "story => 1000 A is killed: it led term 1; 1400 B leads term 2; 1400 7 acknowledged writes lost\n");
+}
+
+TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
+    a_leads();
+    STORY(tell, "1000 isolate A\n"
+                "1200 B is candidate in term 2\n"
+                "1300 B leads term 2\n"
+                "1400 C follows B\n"
+                "rows 3 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain\n"
+                "9000 heal\n"
+                "9100 A is follower\n"
+                "9100 A follows B\n"
+                "9200 lost 134\n"
+                "rows 3 => 1000 partition A|BC; 1300 B leads: split brain; 9200 134 writes lost\n"
+                "rows 5 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain; "
+                "9000 links are healed; 9200 134 writes lost\n");
+}
+
+TEST(a_short_story_never_reads_as_a_longer_failover) {
+    a_leads();
+    STORY(tell, "1000 C stalls\n"
+                "1300 A stops\n"
+                "1350 C wakes\n"
+                "1400 B leads term 2\n"
+                "1400 C is candidate in term 3\n"
+                "9000 B is follower\n"
+                "9000 C leads term 9\n"
+                "rows 2 => 1300 A is killed; 1400 B leads term 2\n");
+}
+
+TEST(a_story_that_overflows_keeps_its_first_new_leader) {
+    a_leads();
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n");
+    for (int i = 0; i < STORY_STEPS_MAX; i++)
+        STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "stalls" : "wakes"));
+
+    STORY(tell, "rows 3 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain\n");
+}
