@@ -78,29 +78,7 @@ for name in $(sed 's/#.*//' "$folder/menu.txt") $(cd "$folder" && ls ./*.md | se
     case " $names " in *" $name "*) continue ;; esac
     [ ! -f "$folder/$name.md" ] || names="$names $name"
 done
-# lowdown lays it out for 80 columns.  It does not wrap tables, so their rows become items of a list;
-# code keeps its backticks, and a link to another page becomes the command that shows it.
-for_terminal() {
-    awk -F ' *[|] *' '
-        /^ *```/ { fenced = !fenced; print; next }
-        fenced { print; next }
-        { gsub(/`[^`]+`/, "`` & ``") }
-        !/^[|]/ { row = 0; print; next }
-        { gsub(/\\[|]/, "\001") }
-        ++row == 1 { for (i = 2; i < NF; i++) heading[i] = $i }
-        row > 2 {
-            item = "- " $2
-            for (i = 3; i < NF; i++)
-                if ($i != "") item = item (i == 3 ? ": " : "; ") (NF > 4 && heading[i] != "" ? heading[i] ": " : "") $i
-            gsub(/\001/, "|", item)
-            print item
-        }' "$1" | sed -E 's/\[([^]]*)\]\(([a-z]+)\.md[^)]*\)/\1 (ringleader help \2)/g; s/\[([^]]*)\]\(#[^)]*\)/\1/g' |
-        LC_ALL=C.UTF-8 lowdown -Tterm --term-no-ansi --term-columns=80 --term-width=76 --out-no-smarty
-}
-for name in $names; do
-    text=$(for_terminal "$folder/$name.md")
-    printf '%s\n' "$text" | sed 's/ *$//' | bytes "page_$name" -
-done
+for name in $names; do bytes "page_$name" "$folder/$name.md"; done
 echo 'const struct builtin manual_pages[] = {'
 for name in $names; do
     row "$name" "$(sed -n '/^# /{s/^# *//p;q;}' "$folder/$name.md")" "page_$name"

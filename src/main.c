@@ -1,4 +1,4 @@
-/* ringleader - a leader election you can watch, break and prove, in a terminal.
+/* ringleader - watch a leader election, break it, and test how systems fail over.
  *
  * Sets up the process and runs one command; see commands/subcommands.h.
  */
@@ -13,6 +13,7 @@
 #include "base/error.h"
 #include "base/require.h"
 #include "commands/completion.h"
+#include "commands/guess.h"
 #include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/subcommands.h"
@@ -75,7 +76,9 @@ int main(int argc, char **argv) {
     sigaction(SIGXFSZ, &ignore, NULL);
 
     /* `options` borrows from argv. */
-    const enum err err = options_parse(&options, argc, argv, &info);
+    enum err err = guess_command_line(&argc, &argv, &info);
+    if (err == ERR_NONE)
+        err = options_parse(&options, argc, argv, &info);
     /* setup_fail() prints the error and returns its exit code. */
     if (err != ERR_NONE)
         return setup_fail(err, &info);

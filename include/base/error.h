@@ -4,10 +4,12 @@
 #include "base/text.h"
 
 #define EXIT_CODES(X)                                                                              \
-    X(EXIT_HOLDS, 0, "everything asked for holds")                                                 \
+    X(EXIT_HOLDS, 0, "all checks passed")                                                          \
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
     X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was run")                      \
-    X(EXIT_INCONCLUSIVE, 3, "incomplete: a limit was reached, a trace is cut short, --require")    \
+    X(EXIT_INCONCLUSIVE, 3,                                                                        \
+      "the result is incomplete: a limit was reached, a trace is cut short, or a property of "     \
+      "--require was not checked")                                                                 \
     X(EXIT_ENVIRONMENT, 4, "a system error: terminal, descriptors, threads, memory, disk")
 
 enum exit_code {

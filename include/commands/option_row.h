@@ -45,20 +45,20 @@ struct option_row {
 #define FORMAT_OPTION(...) \
     { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(__VA_ARGS__) }
 #define FORCE_OPTION \
-    { "force", "", .help = "overwrite files of any kind" }
+    { "force", "", .help = "overwrite existing files of any kind" }
 #define QUIET_OPTION \
-    { "quiet", "", "only failures and the verdict", .letter = 'q' }
+    { "quiet", "", "print only failures and the verdict", .letter = 'q' }
 #define JOBS_OPTION \
-    { "jobs", "J", "threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+    { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
 #define JUDGE_OPTION \
-    { "require", "P", "exit 3 if it was not judged: S1, L1, ... or all", TAKES_PROPERTIES, \
+    { "require", "P", "exit with 3 if property P, or any for `all`, could not be checked (ringleader list properties)", TAKES_PROPERTIES, \
       .words = property_words }
 #define SPEED_OPTION \
     { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
 #define LOGS_OPTION \
-    { "logs", "DIR", .help = "keep the logs of a real system's members there: A.log, B.log, ..." }
+    { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
 #define TRACE_OPTION \
-    { "trace", "FILE", .help = "write the trace (JSON Lines; - = stdout, % = scenario)" }
+    { "trace", "FILE", .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
 #define AT_OPTION \
     { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
       .type = TAKES_MOMENT }

@@ -96,6 +96,8 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
  * ERR_USAGE: it is a time of day, and the trace is not made of logs. */
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info);
+/* Makes the built-in scenario that demonstrates these nodes the only operand. */
+void options_choose_demo(struct options *self);
 /* Was --format json given? */
 bool options_json(const struct options *self);
 /* The number of threads: --jobs, or one per core, but at most `max`. */
@@ -111,5 +113,5 @@ struct log_folder options_log_folder(const struct options *self);
 struct trace_source_options options_trace_source(const struct options *self);
 /* From --jobs, --keep-going, --quiet, --out and --force. */
 struct sweep_options options_sweep(const struct options *self);
-/* From the operands and options of `tui`, `replay` or `snapshot`. */
+/* From the operands and options of `tui`, `replay` or `export`. */
 struct tui_options options_tui(const struct options *self);

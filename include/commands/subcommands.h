@@ -2,7 +2,8 @@
  *
  * To add a command, write src/commands/cmd_NAME.c and add X(NAME) to SUBCOMMANDS below.  Parsing,
  * --help, the man page and shell completions follow from that; `make golden` updates the tests that
- * show them.  More text for --help may go into assets/help/NAME.txt.  This is a whole command:
+ * show them.  assets/help/NAME.txt has the sentence and the examples with which its --help
+ * begins, and after a line of three dashes any notes for the end.  This is a whole command:
  *
  *     #include "commands/subcommands.h"
  *     #include "commands/trace_input.h"
@@ -50,7 +51,7 @@
 #include "commands/options.h"
 #include "io/manual.h"
 
-/* In the order of --help.  The first one is the default. */
+/* In the order of `ringleader help`.  The first one is the default. */
 #define SUBCOMMANDS(X)                                                                             \
     X(tui)                                                                                         \
     X(run)                                                                                         \
@@ -63,7 +64,6 @@
     X(outage)                                                                                      \
     X(verify)                                                                                      \
     X(replay)                                                                                      \
-    X(snapshot)                                                                                    \
     X(why)                                                                                         \
     X(export)                                                                                      \
     X(list)                                                                                        \

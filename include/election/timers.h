@@ -45,7 +45,8 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
 
 /* Symbol, the inequality as shown, what it is for. */
 #define TIMER_INEQUALITIES(X)                                                                      \
-    X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)", "safety: a lease ends before its promises")  \
+    X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)",                                              \
+      "for safety, a lease must expire before its votes do")                                       \
     X(TIMEOUT_COVERS_HOP, "TH > 2*d", "a healthy node must not be skipped")                        \
     X(LEASE_COVERS_HEARTBEAT, "L > H + R", "a leader must renew before its lease runs out")        \
     X(PRE_VOTE_COVERS_RING, "E > R", "a pre-vote must return before its node starts another")      \

@@ -14,7 +14,7 @@ struct builtin {
 
 extern const struct builtin builtins[];     /* the scenarios, in the order of their menu.txt */
 extern const struct builtin gallery[];      /* the programs, likewise */
-extern const struct builtin manual_pages[]; /* laid out for a terminal */
+extern const struct builtin manual_pages[]; /* as Markdown */
 extern const struct builtin help_texts[];   /* for --help, and the scripts for shells */
 extern const struct builtin systems[];      /* the real systems, for run/systems.c */
 extern const struct builtin

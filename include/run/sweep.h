@@ -12,6 +12,7 @@
 #include "sim/sometimes.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/summary.h"
 
 enum { SWEEP_PATH_BYTES = 1024, JOBS_MAX = 256 };
 
@@ -39,14 +40,23 @@ struct sweep_worst {
     uint64_t value, seed;
 };
 
+/* The durations of a run whose spread a sweep tells.  The first three are the times of enum
+ * summary_number, at the same indices. */
+enum sweep_figure {
+    SWEEP_FIGURE_OUTAGE = SUMMARY_TIMES, /* the longest time without a leader, also at the start */
+    SWEEP_FIGURE_CLAIMS,                 /* the time in which two nodes claimed to lead */
+    SWEEP_FIGURE_COUNT
+};
+
 /* What adds up over seeds and over shards. */
 struct sweep_counts {
     uint64_t runs, failed, events, elections, faults;
-    uint64_t cluster_us;                 /* virtual time */
-    uint64_t sometimes[SOMETIMES_COUNT]; /* runs in which it happened */
-    struct sweep_worst recovery;         /* in permille of its bound */
-    struct sweep_worst outage, split;    /* us: the longest time without a leader; that with two */
-    struct unjudged unjudged;            /* what no run could judge */
+    uint64_t cluster_us;                          /* virtual time */
+    uint64_t sometimes[SOMETIMES_COUNT];          /* runs in which it happened */
+    struct sweep_worst recovery;                  /* in permille of its bound */
+    struct sweep_worst worst[SWEEP_FIGURE_COUNT]; /* in microseconds */
+    uint64_t measured[SWEEP_FIGURE_COUNT];        /* runs that have this figure */
+    struct unjudged unjudged;                     /* what no run could judge */
 };
 
 struct sweep_failure {
@@ -73,10 +83,11 @@ struct sweep_totals {
     char version[NAME_BYTES]; /* of the program that ran it */
     double seconds;           /* real time */
     struct sweep_counts counts;
-    uint64_t outages[HISTOGRAM_BUCKETS], splits[HISTOGRAM_BUCKETS];
-    struct sweep_failure *failures; /* owned; by rising seed */
-    size_t described;               /* so many; counts.failed may be more */
-    char missing[400];              /* shards to run again: "2/10 7/10" */
+    uint64_t histogram[SWEEP_FIGURE_COUNT]
+                      [HISTOGRAM_BUCKETS]; /* of the runs that have the figure */
+    struct sweep_failure *failures;        /* owned; by rising seed */
+    size_t described;                      /* so many; counts.failed may be more */
+    char missing[400];                     /* shards to run again: "2/10 7/10" */
 };
 
 /* Returns how many seeds the request's shard has. */

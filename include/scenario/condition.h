@@ -25,7 +25,7 @@
     X(AGREEMENT, "agreement", GROUP, false, " [in WHO...]",                                        \
       "all nodes (among WHO...) that are not down or paused follow the same leader")               \
     X(STABLE, "stable", NOTHING, false, " for D",                                                  \
-      "someone leads, and keeps leading without its lease ever lapsing, for D")                    \
+      "someone leads, and keeps leading without its lease ever expiring, for D")                   \
     X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
       "each of WHO is follower, pre-candidate, candidate (or pre-candidate), leader, down or "     \
       "paused")                                                                                    \
@@ -36,11 +36,12 @@
     X(WRITE_REFUSED, "write refused", NOTHING, false, "",                                          \
       "a write is refused for its fencing token, after the line before was carried out")           \
     X(OUTAGE, "outage below", DURATION, true, " D",                                                \
-      "nobody could act for less than D at a time, since the last such line or the start")         \
+      "every outage was shorter than D, since the last such line or the start")                    \
     X(NEVER, "never leader", GROUP, true, " [in WHO...]",                                          \
       "nobody (of WHO...) leads until the run ends, or `for D`; the lines below go on meanwhile")  \
     X(KEPT, "nothing lost", NOTHING, true, "",                                                     \
-      "a real system's clients read back all that it has confirmed; by default within 20P")
+      "a real system's clients read back all acknowledged writes, by default within 20 times "     \
+      "--failover")
 
 enum condition_kind {
     CONDITION_NONE, /* a statement without one */

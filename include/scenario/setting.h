@@ -19,27 +19,30 @@
 #define SETTINGS(X)                                                                                \
     X(NODES, nodes, OTHER, "nodes", 'n', "N",                                                      \
       "number of nodes, 2 to 10 (default 5; real systems 3 or 4)")                                 \
-    X(QUORUM, quorum, CHOICE, "quorum", 0, "POLICY", "active (default), majority or none")         \
-    X(SEED, seed, OTHER, "seed", 0, "S", "random seed, decimal or 0x...; always printed")          \
-    X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of one hop, d")                           \
-    X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats, H")  \
-    X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "lease of a leader, L")                    \
+    X(QUORUM, quorum, CHOICE, "quorum", 0, "POLICY",                                               \
+      "whose votes a leader needs: active (default), majority or none")                            \
+    X(SEED, seed, OTHER, "seed", 0, "S",                                                           \
+      "seed of the random numbers, decimal or 0x...; it is always printed")                        \
+    X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of a message on one hop")                 \
+    X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats")     \
+    X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "length of a leader's lease")              \
     X(PROMISE, timers.promise_us, TIMER, "vote-timeout", 0, "DUR",                                 \
-      "how long a vote stays valid, P")                                                            \
+      "how long a vote stays valid (P in scenarios)")                                              \
     X(PRE_VOTE_INTERVAL, timers.pre_vote_interval_us, TIMER, "pre-vote-interval", 0, "DUR",        \
-      "time between two pre-votes of a node, E")                                                   \
+      "time between two pre-votes of a node")                                                      \
     X(HOP_TIMEOUT, timers.hop_timeout_us, TIMER, "hop-timeout", 0, "DUR",                          \
-      "how long to wait for a hop's acknowledgement, TH")                                          \
+      "how long to wait for a hop's acknowledgement")                                              \
     X(DRIFT, timers.drift_ppm, OTHER, "drift", 0, "PPM",                                           \
-      "how far clock rates may be off, rho (default 10000)")                                       \
+      "how far clock rates may be off, in parts per million (default 10000)")                      \
     X(BREAK, broken, OTHER, "break", 0, "RULE",                                                    \
-      "break a rule on purpose (list rules; repeatable)")                                          \
+      "break a rule of the election on purpose (repeatable; ringleader list rules)")               \
     X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE",                                               \
-      "threads (default) or sim (default of compare)")                                             \
+      "threads, in real time (default), or sim, the simulator (default of compare)")               \
     X(RING, ring, OTHER, "ring", 0, "ORDER",                                                       \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, name, WORD, "name", 0, "WORD", "the scenario's name")                                  \
-    X(UNSAFE, unsafe, OTHER, "unsafe", 0, "", "allow timers that break an inequality")             \
+    X(UNSAFE, unsafe, OTHER, "unsafe", 0, "",                                                      \
+      "allow timers that are unsafe (ringleader list timers)")                                     \
     X(PROGRAM, programs.command, COMMAND, "program", 0, "COMMAND",                                 \
       "what each node runs instead of the built-in election; on the command line after --")        \
     X(NAMES, programs.names, WORD, "names", 0, "NAME",                                             \
@@ -49,19 +52,19 @@
     X(OVERLAP, programs.overlap_us, TIMER, "overlap", 0, "DUR",                                    \
       "how long two programs without terms may lead at once")                                      \
     X(RECOVER, programs.recover_us, TIMER, "recover", 0, "DUR",                                    \
-      "how soon after the last fault a program must lead (L1)")                                    \
+      "fail unless a program leads this soon after the last fault")                                \
     X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
-      "fail when nobody can act for longer than this (O1)")                                        \
+      "fail if an outage lasts longer than this")                                                  \
     X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
-      "prints a member's role: PROGRAM then starts a real service (help systems)")                 \
+      "a command that prints a node's role; PROGRAM then starts your own service")                 \
     X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
-      "writes to a real system and reads back, one for each member; or none")                      \
+      "a command that writes to a real system and reads back, run beside each node; or none")      \
     X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \
-      "of a real system: short (default) or the system's own, default (as in survey)")             \
+      "`short` timeouts, or the `default` ones of the real system; short unless in survey")        \
     X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
-      "how long a real system may take to fail over: P in scenarios")                              \
+      "how long a real system may take to fail over (P in scenarios)")                             \
     X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
-      "fail when more confirmed writes are gone than this (W1; default 0)")
+      "fail if more acknowledged writes are lost than this (default 0)")
 
 enum setting {
 #define X(symbol, ...) SETTING_##symbol,

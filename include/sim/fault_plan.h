@@ -31,18 +31,19 @@ enum {
 /* symbol, name, policies, what is drawn.  `none` counts whatever returns, so it survives only
  * faults that hide no live node.  Any change here changes the plan of every seed. */
 #define FAULT_KINDS(X)                                                                             \
-    X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
+    X(CRASH, "crash", BY_ALL, "kill, and revive unless the quorum is `none`")                      \
     X(STALL, "pause", BY_QUORUM, "pause and resume")                                               \
-    X(MID_WRITE, "before-write", BY_QUORUM, "a pause between the test of the lease and the write") \
+    X(MID_WRITE, "before-write", BY_QUORUM,                                                        \
+      "a leader pauses between checking its lease and writing")                                    \
     X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
     X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
     X(CUT, "cut", BY_QUORUM, "links cut one way or both, healed one by one or all")                \
-    X(HALF, "half", BY_QUORUM, "at the end one-way cuts that stay, around a connected quorum")     \
+    X(HALF, "half", BY_QUORUM, "links stay cut one way at the end, but a quorum is connected")     \
     X(DELAY, "delay", BY_ALL, "extra delays up to the vote timeout")                               \
-    X(LOSS, "loss", BY_QUORUM, "messages lost")                                                    \
-    X(DUPLICATE, "duplicate", BY_ALL, "messages delivered twice")                                  \
-    X(REORDER, "reorder", BY_QUORUM, "messages overtaken")                                         \
-    X(DRIFT, "drift", BY_ALL, "clocks at the limits of what rho allows")                           \
+    X(LOSS, "loss", BY_QUORUM, "messages are lost")                                                \
+    X(DUPLICATE, "duplicate", BY_ALL, "messages are delivered twice")                              \
+    X(REORDER, "reorder", BY_QUORUM, "messages are reordered")                                     \
+    X(DRIFT, "drift", BY_ALL, "clocks run as fast or slow as --drift allows")                      \
     X(RESIGN, "resign", BY_ALL, "the leader resigns")
 
 enum fault_kind {

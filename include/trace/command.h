@@ -32,38 +32,42 @@ enum command_shape {
 /* symbol, word, shape, does it cut links until `heal`?, syntax, help */
 #define COMMANDS(X)                                                                                \
     X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
-      "crash; mid-answer: a program dies between two lines of its next answer")                    \
-    X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...", "start again from stable storage")      \
+      "kill a node, as in a power loss; with mid-answer, a program is killed between two lines "   \
+      "of its next answer")                                                                        \
+    X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
+      "start a node that is down again, with what it had stored")                                  \
     X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
-      "pause a node; before-write: between its next check of the lease and its write")             \
+      "pause a node; with before-write, between its next check of the lease and its write")        \
     X(WAKE, "resume", SHAPE_WHO, false, "resume WHO...", "let a paused node continue")             \
     X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
-      "a leader gives up its lease and hands over; a program is asked to")                         \
+      "the leader gives up its role; a program is asked to do so")                                 \
     X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \
       "send a program a message from ringleader; what it does then is up to it")                   \
     X(PARTITION, "partition", SHAPE_GROUPS, true, "partition WHO... | WHO... [| ...]",             \
-      "only nodes in the same group reach each other; nodes not named form one more group")        \
-    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...", "cut a node from all others")         \
+      "partition the network into groups; nodes that are not named form one more group")           \
+    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...", "partition a node from all others")   \
     X(HEAL, "heal", SHAPE_HEAL, false, "heal [WHO WHO]",                                           \
-      "restore all links, or those between two")                                                   \
+      "restore all links, or those between two nodes")                                             \
     X(CUT, "cut", SHAPE_CUT, true, "cut WHO WHO | cut WHO > WHO",                                  \
       "cut a link both ways, or one way")                                                          \
     X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
-      "extra delay of each message")                                                               \
-    X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]", "messages lost")             \
+      "delay each message by this much more")                                                      \
+    X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]",                              \
+      "lose this share of the messages")                                                           \
     X(DUPLICATE, "duplicate", SHAPE_PERCENT, false, "duplicate PERCENT [WHO > WHO]",               \
-      "messages delivered twice")                                                                  \
+      "deliver this share of the messages twice")                                                  \
     X(REORDER, "reorder", SHAPE_PERCENT, false, "reorder PERCENT [WHO > WHO]",                     \
-      "messages held back so that later ones overtake them")                                       \
+      "hold back this share of the messages, so that later ones overtake them")                    \
     X(DRIFT, "drift", SHAPE_DRIFT, false, "drift WHO PPM",                                         \
       "the node's clock runs this much too fast (negative: too slow)")                             \
     X(DISK, "disk", SHAPE_DISK, false, "disk WHO... slow DUR|fails|hangs|works",                   \
-      "a program's `store` takes so long, and it does nothing else until then; or keeps nothing")  \
+      "a node's disk is slow (a program waits this long for each `store`), fails, hangs, or "      \
+      "works again")                                                                               \
     X(SHUTDOWN, "shutdown", SHAPE_WHO, false, "shutdown WHO...",                                   \
-      "stop a member of a real system cleanly, with SIGTERM")                                      \
+      "graceful shutdown of a node of a real system, with SIGTERM")                                \
     X(READ, "read", SHAPE_PLAIN, false, "read",                                                    \
-      "the clients of a real system read back what was confirmed, as soon as one node leads")      \
-    X(NOTE, "note", SHAPE_TEXT, false, "note TEXT", "a remark for the trace")
+      "the clients of a real system read back the acknowledged writes, as soon as one node leads") \
+    X(NOTE, "note", SHAPE_TEXT, false, "note TEXT", "add a remark to the trace")
 
 /* Other words for `disk WHO... hangs` and `disk WHO... works`: word, hangs, syntax, help */
 #define DISK_VERBS(X)                                                                              \

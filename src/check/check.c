@@ -46,7 +46,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
     if (config->liveness && no_quorum) {
         return err_describe(
             info, ERR_USAGE,
-            "check: --liveness: nothing is promised with quorum none; use active or majority");
+            "check: --liveness: --quorum none does not guarantee a leader; use active or majority");
     }
 
     /* Derive the timers that were not given, in the model's units of time.  That fails if one
@@ -72,7 +72,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
         return err_describe(info, ERR_USAGE,
                             "check: --start any: %" PRIu64
                             " ways to begin with these bounds, more than "
-                            "the limit of %" PRIu64 " states; fewer nodes, or shorter times",
+                            "the limit of %" PRIu64 " states; use fewer nodes or shorter timers",
                             explore_starts(config), self->request.limits.states_max);
     }
 
@@ -137,7 +137,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
                     "the `memory` of %s leaves out something that changes its answer to %s",
                     node_name(check->gap.node), check->gap.input);
     } else if (self->complete && !check->led) {
-        text_copy(self->detail, sizeof self->detail, "nobody ever leads, whatever happens");
+        text_copy(self->detail, sizeof self->detail, "no node ever leads, in any order of events");
     }
 
     return ERR_NONE;

@@ -83,7 +83,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
             return;
         text_addf(out, "%s %s%s%s", node_name(event->from),
-                  event->message == MESSAGE_PRE_VOTE ? "has no objection and " : "",
+                  event->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
                   event->direct ? "sends it back" : "passes it on",
                   is_heartbeat ? " without a vote" : "");
         if (is_heartbeat && event->need != 0)
@@ -93,7 +93,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         if (event->role == ROLE_FOLLOWER)
             break;
         text_addf(out, "%s %s, term %u", node_name(event->node),
-                  event->role == ROLE_LEADER ? "leads" : "asks for votes", event->term);
+                  event->role == ROLE_LEADER ? "leads" : "requests votes", event->term);
         return;
     case EVENT_WRITE:
         /* Only a write that the shared store has refused is news. */
@@ -197,7 +197,7 @@ static void take_step(void *context, const struct explore_step *step) {
 }
 
 /* Prints what shrinking has changed, if it has made the counterexample shorter.  For example:
- * "shortened from 50 steps to 12: 2 nodes instead of 5". */
+ * "shrunk from 50 steps to 12: 2 nodes instead of 5". */
 static void print_shrinking(const struct check *check, FILE *out) {
     const struct explore_path *path = &check->election.path;
     const struct explore_config *was = &check->config, *is = &path->config;
@@ -214,12 +214,12 @@ static void print_shrinking(const struct check *check, FILE *out) {
     }
 
     if (path->race)
-        text_add(&changes, ", the first rounds of the race of terms");
+        text_add(&changes, ", the first rounds of ever rising terms");
     /* Each change begins with a comma; the first one's becomes a colon. */
     if (changes.length > 0)
         changes.data[0] = ':';
-    print(out, "shortened from %d steps to %d%s (--no-shrink shows it as found)\n",
-          check->steps_found, path->length, changes.data);
+    print(out, "shrunk from %d steps to %d%s (--no-shrink shows it as found)\n", check->steps_found,
+          path->length, changes.data);
 }
 
 /* If a random walk has found the violation, says so, and how deep the exhaustive search got. */
@@ -283,8 +283,9 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     if (verified)
         return ERR_NONE;
 
-    return err_describe(info, ERR_TRACE,
-                        "the trace's judge does not find this violation: a bug of the explorer");
+    return err_describe(
+        info, ERR_TRACE,
+        "the trace does not show this violation, which is a bug in the model checker");
 }
 
 /* Prints an event of a counterexample of programs.  The first line of a step says what happened
@@ -388,7 +389,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
 
     print(out, "VIOLATED: %s\n", check->detail);
     if (check->request.programs && check->broken == PROPERTY_L1)
-        fputs("stuck for ever: no order of messages and wakes leads to a leader\n", out);
+        fputs("stuck for ever: no order of messages and timeouts elects a leader\n", out);
     /* Say how to get a trace, or how to open it, unless it has failed or gone to stdout. */
     if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
         struct text file = text_local(1 << 15);

@@ -663,9 +663,9 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
             continue;
 
         cache_fail(cache, ERR_USAGE,
-                   text_temp("check: `%s` does not hand over its memory: every `state` needs a "
-                             "field `memory` with all that the node knows, and every line may "
-                             "have one to go on from",
+                   text_temp("check: `%s` does not report its memory: every `state` needs a field "
+                             "`memory` with all that the node knows, and a node must continue from "
+                             "a `memory` that comes with its input (ringleader help nodes)",
                              check->header.programs.command));
         return;
     }

@@ -54,7 +54,7 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     const double queue = (double)now->states - (double)now->expanded;
     const double shrunk = (double)then->states - (double)then->expanded - queue;
     if (progress.check->searched) {
-        text_add(out, "; shortening");
+        text_add(out, "; shrinking");
     } else if (now->judged > 0) {
         /* The pass for liveness has begun.  Adding 1 keeps its share below 100 %. */
         text_addf(out, "; L1 %" PRIu64 "%%", 100 * now->judged / (now->states + 1));

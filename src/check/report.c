@@ -207,8 +207,7 @@ static void report_json(const struct check *self, struct writer *out) {
 }
 
 /* Prints what was checked: the nodes, the bounds on faults, and for the built-in election its
- * timers in ticks.  Those are the hop delay d, the hop timeout TH, the heartbeat interval H, the
- * lease L, the promise P, the pre-vote interval E and the time R for a round of the ring. */
+ * timers in ticks. */
 static void print_setup(const struct check *self, FILE *out) {
     const struct explore_config *config = &self->config;
     print(out, "%d nodes, ", config->elect.nodes);
@@ -217,7 +216,7 @@ static void print_setup(const struct check *self, FILE *out) {
     } else {
         print(out, "quorum %s, from %s, clocks %s", quorum_table[config->elect.policy].name,
               config->any ? "arbitrary local states" : "the start",
-              config->drift ? "a fifth fast or slow" : "exact");
+              config->drift ? "20% fast or slow" : "exact");
     }
 
     for (int i = 0; i < BOUND_COUNT; i++) {
@@ -237,20 +236,29 @@ static void print_setup(const struct check *self, FILE *out) {
     if (self->request.bounds_terms)
         print(out, ", terms at most %d apart", config->term_spread);
     if (config->bound[BOUND_STALLS] > 0)
-        print(out, ", of a stalled node's messages %d are kept, more are lost", config->channel);
+        print(out, ", of a paused node's messages %d are kept, more are lost", config->channel);
     const struct timers *timers = &config->elect.timers;
     const double tick = (double)config->tick_us;
-    print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", timers->hop_us / tick,
-          timers->hop_timeout_us / tick, timers->heartbeat_us / tick, timers->lease_us / tick,
-          timers->promise_us / tick, timers->pre_vote_interval_us / tick, timers->ring_us / tick);
+    print(out,
+          "\nticks: hop %g, hop-timeout %g, heartbeat %g, lease %g, vote-timeout %g, "
+          "pre-vote-interval %g, round %g\n",
+          timers->hop_us / tick, timers->hop_timeout_us / tick, timers->heartbeat_us / tick,
+          timers->lease_us / tick, timers->promise_us / tick, timers->pre_vote_interval_us / tick,
+          timers->ring_us / tick);
     print_broken_rules(out, config->elect.broken);
+}
+
+/* Adds a property with its title to a list, as "S2 (single leader)". */
+static void add_property(struct text *list, enum property property) {
+    text_addf(list, "%s%s (%s)", list->length > 0 ? ", " : "", property_name(property),
+              property_info[property].title);
 }
 
 /* Prints the properties that were judged and hold, and for liveness the states that are exempt. */
 static void print_what_holds(const struct check *self, struct writer *writer) {
     FILE *out = writer->out;
     const struct explore_liveness *liveness = &self->election.liveness;
-    fputs("safety: ", out);
+    struct text names = text_local(400);
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
         /* Of the election, those are judged that `check` supports (FOR_CHECK) and that apply
@@ -265,27 +273,31 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
         if (!judged || property_is_liveness(property) || !check_is_asked(self, property))
             continue;
         if (self->unjudged.why[property] == UNJUDGED_NOT)
-            print(out, "%s ", property_name(property));
+            add_property(&names, property);
     }
 
     /* N1 includes that `memory` is complete, and an interrupt cuts the test of that short. */
-    const bool verified = self->request.programs && self->stats.limit != LIMIT_INTERRUPT;
-    print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
+    if (self->request.programs && self->stats.limit != LIMIT_INTERRUPT)
+        add_property(&names, PROPERTY_N1);
+    if (names.length > 0)
+        print(out, "safety: no state%s violates %s\n", self->complete ? "" : " seen", names.data);
 
     /* This is L1 for programs; `liveness` is only filled in for the built-in election. */
     if (self->program.led && check_is_asked(self, PROPERTY_L1) &&
         self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {
-        fputs("L1: a leader can come from every state, once the faults are over\n", out);
+        fputs("L1 (recovery): a leader can be elected from every state, once the faults stop\n",
+              out);
     }
 
     if (!liveness->judged)
         return;
 
-    print(out,
-          "liveness: without further faults, a leader emerges and stays wherever one is required; "
-          "%" PRIu64 " states have none yet\n"
-          "          at most %d ticks, L1 allows %d\n",
-          liveness->leaderless, liveness->ticks_max, liveness->bound_ticks);
+    print(
+        out,
+        "liveness: without further faults, a leader is elected and stays wherever one is required; "
+        "%" PRIu64 " states have none yet\n"
+        "          at most %d ticks; L1 (recovery) allows %d\n",
+        liveness->leaderless, liveness->ticks_max, liveness->bound_ticks);
     if (liveness->one_way > 0)
         writer_show(writer, NULL, liveness->one_way,
                     "          in %s of all states a link is cut one way: there a node must lead,\n"
@@ -296,7 +308,7 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
             "          no leader is required in %s states: no quorum is up and connected\n");
     if (liveness->unsure > 0)
         writer_show(writer, NULL, liveness->unsure,
-                    "          not judged: %s states from which a path leads beyond the bounds\n");
+                    "          not checked: %s states from which a path leads beyond the bounds\n");
 }
 
 /* Prints what the bounds do not say: the risk that two fingerprints collide, the reductions that
@@ -304,7 +316,8 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
 static void print_caveats(const struct check *self, FILE *out) {
     const struct explore_config *config = &self->config;
     const double states = (double)self->stats.states + 1; /* the birthday bound: n^2 / 2 / 2^64 */
-    print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
+    print(out,
+          "states are compared by 64-bit hashes; the chance that one was missed is below %.1g\n",
           states * states / 0x1p65);
     if (self->request.programs) {
         const bool symmetric = self->program.symmetric, sets = self->program.sets;
@@ -319,7 +332,7 @@ static void print_caveats(const struct check *self, FILE *out) {
                   out);
 
         print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
-        print(out, "chance (`seed` is always 0)%s",
+        print(out, "randomness (`seed` is always 0)%s",
               config->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
             print(out, ", terms above %d (%" PRIu64 " moves led there)", config->highest_term,
@@ -369,8 +382,8 @@ static void print_verdict(const struct check *self, struct writer *writer) {
             writer_unjudged(writer, NULL, &self->unjudged);
 
         if (advise && self->program.answers > MANY_ANSWERS) {
-            fputs("\nnodes had very many different memories: only what decides belongs there, no "
-                  "clock and no counter",
+            fputs("\nnodes had very many different memories: leave clocks and counters out of "
+                  "`memory`",
                   out);
         }
     } else if (!self->complete) {
@@ -382,7 +395,9 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     } else if (self->fails) {
         /* No property is broken, so the failure is that no program ever leads.  `wake` is the
          * input that tells a program that its timer has expired. */
-        print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
+        print(out,
+              "FAILED: %s. When `wake` arrives the timeout has expired, so act without comparing "
+              "clocks",
               self->detail);
         if (stats->beyond_terms > 0)
             print(out, "; or does it take a term above %d (--terms)?", self->config.highest_term);
@@ -392,10 +407,12 @@ static void print_verdict(const struct check *self, struct writer *writer) {
                   self->config.channel);
         }
     } else if (self->request.programs) {
-        fputs("complete: every order of messages and wakes within these bounds was seen", out);
+        fputs("complete: the model checker explored every order of messages and timeouts within "
+              "these bounds",
+              out);
         writer_unjudged(writer, NULL, &self->unjudged);
     } else {
-        print(out, "complete%s: every behaviour within these bounds was seen%s",
+        print(out, "complete%s: the model checker explored every state within these bounds%s",
               self->election.liveness.unsure > 0 ? " for safety, NOT for liveness" : "",
               self->request.bounds_terms ? "" : ", in terms of any height");
 
@@ -430,13 +447,13 @@ static void report_text(const struct check *self, struct writer *writer) {
     if (self->program.forgets) {
         print(
             out,
-            "FAILED: %s\n  with the memory   %s\n  it answers        %s\n  but going on      %s\n",
+            "FAILED: %s\n  with the memory   %s\n  it answers        %s\n  but originally    %s\n",
             self->detail, gap->memory, gap->answer[0], gap->answer[1]);
         if (gap->missing[0] != '\0')
-            print(out, "  missing, it seems: what it learned from %s\n", gap->missing);
+            print(out, "  the memory seems to lack what it learned from %s\n", gap->missing);
         else
             fputs("  it depends on what its process did before, on its own clock, or on unseeded "
-                  "chance\n",
+                  "random numbers\n",
                   out);
     } else if (self->broken == PROPERTY_COUNT) {
         print_what_holds(self, writer);

@@ -105,8 +105,8 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
 
         return err_describe(
             info, ERR_USAGE,
-            "check: --%s is about the built-in election; of programs every order of "
-            "messages and wakes is explored, with --kills, --losses, --duplicates and --resigns",
+            "check: --%s is about the built-in election; for programs, every order of messages and "
+            "timeouts is explored, with --kills, --losses, --duplicates and --resigns",
             options->value[i].name);
     }
 
@@ -115,7 +115,8 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
     if ((options_word_bits(options, "property", 0) & ~judged) != 0)
         return err_describe(info, ERR_USAGE,
-                            "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
+                            "check: for programs it can check S1 (election safety), S3 (vote and "
+                            "term), S6 (known leader) and L1 (recovery); `sweep` checks more");
 
     return ERR_NONE;
 }
@@ -124,7 +125,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
 enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info) {
     /* `bounds_terms` says that higher terms are left out on purpose, and `as_found` that the
-     * counterexample is not shortened.  A time limit of 0 is none. */
+     * counterexample is not shrunk.  A time limit of 0 is none. */
     *self = (struct check_request){
         .programs = settings_have(&options->settings, SETTING_PROGRAM),
         .settings = options->settings,

@@ -35,18 +35,23 @@ static const struct option_row check_options[] = {
     TIMERS(X)
 #undef X
     /* clang-format on */
-    { "property", "P", "judge only this (repeatable)", TAKES_PROPERTIES,
+    { "property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
       .words = WORD_LIST("S1", "S2", "S3", "S4", "S5", "S6", "S8", "L1") },
-    { "liveness", "", .help = "judge L1, too: a leader emerges from every state once faults stop" },
-    { "start", "boot|any", "begin at the start, or in arbitrary local states", TAKES_WORD,
-      .words = WORD_LIST("boot", "any") },
+    { "liveness", "",
+      .help =
+          "also check L1 (recovery): from every state, a leader is elected once the faults stop" },
+    { "start", "boot|any", "begin when the nodes boot (default), or in any local states",
+      TAKES_WORD, .words = WORD_LIST("boot", "any") },
     { "between-ticks", "", .help = "nodes and links fail and recover only between two ticks" },
-    { "clocks", "exact|drift", "drift: each clock may be a fifth fast or slow, and P allows for it",
+    { "clocks", "exact|drift",
+      "with drift, each clock may be 20% fast or slow, and the vote timeout allows for that",
       TAKES_WORD, .words = WORD_LIST("exact", "drift") },
     { "terms", "T",
-      "how far terms may spread (default " DEFAULT_TERMS_TEXT "); for programs the highest",
+      "how far the nodes' terms may be apart (default " DEFAULT_TERMS_TEXT
+      "); for programs, the highest term",
       TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX },
-    { "channel", "K", "messages waiting for a stalled node, or on a program's link (default 2)",
+    { "channel", "K",
+      "how many messages may wait for a paused node, or on a program's link (default 2)",
       TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX },
     { "no-reduction", "", .help = "explore without reductions (slower, same verdict)" },
     { "whole-answers", "",
@@ -111,7 +116,7 @@ static int check_main(const struct options *options) {
 const struct subcommand cmd_check = {
     .name = "check",
     .operands = "",
-    .summary = "explore every behaviour of a small ring",
+    .summary = "bounded model checking of a small cluster",
     .options = { check_options },
     .settings = SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) |
                 SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS),

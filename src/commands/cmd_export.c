@@ -26,6 +26,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "commands/export_screen.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/subcommands.h"
@@ -53,7 +54,7 @@
 #include "why/words.h"
 
 static const struct option_row export_options[] = {
-    FORMAT_OPTION("mermaid", "perfetto"),
+    FORMAT_OPTION("mermaid", "perfetto", "text", "ansi", "svg"),
     { "from", "DUR",
       "the cluster time to begin at (mermaid: default the last incident); for logs also 22:03",
       .type = TAKES_MOMENT },
@@ -985,6 +986,9 @@ static enum err read_window(const struct options *options, struct err_info *info
 
 /* Opens the trace or logs, exports them in the chosen format, and returns the exit code. */
 static int export_main(const struct options *options) {
+    if (export_screen_is_asked(options))
+        return export_screen(options);
+
     /* Format 0 is "mermaid". */
     const bool is_mermaid = options_word_index(options, "format", 0) == 0;
     input = trace_input_open(options);
@@ -1009,7 +1013,7 @@ static int export_main(const struct options *options) {
 const struct subcommand cmd_export = {
     .name = "export",
     .operands = "TRACE|LOG...",
-    .summary = "a trace for Mermaid (GitHub issues) or for Perfetto",
-    .options = { export_options, log_options },
+    .summary = "convert a trace for Mermaid or Perfetto, or draw one screen of it",
+    .options = { export_options, export_screen_options, log_options, screen_options },
     .main = export_main,
 };

@@ -1,4 +1,4 @@
-/* `grade`: points for a program, by an exercise.
+/* `grade`: grade a node program against an exercise.
  *
  * An exercise is a scenario, perhaps in several steps, that gives points for those steps and for
  * criteria such as "one leader in a term".  A mark is the result for one step or criterion.
@@ -148,12 +148,12 @@ static const struct grading_rule {
                                 "After a crash a term can have two leaders: a node has to `store` "
                                 "for whom it voted, and take that from `stored`." },
     [CRITERION_STORE_FIRST] = { CRITERION_STORED_VOTE, SEARCH_MID_ANSWER, PROPERTY_S1,
-                                "A message leaves before what it promises is stored: write `store` "
-                                "first." },
+                                "A message is sent before its vote or term is stored: write "
+                                "`store` first." },
     [CRITERION_RECOVERY] = { CRITERION_FAILOVER, SEARCH_MID_ANSWER, PROPERTY_L1,
                              "The nodes can come to a state from which nobody ever leads." },
     [CRITERION_SWEEP] = { CRITERION_FAILOVER, SEARCH_COUNT, PROPERTY_COUNT,
-                          "Under random crashes, cuts and slow links something goes wrong." },
+                          "Random kills, partitions and slow links lead to a violation." },
 };
 
 static const char misbehaves[] =
@@ -666,7 +666,7 @@ static void put_mark(struct writer *out, const struct grade_mark *mark, bool is_
         text_add(&missing, ".");
         put_finding(out, missing.data, &mark->cause->finding, false);
     } else if (mark->result != MARK_HOLDS) {
-        text_addf(&missing, "%s%s", mark->result == MARK_UNJUDGED ? "Not judged. " : "",
+        text_addf(&missing, "%s%s", mark->result == MARK_UNJUDGED ? "Not checked. " : "",
                   mark->missing);
         put_finding(out, missing.data, &mark->finding, !is_repeat);
     }
@@ -756,7 +756,8 @@ static int put_report(const struct grading *self) {
             self->too_slow
                 ? "The program is too slow to be graded in time, or this machine is too busy "
                   "(--timeout allows more)."
-                : "A node did not answer in time. A timeout is no proof, so no points are given "
+                : "A node did not answer in time. A timeout does not show a mistake, so no points "
+                  "are given "
                   "or taken: fix a program that hangs, and grade a slow one on a faster machine.",
             &self->silent, true);
     }
@@ -775,9 +776,11 @@ static int grade_main(const struct options *options) {
     struct diagnostics wrong;
     const char *source = options->operands[0];
     if (!settings_run_program(&options->settings))
-        return setup_refuse("grade: which program? ringleader grade SCENARIO -- python3 node.py");
+        return setup_refuse("grade: name the program after two dashes: ringleader grade SCENARIO "
+                            "-- python3 node.py");
     if (text_equal(source, "-"))
-        return setup_refuse("grade: the commands that it prints need a file, not stdin");
+        return setup_refuse("grade: the exercise cannot come from stdin, because the report has "
+                            "commands that read it again");
 
     struct scenario *scenario = setup_load(source, &wrong);
     /* This only checks that the settings and the scenario suit each other. */
@@ -811,7 +814,7 @@ static void list_criteria(struct manual *out) {
 const struct subcommand cmd_grade = {
     .name = "grade",
     .operands = "SCENARIO",
-    .summary = "points for a program, by an exercise",
+    .summary = "grade a node program against an exercise",
     .options = { grade_options },
     .takes_program = true,
     .needs_virtual_time = true,

@@ -4,6 +4,7 @@
  * returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and
  * returns EXIT_USAGE. */
 #include <stdio.h>
+#include <unistd.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -11,10 +12,10 @@
 #include "base/text.h"
 #include "commands/help.h"
 #include "commands/options.h"
+#include "commands/pager.h"
 #include "commands/subcommands.h"
 #include "election/protocol.h"
 #include "election/reasons.h"
-#include "election/rules.h"
 #include "election/timers.h"
 #include "io/builtin.h"
 #include "io/manual.h"
@@ -25,16 +26,17 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
-#include "trace/property.h"
 #include "trace/subject.h"
 #include "tui/reference.h"
 #include "tui/themes.h"
 
-/* Lists the built-in scenarios.  The second column is "any" if a scenario also works with
- * programs as nodes, and "built-in" if it needs the built-in election. */
+/* Lists the built-in scenarios, and whether each works with "any" nodes or needs the "built-in"
+ * election.  Scripts read this list, so it is wrapped only for a terminal; elsewhere each scenario
+ * has one line. */
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
+    const bool for_terminal = isatty(STDOUT_FILENO) != 0;
     struct statement_error error;
 
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
@@ -43,15 +45,25 @@ static void list_scenarios(struct manual *out) {
          * "" is the name for a scenario that gives none. */
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
                          scenario_suits(&scenario, &programs, &error, 1) == 0;
-        print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in", row->section,
-              row->title);
+        if (!for_terminal) {
+            print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in",
+                  row->section, row->title);
+            continue;
+        }
+
+        if (row == builtins || !text_equal(row->section, row[-1].section))
+            manual_head(out, row->section);
+        manual_row(out, text_temp("%s%s", row->name, any ? "" : " *"), row->title);
     }
+
+    if (for_terminal)
+        manual_lines(out, "* needs the built-in election; the others work with any nodes.\n");
 }
 
 /* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */
 static void list_nodes(struct manual *out) {
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-        print(out->out, "%-32s %s\n", gallery[i].name, gallery[i].title);
+        manual_row(out, gallery[i].name, gallery[i].title);
 }
 
 /* Lists the real systems that can be run, each with its version and how to install it. */
@@ -59,8 +71,11 @@ static void list_systems(struct manual *out) {
     for (const struct builtin *row = systems; row->name != NULL; row++) {
         struct text version = text_local(300), install = text_local(300);
         systems_describe(row->name, &version, &install);
-        print(out->out, "%-15s %s\n   version: %s\n   install: %s\n", row->name, row->title,
-              version.data, install.data);
+        manual_row(out, row->name, row->title);
+        manual_wrap(out, "   version: ", version.data);
+
+        /* This is a command to be pasted, so it stays on one line. */
+        print(out->out, "   install: %s\n", install.data);
     }
 }
 
@@ -71,39 +86,29 @@ static void list_themes(struct manual *out) {
 #undef X
 }
 
-/* Lists the properties that are judged, each with its name, title and meaning. */
-static void list_properties(struct manual *out) {
-    for (enum property i = 0; i < PROPERTY_COUNT; i++)
-        print(out->out, "%-4s %-22s %s\n", property_name(i), property_info[i].title,
-              property_info[i].help);
-}
-
 /* Lists the rules of the built-in election: when each applies, what it does, and where it is in
  * the source. */
 static void list_protocol(struct manual *out) {
-    for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++)
-        print(out->out, "%-2d %s\n   on:  %s\n   do:  %s\n   see: src/election/elect.c, %s()\n",
-              (int)i, protocol_table[i].name, protocol_table[i].when, protocol_table[i].what,
-              protocol_table[i].function);
-    print(out->out, "\n%s\n", PROTOCOL_ORDER);
-}
+    for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++) {
+        manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
+        manual_wrap(out, "   on:  ", protocol_table[i].when);
+        manual_wrap(out, "   do:  ", protocol_table[i].what);
+        manual_wrap(
+            out, "   see: ", text_temp("src/election/elect.c, %s()", protocol_table[i].function));
+    }
 
-/* Lists the rules that --break can break on purpose: what changes, and what catches it. */
-static void list_rules(struct manual *out) {
-    for (enum rule i = 0; i < RULE_COUNT; i++)
-        print(out->out, "%-22s %-50s %s\n", rule_table[i].name, rule_table[i].change,
-              rule_table[i].caught);
+    manual_lines(out, PROTOCOL_ORDER "\n");
 }
 
 /* Lists the kinds of event in a trace, each with the names of its fields. */
 static void list_events(struct manual *out) {
     for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
         manual_row(out, event_name(i), event_info[i].help);
-        fputs("   fields:", out->out);
+        struct text fields = text_local(500);
         /* event_field_name() returns NULL after the last field. */
         for (int k = 0; event_field_name(i, k) != NULL; k++)
-            print(out->out, " %s", event_field_name(i, k));
-        fputc('\n', out->out);
+            text_addf(&fields, " %s", event_field_name(i, k));
+        manual_wrap(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
     }
 }
 
@@ -129,28 +134,28 @@ static const struct list {
     void (*print)(struct manual *out); /* NULL: it is a file of assets/help */
     int width;                         /* of manual_row()'s first column */
 } lists[] = {
-    { "scenarios", "built-in scenarios, run by name, and whether nodes can be programs",
-      .print = list_scenarios },
-    { "nodes", "programs that nodes can run: ringleader -- NAME", .print = list_nodes },
-    { "systems", "real systems for ringleader -- NAME, and how to install them",
-      .print = list_systems },
-    { "themes", "looks of the dashboard, for --theme NAME and :theme", list_themes, .width = 26 },
+    { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
+    { "nodes", "example programs for the nodes: ringleader -- NAME", list_nodes, .width = 22 },
+    { "systems", "real systems for `ringleader -- NAME`, and how to install them", list_systems,
+      .width = 15 },
+    { "themes", "colour themes of the dashboard, for --theme and :theme", list_themes,
+      .width = 20 },
     { "keys", "keys of the dashboard", reference_keys, .width = 13 },
-    { "properties", "what is judged in every run", .print = list_properties },
-    { "protocol", "the rules of the protocol by number, in words", .print = list_protocol },
-    { "rules", "rules that --break NAME breaks, and who catches it", .print = list_rules },
-    { "statements", "the scenario language; its settings are those of compare --with, too",
-      help_statements, .width = 40 },
-    { "policies", "quorum policies", help_policies, .width = 26 },
-    { "events", "events of a trace, each with its fields", list_events, .width = 26 },
-    { "drops", "reasons why a message had no effect", list_drops, .width = 26 },
-    { "timers", "timers and their inequalities", list_timers, .width = 26 },
-    { "reference", "all commands, statements and keys as Markdown, as in the man page",
-      .print = help_reference },
-    { "completion-bash", .help = "what bash completes: . <(ringleader list completion-bash)" },
-    { "completion-fish", .help = "the same for fish: ringleader list completion-fish | source" },
-    { "completion-zsh",
-      .help = "the same for zsh, after compinit: . <(ringleader list completion-zsh)" },
+    { "properties", "the properties that are checked in every run", help_properties, .width = 26 },
+    { "protocol", "the numbered rules of the built-in election", .print = list_protocol },
+    { "rules", "rules that --break can switch off, and how that is found", help_rules,
+      .width = 22 },
+    { "statements", "settings and statements of the scenario language", help_statements,
+      .width = 28 },
+    { "policies", "quorum policies, for --quorum", help_policies, .width = 10 },
+    { "events", "events of a trace, each with its fields", list_events, .width = 20 },
+    { "drops", "reasons why a message had no effect", list_drops, .width = 20 },
+    { "timers", "timers of the built-in election, and how they must relate", list_timers,
+      .width = 26 },
+    { "reference", "all commands, statements and keys as Markdown", .print = help_reference },
+    { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
+    { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
+    { "completion-zsh", .help = "for zsh, after compinit: `. <(ringleader list completion-zsh)`" },
     { 0 },
 };
 
@@ -165,31 +170,41 @@ static bool list_name(int nth, const char **word, const char **help) {
  * Returns the exit code. */
 static int list_main(const struct options *options) {
     const struct list *list = lists;
+    struct pager pager;
     if (options->operand_count == 0) {
+        pager_open(&pager);
+        pager.manual.width = 16;
         for (; list->name != NULL; list++)
-            print(stdout, "%-26s %s\n", list->name, list->help);
-        return EXIT_HOLDS;
+            manual_row(&pager.manual, list->name, list->help);
+        return pager_close(&pager);
     }
 
+    /* Faults and settings are parts of the scenario language. */
     const char *name = options->operands[0];
+    if (text_equal(name, "faults") || text_equal(name, "settings"))
+        name = "statements";
+
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
     /* subcommand_suggest() words a hint at a similar name, if there is one. */
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
                             name, subcommand_suggest(&cmd_list, name));
-    if (list->print == NULL)
+    if (list->print == NULL) {
         print_lines(stdout, help_text(name));
-    else
-        list->print(&(struct manual){ .out = stdout, .width = list->width });
+        return EXIT_HOLDS;
+    }
 
-    return EXIT_HOLDS;
+    pager_open(&pager);
+    pager.manual.width = list->width;
+    list->print(&pager.manual);
+    return pager_close(&pager);
 }
 
 const struct subcommand cmd_list = {
     .name = "list",
     .operands = "[WHAT]",
-    .summary = "scenarios, properties, rules, keys, ...",
+    .summary = "list the built-in scenarios, systems, statements, keys and more",
     .operand_word = list_name,
     .main = list_main,
 };

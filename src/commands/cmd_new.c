@@ -48,19 +48,20 @@ static int new_main(const struct options *options) {
     struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
     struct err_info info;
     if (options->program != NULL && original == NULL)
-        return setup_refuse("new: after -- comes the system to copy (ringleader list systems)");
+        return setup_refuse(
+            "new: expected the name of a system to copy after -- (ringleader list systems)");
 
     if (is_scenario) {
         text_add_n(&name, base, (size_t)(dot - base));
         original = builtin_find(name.data);
         if (original == NULL)
-            return setup_refuse("new: `%.100s`: a copy of a built-in scenario has its name "
+            return setup_refuse("new: `%.100s`: there is no built-in scenario of this name to copy "
                                 "(ringleader list scenarios)",
                                 path);
         /* The template and the files of real systems are both Python. */
     } else if (dot == NULL || !text_equal(dot, ".py")) {
-        return setup_refuse("new: `%.100s`: what it writes is Python: ringleader new NAME.py (any "
-                            "language will do: ringleader help nodes)",
+        return setup_refuse("new: `%.100s`: the name must end in .py, or in .ring for a scenario "
+                            "(other languages: ringleader help nodes)",
                             path);
     }
 
@@ -93,7 +94,7 @@ static int new_main(const struct options *options) {
 const struct subcommand cmd_new = {
     .name = "new",
     .operands = "FILE",
-    .summary = "write a simple node program to start from: new raft.py",
+    .summary = "write a node program or a scenario to start from",
     .takes_program = true,
     .main = new_main,
 };

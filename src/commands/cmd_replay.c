@@ -20,7 +20,7 @@
 
 static const struct option_row replay_options[] = {
     AT_OPTION,
-    { "follow", "", "live: each LOG is a file that grows, or a command that prints one",
+    { "follow", "", "follow live logs: each LOG is a growing file, or a command that prints one",
       .letter = 'f' },
     { "headless", "", .help = "print the trace instead of opening the dashboard" },
     { 0 },
@@ -75,7 +75,7 @@ static int replay_main(const struct options *options) {
 const struct subcommand cmd_replay = {
     .name = "replay",
     .operands = "TRACE|LOG...",
-    .summary = "a trace or logs in the dashboard; --headless prints it",
+    .summary = "show a trace or logs in the dashboard, or print their events",
     .options = { replay_options, log_options, dashboard_options, screen_options },
     .settings = SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(OVERLAP) |
                 SETTING_BIT(RECOVER),

@@ -1,4 +1,4 @@
-/* `sweep`: many seeds of random faults in virtual time, on all cores.
+/* `sweep`: random testing: simulate many clusters with random faults, on all cores.
  *
  * A sum is the result of a sweep: its counts, histograms and failures.  A sweep can be split
  * into shards, each a part of the seeds.  Each shard prints its sum as a line of JSON, and
@@ -8,9 +8,9 @@
  * A request says which seeds to run; its plan says how their faults are drawn, and plan.programs
  * is NULL for the built-in election.  `policy` is the quorum policy, and `broken` the rules that
  * --break breaks on purpose.  counts.failed counts all failing seeds, and `described` those that
- * are kept in `failures`.  A "sometimes" is a situation that some runs should reach.  A split is
- * a time with two leaders.  A histogram counts runs by milliseconds, above a second to three
- * digits.  `unjudged` has, for each property that no run could judge, the reason.
+ * are kept in `failures`.  A "sometimes" is a situation that some runs should reach.  A figure is
+ * a duration that is measured in each run.  A histogram counts runs by milliseconds, above a second
+ * to three digits.  `unjudged` has, for each property that no run could judge, the reason.
  *
  * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
  * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
@@ -55,28 +55,30 @@
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/summary.h"
 
 /* The version of the JSON that `--merge` reads back; it rises when a name in it changes. */
 enum { SUM_SCHEMA = 2 };
 
 #define DEFAULT_FAULTS_TEXT                                                                        \
-    TEXT_OF(PLAN_DEFAULT_RECOVERIES) " recoveries; programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
+    TEXT_OF(PLAN_DEFAULT_RECOVERIES)                                                               \
+    " times the time allowed for a recovery; for programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
 
 static const struct option_row sweep_options[] = {
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',
       .min = NODES_MIN, .max = NODES_MAX },
-    { "seeds", "A..B", "every seed from A to B (default 1..1000)", TAKES_RANGE,
+    { "seeds", "A..B", "run every seed from A to B (default 1..1000)", TAKES_RANGE,
       .max = UINT64_MAX - 1 },
     { "shard", "I/N", "run part I of N of the seeds (1/8 to 8/8)", .type = TAKES_PART },
-    { "for", "DUR", "cluster time with faults (default: " DEFAULT_FAULTS_TEXT ")", TAKES_DURATION,
-      .min = 1 },
+    { "for", "DUR", "how long faults are injected in each run (default: " DEFAULT_FAULTS_TEXT ")",
+      TAKES_DURATION, .min = 1 },
     { "tell", "MESSAGE",
       "a message to send to programs at random, such as {\"type\":\"stand\"} (repeatable)",
       .type = TAKES_TEXTS },
     JOBS_OPTION,
     { "keep-going", "", "collect failures instead of stopping at the first", .letter = 'k' },
-    { "out", "DIR", .help = "keep trace and scenario of each failure there" },
-    { "merge", "", .help = "add up what shards printed as JSON, from stdin" },
+    { "out", "DIR", .help = "write the trace and scenario of each failure to this folder" },
+    { "merge", "", .help = "add up the JSON results of shards, read from stdin" },
     { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
     FORMAT_OPTION("text", "json", "junit"),
     FORCE_OPTION,
@@ -107,16 +109,16 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_put(out, "faults", failure->faults);
     writer_end(out);
 
-    /* The rest is only for the text.  `as_found` says that the failure was not shortened. */
+    /* The rest is only for the text.  `as_found` says that the failure was not shrunk. */
     text_add_shell_word(&trace, failure->trace);
     text_add_shell_word(&scenario, failure->scenario);
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
-                request->as_found ? "" : "shortened to ", failure->faults, plural(failure->faults),
+                request->as_found ? "" : "shrunk to ", failure->faults, plural(failure->faults),
                 failure->nodes, short_time((int64_t)failure->t_us).data);
     /* VERSION_COMMENT is a shell comment with a %s for the version. */
     writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
-        writer_text(out, "  look:     the same with --out DIR keeps its trace\n");
+        writer_text(out, "  look:     add --out DIR to that command to keep the trace\n");
     else
         writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.data,
                     program_version);
@@ -131,7 +133,7 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     const bool as_text = sum->counts.runs > 0 && sum->request.plan.programs == NULL;
     const uint64_t *runs = sum->counts.sometimes;
     if (as_text)
-        writer_text(out, "sometimes (in how many runs):\n");
+        writer_text(out, "coverage (in how many runs each situation occurred):\n");
     writer_begin(out, "sometimes", '{');
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
@@ -146,7 +148,7 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     writer_end(out);
     for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
         if (sometimes_applies(kind, sum->request.plan.policy) && runs[kind] == 0)
-            writer_text(out, "     NEVER  %s\n", sometimes_table[kind].help);
+            writer_text(out, "     never  %s\n", sometimes_table[kind].help);
     }
 }
 
@@ -170,22 +172,55 @@ static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t pe
     return histogram_us(bucket);
 }
 
-/* Writes the median, the 99th percentile and the worst of a histogram of durations.  The JSON,
- * under `key`, also has its buckets, so that shards can be merged. */
-static void put_histogram(struct writer *out, const char *key,
-                          const uint64_t runs[HISTOGRAM_BUCKETS], struct sweep_worst worst) {
-    const int64_t median_us = percentile_us(runs, 50), p99_us = percentile_us(runs, 99);
-    if (worst.value == 0)
-        writer_text(out, "never");
-    else
-        writer_text(out, "median %s, 99 of 100 within %s, worst %s (seed %" PRIu64 ")",
-                    short_time(median_us).data, short_time(p99_us).data,
-                    short_time((int64_t)worst.value).data, worst.seed);
+/* Returns the key of a figure in the JSON. */
+static const char *figure_key(int figure) {
+    if (figure < SUMMARY_TIMES)
+        return summary_info[figure].key;
+    return figure == SWEEP_FIGURE_OUTAGE ? "outage_us" : "two_leaders_us";
+}
 
-    writer_begin(out, key, '{');
-    writer_put(out, "median", median_us);
-    writer_put(out, "p99", p99_us);
-    writer_put(out, "worst", worst.value);
+/* Writes a line of text with the spread of a figure over the runs that have it.  A single run has
+ * no percentiles. */
+static void put_spread(struct writer *out, const struct sweep_totals *sum, int figure,
+                       const char *name) {
+    const struct sweep_worst worst = sum->counts.worst[figure];
+    const uint64_t measured = sum->counts.measured[figure];
+    writer_text(out, "%-15s ", text_temp("%s:", name));
+
+    if (measured == 0)
+        writer_text(out, figure == SUMMARY_FAILOVER ? "none" : "not measured");
+    else if (worst.value == 0)
+        writer_text(out, "none");
+    else if (measured == 1)
+        writer_text(out, "%s", summary_time((int64_t)worst.value).data);
+    else
+        writer_text(out, "p50 %s, p99 %s, worst %s (seed %" PRIu64 ")",
+                    summary_time(percentile_us(sum->histogram[figure], 50)).data,
+                    summary_time(percentile_us(sum->histogram[figure], 99)).data,
+                    summary_time((int64_t)worst.value).data, worst.seed);
+
+    if (measured > 0 && measured < sum->counts.runs)
+        writer_text(out, "; measured in %" PRIu64 " run%s", measured, plural(measured));
+    writer_text(out, "\n");
+}
+
+/* Writes the JSON of a figure: its percentiles, which are null if no run has it, and the buckets of
+ * its histogram, so that shards can be merged. */
+static void put_histogram(struct writer *out, const struct sweep_totals *sum, int figure) {
+    const uint64_t *runs = sum->histogram[figure];
+    const struct sweep_worst worst = sum->counts.worst[figure];
+    writer_begin(out, figure_key(figure), '{');
+
+    if (sum->counts.measured[figure] > 0) {
+        writer_put(out, "median", percentile_us(runs, 50));
+        writer_put(out, "p99", percentile_us(runs, 99));
+        writer_put(out, "worst", worst.value);
+    } else {
+        writer_literal(out, "median", "null", NULL);
+        writer_literal(out, "p99", "null", NULL);
+        writer_literal(out, "worst", "null", NULL);
+    }
+
     /* Like writer_put(), but as a string; NULL is the format for the text, which gets nothing. */
     writer_seed(out, "worst_seed", worst.seed, NULL);
     writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
@@ -202,15 +237,21 @@ static void put_histogram(struct writer *out, const char *key,
     writer_end(out);
 }
 
-/* Writes the histograms of the runs' longest outage and of their time with two leaders. */
-static void put_outages(struct writer *out, const struct sweep_totals *sum) {
-    writer_text(out, "longest outage: ");
-    put_histogram(out, "outage_us", sum->outages, sum->counts.outage);
-    writer_text(out, "; two leaders: ");
-    put_histogram(out, "two_leaders_us", sum->splits, sum->counts.split);
+/* Writes the spread of each figure.  The text leaves out the time in which two nodes only claimed
+ * to lead, unless it is not known whether that was a split brain. */
+static void put_figures(struct writer *out, const struct sweep_totals *sum) {
+    for (int figure = 0; figure < SUMMARY_TIMES; figure++)
+        put_spread(out, sum, figure, summary_info[figure].name);
+    put_spread(out, sum, SWEEP_FIGURE_OUTAGE, "longest outage");
+    if (sum->counts.measured[SUMMARY_SPLIT_BRAIN] < sum->counts.runs &&
+        sum->counts.worst[SWEEP_FIGURE_CLAIMS].value > 0)
+        put_spread(out, sum, SWEEP_FIGURE_CLAIMS, "two nodes claim to lead");
+
+    for (int figure = 0; figure < SWEEP_FIGURE_COUNT; figure++)
+        put_histogram(out, sum, figure);
 }
 
-/* Writes what the sweep has covered, its outages, and its slowest recovery.
+/* Writes what the sweep has covered, its figures, and its slowest recovery.
  * counts->recovery.value is in thousandths of the time that a recovery may take. */
 static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_counts *counts = &sum->counts;
@@ -221,13 +262,12 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
                 " s of virtual time in %.1f s\n",
                 counts->faults, counts->events, counts->elections, counts->cluster_us / US_PER_S,
                 sum->seconds);
-    put_outages(out, sum);
-    writer_text(out, "\n");
+    put_figures(out, sum);
 
     /* For programs the time allowed is --recover, so the share can be given as a duration. */
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
-        writer_text(out, "once faults stopped, a node had to lead within %s (--recover)",
+        writer_text(out, "after the last fault, a node had to lead within %s (--recover)",
                     short_time(programs->recover_us).data);
         if (slowest_us > 0)
             writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).data,
@@ -235,9 +275,10 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
 
         writer_text(out, "\n");
     } else if (counts->recovery.value > 0) {
-        writer_text(out,
-                    "slowest recovery once faults stopped: %.1f%% of the bound, seed %" PRIu64 "\n",
-                    (double)counts->recovery.value / 10, counts->recovery.seed);
+        writer_text(
+            out,
+            "slowest recovery after the last fault: %.1f%% of the time allowed, seed %" PRIu64 "\n",
+            (double)counts->recovery.value / 10, counts->recovery.seed);
     }
 }
 
@@ -297,7 +338,7 @@ static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     }
 
     writer_text(out, "  <system-out>");
-    put_outages(out, sum);
+    put_figures(out, sum);
     writer_unjudged(out, NULL, &sum->counts.unjudged);
     writer_text(out, "</system-out>\n</testsuite>\n");
 }
@@ -446,10 +487,15 @@ static void read_request(const char *object, struct sweep_request *out, struct e
     read_text(object, "options", out->options, sizeof out->options, info);
 }
 
-/* Adds the buckets of a histogram that put_histogram() wrote to `runs`, and returns its worst
- * duration with the seed of that run. */
-static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTOGRAM_BUCKETS],
-                                         struct err_info *info) {
+/* Reads into *out the histogram of a figure, as put_histogram() wrote it into the sum `whole`. */
+static void read_histogram(const char *whole, int figure, struct sweep_totals *out,
+                           struct err_info *info) {
+    /* Sums of earlier versions lack the three times of the summary. */
+    if (figure < SUMMARY_TIMES && json_find(whole, figure_key(figure)) == NULL)
+        return;
+
+    const char *object = member(whole, figure_key(figure), info);
+    uint64_t *runs = out->histogram[figure];
     struct json_member pair, us, count;
     /* json_next() moves its pointer on to the next element, and returns false after the last.
      * histogram_bucket() puts any longer duration into the last bucket, so the index is safe. */
@@ -462,8 +508,13 @@ static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTO
             refuse(info, "`times`: expected pairs of a time and a number of runs");
     }
 
-    const uint64_t worst_us = read_count(object, "worst", info);
-    return (struct sweep_worst){ worst_us, read_seed(object, "worst_seed", info) };
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
+        out->counts.measured[figure] += runs[i];
+    if (out->counts.measured[figure] == 0)
+        return;
+
+    out->counts.worst[figure].value = read_count(object, "worst", info);
+    out->counts.worst[figure].seed = read_seed(object, "worst_seed", info);
 }
 
 /* Reads the counts of a sum, and the properties that it could not judge, into *out.  Counts that
@@ -558,8 +609,8 @@ static enum err read_sum(const char *object, struct sweep_totals *out, struct er
         refuse(info, "`seconds`: expected a duration");
 
     read_text(object, "version", out->version, sizeof out->version, info);
-    out->counts.outage = read_histogram(member(object, "outage_us", info), out->outages, info);
-    out->counts.split = read_histogram(member(object, "two_leaders_us", info), out->splits, info);
+    for (int figure = 0; figure < SWEEP_FIGURE_COUNT; figure++)
+        read_histogram(object, figure, out, info);
 
     for (const char *list = read_list(object, "failures", info); json_next(&list, &item);) {
         read_failure(item.value, &failure, info);
@@ -809,7 +860,7 @@ static int sweep_main(const struct options *options) {
 
 /* Adds to --help the kinds of fault that a sweep draws from. */
 static void list_faults(struct manual *out) {
-    manual_head(out, "Kinds of faults (* not with quorum none)");
+    manual_head(out, "Kinds of faults (those with * are not used with --quorum none)");
 /* BY_ALL is the set of all quorum policies. */
 #define X(symbol, name, policies, help)                                                            \
     manual_row(out, (policies) == BY_ALL ? name : name " *", help);
@@ -820,7 +871,7 @@ static void list_faults(struct manual *out) {
 const struct subcommand cmd_sweep = {
     .name = "sweep",
     .operands = "",
-    .summary = "many seeds of random faults in virtual time",
+    .summary = "random testing: simulate many clusters with random faults",
     .options = { sweep_options },
     .settings = ALL_SETTINGS & ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
                                  SETTING_BIT(RING) | SETTINGS_OF_SYSTEMS),

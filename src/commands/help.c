@@ -8,17 +8,48 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
+#include "commands/pager.h"
 #include "commands/subcommands.h"
 #include "election/quorum.h"
+#include "election/rules.h"
 #include "io/builtin.h"
 #include "io/manual.h"
 #include "io/print.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
+#include "trace/property.h"
 #include "tui/reference.h"
+
+/* In a command's file of assets/help, this separates the introduction from the notes. */
+#define NOTES_MARK "\n---\n"
+
+/* The headings under which --help lists options, by what they are used for.  The first group has
+ * all that no other one names. */
+static const struct {
+    const char *title;
+    const char *names; /* with a blank on both sides of each */
+} groups[] = {
+    { "Options", "" },
+    { "The cluster", " nodes seed engine hop ring speed " },
+    { "Faults, and how often each may happen",
+      " kills pauses losses duplicates late partitions cuts resigns " },
+    { "What is checked",
+      " max-outage max-lost recover overlap require strict strict-liveness property liveness " },
+    { "Limits of the search", " states memory time terms channel " },
+    { "Output", " format report trace logs out record notes force quiet verbose no-shrink " },
+    { "The screen", " size view no-color ascii theme projector " },
+    { "Reading logs", " system group timeout rules follow explain " },
+    { "For the built-in election",
+      " quorum heartbeat lease vote-timeout pre-vote-interval hop-timeout drift break unsafe "
+      "clocks start between-ticks " },
+    { "For your own program (ringleader help nodes)", " names leader-sends tell whole-answers " },
+    { "For a real system (ringleader help systems)", " timeouts failover state client " },
+    { "Help", " help version " },
+};
 
 /* Writes a row for each setting and each statement of the scenario language. */
 void help_statements(struct manual *out) {
@@ -36,27 +67,89 @@ void help_policies(struct manual *out) {
         manual_row(out, quorum_table[i].name, quorum_table[i].help);
 }
 
+void help_properties(struct manual *out) {
+    for (enum property i = 0; i < PROPERTY_COUNT; i++)
+        manual_row(out, text_temp("%-4s %s", property_name(i), property_info[i].title),
+                   property_info[i].help);
+}
+
+void help_rules(struct manual *out) {
+    for (enum rule i = 0; i < RULE_COUNT; i++)
+        manual_row(out, rule_table[i].name,
+                   text_temp("%s (found as: %s)", rule_table[i].change, rule_table[i].caught));
+}
+
 /* Writes the row of an option, as "-n, --nodes N" and its help.  An option without help shows
  * the words that it accepts. */
-static void put_option(struct manual *out, const struct option_row *row) {
-    struct text name = text_local(60), words = text_local(80);
+void help_option(struct manual *out, const struct option_row *row, const char *remark) {
+    struct text name = text_local(60), help = text_local(500);
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
     if (row->help == NULL)
-        option_row_join_words(row, &words);
-    manual_row(out, name.data, row->help != NULL ? row->help : words.data);
+        option_row_join_words(row, &help);
+    else
+        text_add(&help, row->help);
+
+    text_add(&help, remark);
+    manual_row(out, name.data, help.data);
 }
 
-/* Writes what follows a command's options, in --help and in the man page: its text from
+/* Returns the index of the group that lists an option, or 0. */
+static size_t group_of(const struct option_row *row) {
+    for (size_t i = 1; i < COUNT_OF(groups); i++) {
+        if (strstr(groups[i].names, text_temp(" %s ", row->name)) != NULL)
+            return i;
+    }
+
+    return 0;
+}
+
+/* Writes the options under the headings of their groups.  A group of one is not worth a heading,
+ * and may be a namesake, so its option joins the first group. */
+static void put_options(struct manual *out, const struct option_row **rows, int count) {
+    int members[COUNT_OF(groups)] = { 0 };
+    for (int i = 0; i < count; i++)
+        members[group_of(rows[i])]++;
+
+    for (size_t group = 0; group < COUNT_OF(groups); group++) {
+        bool has_head = false;
+        for (int i = 0; i < count; i++) {
+            const size_t listed = group_of(rows[i]);
+            if ((members[listed] > 1 ? listed : 0) != group)
+                continue;
+
+            if (!has_head)
+                manual_head(out, groups[group].title);
+            has_head = true;
+            help_option(out, rows[i], "");
+        }
+    }
+}
+
+/* Writes what a command does, with examples: its file in assets/help up to NOTES_MARK. */
+static void put_introduction(struct manual *out, const struct subcommand *command) {
+    const char *text = help_text(command->name);
+    if (text == NULL) {
+        manual_lines(out, text_temp("%s\n", command->summary));
+        return;
+    }
+
+    struct text introduction = text_local(4096);
+    const char *mark = strstr(text, NOTES_MARK);
+    text_add_n(&introduction, text, mark != NULL ? (size_t)(mark + 1 - text) : strlen(text));
+    manual_lines(out, introduction.data);
+}
+
+/* Writes what follows a command's options, in --help and in the man page: the rest of its file in
  * assets/help, the words that its operand can be, and its own tables. */
 static void put_notes(struct manual *out, const struct subcommand *command) {
-    const char *word, *help;
-    if (help_text(command->name) != NULL)
-        manual_lines(out, help_text(command->name));
+    const char *word, *help, *text = help_text(command->name);
+    if (text != NULL && strstr(text, NOTES_MARK) != NULL)
+        manual_lines(out, strstr(text, NOTES_MARK) + strlen(NOTES_MARK));
 
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++) {
         if (i == 0)
-            manual_lines(out, "The operand is one of these:\n");
+            manual_lines(out, "The argument can be one of these:\n");
         manual_row(out, word, help);
     }
 
@@ -72,57 +165,67 @@ static void put_exit_codes(struct manual *out) {
     manual_row(out, "128+n", "ended by signal n");
 }
 
-/* Prints the help for the program as a whole: an introduction, the commands, and the pages of
- * the manual. */
+/* Writes the overview.  It is laid out by hand to fit one screen of 80x24. */
 static void put_overview(struct manual *out) {
-    print_lines(stdout, help_text("overview"));
+    print_lines(out->out, help_text("overview"));
+    out->begun = true;
+}
+
+void help_contents(struct manual *out) {
+    out->width = 13;
+    manual_lines(out, help_text("contents"));
     manual_head(out, "Commands (for options: ringleader COMMAND --help)");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
-        manual_row(out, text_temp("%-8s %s", (*command)->name, (*command)->operands),
-                   (*command)->summary);
+        manual_row(out, (*command)->name, (*command)->summary);
 
     manual_head(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
         manual_row(out, manual_pages[i].name, manual_pages[i].title);
 }
 
-/* Prints a command's --help to stdout, or the overview if `command` is NULL.  Terms such as DUR
- * are explained only if the command uses them. */
-void help_print(const struct subcommand *command) {
-    /* `width` is that of the first column of a row.  `begun` says that text has come before, so
-     * that a heading or paragraph is set off by a blank line. */
-    struct manual out = { .out = stdout, .width = command != NULL ? 28 : 24, .begun = true };
+/* Terms such as DUR are explained only if the command uses them. */
+void help_command(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
+    const int count = subcommand_options(command, rows);
+    out->width = 26;
+    manual_wrap(out, "Usage: ",
+                text_temp("ringleader %s [OPTIONS]%s%s%s", command->name,
+                          command->operands[0] != '\0' ? " " : "", command->operands,
+                          command->takes_program ? " [-- PROGRAM...]" : ""));
+    put_introduction(out, command);
+    put_options(out, rows, count);
+
     bool has_durations = false;
-    if (command == NULL) {
-        put_overview(&out);
-        return;
-    }
-
-    print(stdout, "Usage: ringleader %s [OPTIONS]%s%s\n\n  %s\n", command->name,
-          command->operands[0] != '\0' ? " " : "", command->operands, command->summary);
-    manual_head(&out, "Options");
-
-    for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
-        put_option(&out, rows[i]);
+    for (int i = 0; i < count; i++)
         has_durations |= text_equal(rows[i]->argument, "DUR");
-    }
-
     if (has_durations)
-        manual_lines(&out, "DUR is " DURATION_SYNTAX ".\n");
+        manual_lines(out, "DUR is " DURATION_SYNTAX ".\n");
+
     /* Explain the policies if the command takes --quorum. */
     if ((command->settings & SETTING_BIT(QUORUM)) != 0) {
-        manual_head(&out, "POLICY, whose votes a leader needs");
-        help_policies(&out);
+        manual_head(out, "POLICY, whose votes a leader needs");
+        help_policies(out);
     }
 
     if (strstr(command->operands, "SCENARIO") != NULL)
-        manual_lines(&out, "SCENARIO is a file, or a built-in one: ringleader list scenarios.\n");
-    put_notes(&out, command);
+        manual_lines(out, "SCENARIO is a file, or one of `ringleader list scenarios`.\n");
+    put_notes(out, command);
     if (command->has_verdict) {
-        manual_head(&out, "Exit codes");
-        put_exit_codes(&out);
+        out->width = 8;
+        manual_head(out, "Exit codes");
+        put_exit_codes(out);
     }
+}
+
+int help_show(const struct subcommand *command) {
+    struct pager pager;
+    pager_open(&pager);
+    if (command != NULL)
+        help_command(&pager.manual, command);
+    else
+        put_overview(&pager.manual);
+
+    return pager_close(&pager);
 }
 
 /* Writes a command's section of the reference, as Markdown.  Settings are only named here; they
@@ -131,14 +234,14 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows) - 2; /* not --help and --version */
     struct text settings = text_local(600);
-    print(out->out, "\n## ringleader %s %s\n\n%s\n", command->name, command->operands,
-          command->summary);
+    print(out->out, "\n## ringleader %s %s\n", command->name, command->operands);
+    put_introduction(out, command);
 
     for (int i = 0; i < count; i++) {
         if (rows[i]->type == TAKES_SETTING)
             text_addf(&settings, " `--%s`", rows[i]->name);
         else
-            put_option(out, rows[i]);
+            help_option(out, rows[i], "");
     }
 
     if (settings.length > 0)
@@ -149,6 +252,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
 /* Writes the whole reference as Markdown: commands, scenarios, keys and exit codes. */
 void help_reference(struct manual *out) {
     out->markdown = true;
+    out->columns = 0;
     /* The first heading is printed here, so what follows is set off by a blank line. */
     out->begun = true;
 

@@ -17,7 +17,7 @@ const char *const property_words[] = { "all",
 const struct option_row log_options[] = {
     { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
     { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
-    { "timeout", "DUR", "the system's time-out, if its logs do not state it", TAKES_DURATION,
+    { "timeout", "DUR", "the system's timeout, if its logs do not state it", TAKES_DURATION,
       .min = 1000 },
     { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
     { 0 },
@@ -26,24 +26,26 @@ const struct option_row log_options[] = {
 const struct option_row screen_options[] = {
     { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",
       .type = TAKES_SIZE },
-    { "no-color", "", .help = "no colour (also: NO_COLOR)" },
+    { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", "colours (list themes; default: dark)", TAKES_WORD, .words = theme_names },
+    { "theme", "NAME", "colour theme (default dark; ringleader list themes)", TAKES_WORD,
+      .words = theme_names },
     { 0 },
 };
 
 const struct option_row dashboard_options[] = {
     SPEED_OPTION,
     { "memory", "SIZE",
-      "memory for the past, 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
+      "memory for the history, such as 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
       .type = TAKES_BYTES },
     { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
     { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
-    { "beside", "WORLD", .help = "a second world: settings, a program, a system or built-in" },
-    { "projector", "", .help = "for a lecture hall: large tokens, slow votes, no small print" },
-    { "readonly", "", .help = "keys that act on the cluster do nothing" },
+    { "beside", "CLUSTER",
+      .help = "show a second cluster: settings, a program, a system, or built-in" },
+    { "projector", "", .help = "for a lecture hall: large symbols, slow votes and no small print" },
+    { "readonly", "", .help = "disable the keys that act on the cluster" },
     { 0 },
 };
 

@@ -15,6 +15,7 @@
 #include "run/sweep.h"
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
+#include "scenario/setting.h"
 #include "trace/header.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
@@ -91,6 +92,18 @@ enum err options_moment(const struct options *self, const char *name,
      * not made of logs. */
     *us = options_us(self, name, *us);
     return trace_source_moment(header, name, options_text(self, name), us, info);
+}
+
+void options_choose_demo(struct options *self) {
+    static char tour[] = "demo", for_any_nodes[] = "leader-dies";
+    static char *scenario;
+
+    /* The tour names the five nodes of the built-in election, and knows which one leads. */
+    const bool suits_tour = self->settings.nodes == 5 && !settings_run_program(&self->settings);
+    scenario = suits_tour ? tour : for_any_nodes;
+
+    self->operands = &scenario;
+    self->operand_count = 1;
 }
 
 bool options_json(const struct options *self) {

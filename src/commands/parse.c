@@ -228,6 +228,34 @@ static bool is_foreign(const struct subcommand *command, const char *word) {
     return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
 }
 
+/* Returns ERR_USAGE with a message that names the commands to which the option `word` belongs. */
+static enum err refuse_foreign(const struct subcommand *command, const char *word,
+                               struct err_info *info) {
+    int count = 0, listed = 0;
+    for (int i = 0; subcommands[i] != NULL; i++)
+        count += subcommand_option(subcommands[i], word) != NULL;
+
+    struct text owners = text_local(200);
+    for (int i = 0; subcommands[i] != NULL; i++) {
+        if (subcommand_option(subcommands[i], word) == NULL)
+            continue;
+        text_add_separator(&owners, listed++, count, " and ");
+        text_addf(&owners, "`%s`", subcommands[i]->name);
+    }
+
+    /* An option of this command may have nearly the same name, as --seeds has for --seed. */
+    const struct option_row *rows[OPTIONS_MAX];
+    const char *hint = "";
+    for (int i = 0, own = subcommand_options(command, rows); i < own; i++) {
+        if (text_starts(rows[i]->name, word + 2) || text_starts(word + 2, rows[i]->name))
+            hint = did_you_mean(word, &rows[i]->name, 1);
+    }
+
+    return err_describe(info, ERR_USAGE, "%s is an option of %s, not of %s%s", word, owners.data,
+                        command == &cmd_tui ? "the dashboard" : text_temp("`%s`", command->name),
+                        hint);
+}
+
 /* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
  * Returns ERR_USAGE for the first option that is wrong. */
 static enum err take_options(struct options *self, const struct subcommand *command, int argc,
@@ -272,9 +300,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
             text_add_n(&typed, word, strcspn(word, "="));
 
         if (is_foreign(command, typed.data))
-            return err_describe(info, ERR_USAGE,
-                                "%s does not belong to `%s` (ringleader %s --help)", typed.data,
-                                command->name, command->name);
+            return refuse_foreign(command, typed.data, info);
         if (answer == ':')
             return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
         if (bad && subcommand_option(command, typed.data) != NULL)
@@ -334,7 +360,7 @@ static enum err check_program(const struct options *self, const struct subcomman
     const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
     const uint64_t judged = options_word_bits(self, "require", 0);
     if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
-        return err_describe(info, ERR_USAGE, "--require W1 is about real systems");
+        return err_describe(info, ERR_USAGE, "--require W1 (durability) needs a real system");
     /* `judged` has a bit for each enum property.  A real system runs in real time only, so it
      * suits neither such a command nor --speed; programs_refuse_system() says so. */
     if (!subject_info[subject].can_be_simulated &&
@@ -347,12 +373,34 @@ static enum err check_program(const struct options *self, const struct subcomman
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
             continue;
         return err_describe(info, ERR_USAGE,
-                            is_system ? "--require %s: that is not judged in real systems"
-                                      : "--require %s is about the built-in election, not programs",
+                            is_system
+                                ? "--require %s: that property cannot be checked in real systems"
+                                : "--require %s is about the built-in election, not programs",
                             property_name(i));
     }
 
     return ERR_NONE;
+}
+
+/* Returns ERR_USAGE with a message that says which operand a command needs, with an example. */
+static enum err refuse_missing_operand(const struct subcommand *command, struct err_info *info) {
+    const char *syntax = command->operands, *what = syntax, *example = "--help";
+    if (text_starts(syntax, "SCENARIO")) {
+        what = "a scenario: a file, or one of `ringleader list scenarios`";
+        example = command->needs_virtual_time ? "build-raft -- python3 node.py" : "leader-dies";
+    } else if (text_starts(syntax, "TRACE")) {
+        what = "log files, or a trace that --trace has written";
+        example = "run.jsonl";
+    } else if (text_starts(syntax, "NODE")) {
+        what = "a node and a command";
+        example = "B -- redis-cli info";
+    } else if (text_starts(syntax, "FILE")) {
+        what = "the name of a file";
+        example = "node.py";
+    }
+
+    return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
+                        command->name, what, command->name, example);
 }
 
 /* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
@@ -380,9 +428,24 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE,
-                        "an argument is missing; usage: ringleader %s [OPTIONS] %s (see --help)",
-                        command->name, syntax);
+    return refuse_missing_operand(command, info);
+}
+
+/* Removes each --headless before any `--` from the words, and returns whether there was one. */
+static bool take_headless(int *argc, char **argv) {
+    const int before = *argc;
+    for (int i = 1; i < *argc && !text_equal(argv[i], "--");) {
+        if (!text_equal(argv[i], "--headless")) {
+            i++;
+            continue;
+        }
+
+        /* The NULL after the last word moves, too. */
+        memmove(&argv[i], &argv[i + 1], (size_t)(*argc - i) * sizeof *argv);
+        --*argc;
+    }
+
+    return *argc < before;
 }
 
 /* Finds the command, which is the default one if argv[1] names none, and parses its program,
@@ -401,11 +464,26 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     argc -= self->command_given;
     argv += self->command_given;
 
+    /* The dashboard without a screen is `run`. */
+    const bool headless =
+        (command == &cmd_tui || command == &cmd_run) && take_headless(&argc, argv);
+    if (headless) {
+        command = &cmd_run;
+        self->command = command->name;
+        self->command_given = true;
+    }
+
     enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
     if (err == ERR_NONE)
         err = take_options(self, command, argc, argv, info);
     if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
         return err;
+
+    /* getopt also takes an abbreviation, but only the whole word changes the command. */
+    if (command == &cmd_tui && options_has(self, "headless"))
+        return err_describe(info, ERR_USAGE, "--headless cannot be abbreviated");
+    if (headless && self->operand_count == 0)
+        options_choose_demo(self);
 
     err = check_program(self, command, info);
     return err != ERR_NONE ? err : check_operands(self, command, info);

@@ -37,8 +37,8 @@ static const struct option_row setting_options[] = {
 #undef X
 };
 
-static const struct option_row help_option = { "help", "", "this help", .letter = 'h' };
-static const struct option_row version_option = { "version", "", "the version", .letter = 'V' };
+static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
+static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
 
 /* Returns the command of this name, or NULL. */
 const struct subcommand *subcommand_find(const char *name) {
@@ -67,8 +67,8 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
         }
     }
 
-    rows[count++] = &help_option;
-    rows[count++] = &version_option;
+    rows[count++] = &help_row;
+    rows[count++] = &version_row;
     return count;
 }
 
@@ -105,7 +105,7 @@ int subcommand_run(const struct options *options) {
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
     if (options_has(options, "help"))
-        help_print(options->command_given ? command : NULL);
+        code = help_show(options->command_given ? command : NULL);
     else if (options_has(options, "version"))
         print(stdout, "%s\n", program_version);
     else

@@ -22,7 +22,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
     const struct settings *settings = &options->settings;
     struct plan_options *plan = &self->plan;
     /* `faults_us` is the cluster time with faults; there and in the timers 0 means the default.
-     * `messages` are those of --tell, and `as_found` leaves failures unshortened. */
+     * `messages` are those of --tell, and `as_found` leaves failures unshrunk. */
     *self = (struct sweep_request){
         .plan = { .nodes_min = (uint8_t)nodes.first,
                   .nodes_max = (uint8_t)nodes.last,

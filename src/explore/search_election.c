@@ -348,7 +348,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
         [MOVE_DELIVER_LOST_ACK] = " arrives; its acknowledgement is lost",
         [MOVE_DELIVER_LATE_ACK] = " arrives; its acknowledgement is held back",
         [MOVE_LOSE] = " is lost",
-        [MOVE_DOUBLE] = " is doubled",
+        [MOVE_DOUBLE] = " is duplicated",
         [MOVE_HOLD] = " is held back",
     };
     struct explore_state *state = &self->state;
@@ -375,7 +375,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     if (move.kind == MOVE_TIMER)
         text_addf(heading, "%s's timer fires", node_name(move.a));
     if (move.kind == MOVE_LIST)
-        text_add(heading, "the active list changes");
+        text_add(heading, "the membership changes");
 
     /* A fault of nodes or links logs its command first, which serves as the heading. */
     if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {

@@ -1,5 +1,5 @@
-/* Prints reference tables, either as text for --help and `list`, or as Markdown for the man
- * page.
+/* Prints reference tables and paragraphs, either as wrapped text for --help, `help` and `list`, or
+ * as Markdown for the man page.
  *
  * `begun` says that something has been printed, so that a blank line must come before the next
  * part.  `indented` says that rows stand below a heading, and `width` is that of the column of
@@ -7,6 +7,7 @@
  * characters. */
 #include "io/manual.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -15,30 +16,188 @@
 
 #define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
 
-/* Prints a heading, below which rows are indented.  As text it gets a colon, unless it is a
- * question. */
-void manual_head(struct manual *self, const char *title) {
+enum {
+    PARAGRAPH_BYTES = 4096,
+    DESCRIPTION_COLUMNS_MIN = 30, /* with less room, a description goes below its name */
+};
+
+/* ---- wrapping -------------------------------------------------------------------------------- */
+
+size_t manual_line_bytes(const char *text, int columns) {
+    const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
+    if (text[fitting] == '\0')
+        return fitting;
+
+    /* Find the last blank that fits, and the last one that is not inside `code`. */
+    size_t last = 0, last_outside = 0;
+    bool in_code = false;
+    for (size_t i = 0; i <= fitting; i++) {
+        if (text[i] == '`')
+            in_code = !in_code;
+        if (i == 0 || text[i] != ' ' || text[i - 1] == ' ')
+            continue;
+
+        last = i;
+        if (!in_code)
+            last_outside = i;
+    }
+
+    /* Code stays in one piece unless that leaves over half of the line empty. */
+    if (last_outside > fitting / 2)
+        return last_outside;
+    return last > 0 ? last : fitting + strcspn(text + fitting, " ");
+}
+
+/* Prints the first `bytes` of a text. */
+static void put_bytes(struct manual *self, const char *text, size_t bytes) {
+    for (const char *end = text + bytes; text < end;)
+        text += print_character(self->out, text);
+}
+
+void manual_wrap(struct manual *self, const char *lead, const char *text) {
+    const int indent = text_columns(lead);
+    self->begun = true;
+    print(self->out, "%s", lead);
+
+    for (;;) {
+        text += strspn(text, " ");
+        const size_t bytes =
+            self->columns > 0 ? manual_line_bytes(text, self->columns - indent) : strlen(text);
+        put_bytes(self, text, bytes);
+        fputc('\n', self->out);
+
+        text += bytes;
+        if (text[strspn(text, " ")] == '\0')
+            return;
+        print(self->out, "%*s", indent, "");
+    }
+}
+
+/* Returns the offset of the next blank after `from` that is not inside quotes, or the length of the
+ * command.  `from` must be outside quotes. */
+static size_t next_shell_blank(const char *command, size_t from) {
+    char quote = '\0';
+    size_t i = from + strspn(command + from, " ");
+
+    for (; command[i] != '\0' && (command[i] != ' ' || quote != '\0'); i++) {
+        if (quote == '\0' && (command[i] == '\'' || command[i] == '"'))
+            quote = command[i];
+        else if (command[i] == quote)
+            quote = '\0';
+    }
+
+    return i;
+}
+
+void manual_command(struct manual *self, int indent, const char *command) {
+    indent += (int)strspn(command, " ");
+    command += strspn(command, " ");
+    self->begun = true;
+    if (self->columns == 0 || indent + text_columns(command) <= self->columns) {
+        print(self->out, "%*s%s\n", command[0] != '\0' ? indent : 0, "", command);
+        return;
+    }
+
+    /* The command ends at the first word that begins with #. */
+    size_t end = 0;
+    while (command[end] != '\0' && command[end + strspn(command + end, " ")] != '#')
+        end = next_shell_blank(command, end);
+    if (command[end] != '\0')
+        manual_wrap(self, text_temp("%*s# ", indent, ""), strchr(command + end, '#') + 1);
+
+    /* Each line takes at least one word, and leaves two columns for " \". */
+    for (size_t from = 0; from < end; from += strspn(command + from, " ")) {
+        const int blanks = from == 0 ? indent : indent + 4;
+        size_t to = next_shell_blank(command, from);
+        while (to < end) {
+            const size_t next = next_shell_blank(command, to);
+            if (blanks + (int)(next - from) + (next < end ? 2 : 0) > self->columns)
+                break;
+            to = next;
+        }
+
+        print(self->out, "%*s", blanks, "");
+        put_bytes(self, command + from, to - from);
+        fputs(to < end ? " \\\n" : "\n", self->out);
+        from = to;
+    }
+}
+
+/* ---- searching ------------------------------------------------------------------------------- */
+
+/* Returns a character as a search compares it. */
+static int folded(char c) {
+    return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
+}
+
+const char *manual_mention(const char *text, const char *wanted) {
+    for (const char *at = text; *at != '\0'; at++) {
+        if (at > text && isalnum((unsigned char)at[-1]))
+            continue;
+
+        size_t same = 0;
+        while (wanted[same] != '\0' && folded(at[same]) == folded(wanted[same]))
+            same++;
+        if (wanted[same] == '\0')
+            return at;
+    }
+
+    return NULL;
+}
+
+/* ---- headings, rows and paragraphs ----------------------------------------------------------- */
+
+/* Prints a heading.  As text it gets a colon, unless it is a question. */
+static void put_head(struct manual *self, const char *title) {
     if (self->begun)
         fputc('\n', self->out);
     self->begun = true;
-    self->indented = true;
-    if (self->markdown) {
-        fputs("## ", self->out);
-        print_escaped(self->out, title, MARKUP);
-    } else {
-        print(self->out, title[strlen(title) - 1] == '?' ? "%s" : "%s:", title);
+    if (!self->markdown) {
+        manual_wrap(self, "", text_temp(title[strlen(title) - 1] == '?' ? "%s" : "%s:", title));
+        return;
     }
 
+    fputs("## ", self->out);
+    print_escaped(self->out, title, MARKUP);
     fputc('\n', self->out);
 }
 
-/* Prints a name and its description: in two columns, or as an item of a Markdown definition
- * list. */
-void manual_row(struct manual *self, const char *name, const char *description) {
+/* Prints a heading, below which rows are indented.  A search holds it back. */
+void manual_head(struct manual *self, const char *title) {
+    self->indented = true;
+    if (self->wanted != NULL)
+        text_format(self->held_head, sizeof self->held_head, "%s%s",
+                    self->head_prefix != NULL ? self->head_prefix : "", title);
+    else
+        put_head(self, title);
+}
+
+/* Prints a row as text: in two columns, or with the description below a name that is too long. */
+static void put_text_row(struct manual *self, const char *name, const char *description) {
     const int indent = self->indented ? 2 : 0;
+    const bool is_narrow = self->columns - self->width - 1 < DESCRIPTION_COLUMNS_MIN;
+    if (self->columns == 0 || (!is_narrow && indent + text_columns(name) < self->width)) {
+        manual_wrap(self, text_temp("%*s%-*s ", indent, "", self->width - indent, name),
+                    description);
+        return;
+    }
+
+    manual_wrap(self, text_temp("%*s", indent + (int)strspn(name, " "), ""), name);
+    manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->width + 1, ""), description);
+}
+
+/* Prints a name and its description: as text, or as an item of a Markdown definition list. */
+void manual_row(struct manual *self, const char *name, const char *description) {
+    if (self->wanted != NULL && manual_mention(name, self->wanted) == NULL &&
+        manual_mention(description, self->wanted) == NULL)
+        return;
+
+    if (self->held_head[0] != '\0')
+        put_head(self, self->held_head);
+    self->held_head[0] = '\0';
     self->begun = true;
     if (!self->markdown) {
-        print(self->out, "%*s%-*s %s\n", indent, "", self->width - indent, name, description);
+        put_text_row(self, name, description);
         return;
     }
 
@@ -48,24 +207,32 @@ void manual_row(struct manual *self, const char *name, const char *description) 
     fputc('\n', self->out);
 }
 
-/* Prints a paragraph whose lines each end with a newline.  Indented lines are commands, which
- * become code in Markdown. */
+/* Prints paragraphs after a blank line.  Commands become code in Markdown. */
 void manual_lines(struct manual *self, const char *text) {
     if (self->begun)
         fputc('\n', self->out);
     self->begun = true;
 
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
-        /* 200 bytes are ample for a line of help; a longer one would be cut. */
-        struct text line = text_local(200);
+        const bool is_prose = *text != ' ' && *text != '\n';
+        struct text line = text_local(PARAGRAPH_BYTES);
         text_add_n(&line, text, (size_t)(end - text));
-        if (!self->markdown)
-            print(self->out, "%s", line.data);
-        else if (*text == ' ')
-            print(self->out, "  %s", line.data); /* four blanks begin code */
-        else
-            print_escaped(self->out, line.data, MARKUP);
 
-        fputc('\n', self->out);
+        /* Join the lines of a paragraph. */
+        while (is_prose && end[1] != ' ' && end[1] != '\n' && strchr(end + 1, '\n') != NULL) {
+            text = end + 1;
+            end = strchr(text, '\n');
+            text_add_char(&line, ' ');
+            text_add_n(&line, text, (size_t)(end - text));
+        }
+
+        if (self->markdown && is_prose) {
+            print_escaped(self->out, line.data, MARKUP);
+            fputc('\n', self->out);
+        } else if (is_prose) {
+            manual_wrap(self, "", line.data);
+        } else {
+            manual_command(self, self->markdown ? 2 : 0, line.data); /* four blanks begin code */
+        }
     }
 }

@@ -587,5 +587,5 @@ void process_describe_exit(const struct process *self, struct text *out) {
     }
 
     if (reason.length > 0)
-        text_addf(out, "; its last words: %s", reason.data);
+        text_addf(out, "; its last output: %s", reason.data);
 }

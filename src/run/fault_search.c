@@ -108,7 +108,7 @@ static bool rewind_ring(struct fault_search *self) {
     /* The history drops its oldest events when memory is short; `first` is the oldest that it
      * has.  err_describe() returns its second argument. */
     if (self->past->first > 0)
-        return err_describe(&session->info, false, "the beginning is forgotten");
+        return err_describe(&session->info, false, "the beginning is no longer in memory");
     /* This repeats the first `count` events in a new simulator, and pauses it at t_us.  It fails
      * if one of them does not repeat exactly. */
     if (!session_fork(session, self->parent, self->past, self->count, self->t_us))

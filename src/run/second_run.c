@@ -138,7 +138,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         return err_describe(why, false, "%s",
                             subject_info[first->subject].runs_in_real_time
                                 ? "a real system has only one engine"
-                                : "the second world is always simulated");
+                                : "the second cluster is always simulated");
     if (settings_have(over, SETTING_NODES) && over->nodes < elect->nodes)
         return err_describe(why, false,
                             "it needs the nodes A to %s, too: what happens to them happens in both",
@@ -437,7 +437,8 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     self->run = first->run;
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
-        return err_describe(why, false, "the beginning of the run is forgotten");
+        return err_describe(why, false,
+                            "the beginning of the run is no longer in memory (see --memory)");
 
     /* The dashboard draws again at once while this is false. */
     self->caught_up = catch_up(self, first, to_us);

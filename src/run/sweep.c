@@ -24,7 +24,6 @@
  *                              if it could
  *   sometimes                  situations that a good sweep should reach now and then; the runs
  *                              that reach each are counted
- *   outage, split              the longest time without a leader; the time with several
  *   sum->described             the length of sum->failures; more seeds may have failed
  *   signals_pending()          the number of a signal such as SIGINT that has come, or 0
  *   rng_below(rng, n)          a random number from 0 to n - 1 */
@@ -66,6 +65,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/summary.h"
 #include "why/words.h"
 
 /* ---- adding up ------------------------------------------------------------------------------- */
@@ -103,8 +103,10 @@ static void add_counts(struct sweep_counts *to, const struct sweep_counts *part)
         to->sometimes[i] += part->sometimes[i];
 
     keep_worst(&to->recovery, part->recovery);
-    keep_worst(&to->outage, part->outage);
-    keep_worst(&to->split, part->split);
+    for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {
+        keep_worst(&to->worst[i], part->worst[i]);
+        to->measured[i] += part->measured[i];
+    }
 }
 
 /* Inserts a copy of the failure into the list, which is sorted by seed.  Returns false if memory
@@ -126,9 +128,9 @@ bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *fai
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
     add_counts(&sum->counts, &shard->counts);
     sum->seconds += shard->seconds;
-    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
-        sum->outages[i] += shard->outages[i];
-        sum->splits[i] += shard->splits[i];
+    for (int figure = 0; figure < SWEEP_FIGURE_COUNT; figure++) {
+        for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
+            sum->histogram[figure][i] += shard->histogram[figure][i];
     }
 
     size_t added = 0;
@@ -555,10 +557,23 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         .faults = self->plan.count,
         .cluster_us = (uint64_t)monitor->state.now_us,
         .recovery = { (uint64_t)permille, self->plan.seed },
-        .outage = { (uint64_t)availability.longest.length_us, self->plan.seed },
-        .split = { (uint64_t)availability.split_us, self->plan.seed },
         .unjudged = monitor_unjudged(monitor, trial->ended_us),
     };
+
+    const struct summary summary = summary_of(&monitor->state, trial->ended_us);
+    const int64_t figures_us[SWEEP_FIGURE_COUNT] = {
+        [SUMMARY_FAILOVER] = summary.failover_us,
+        [SUMMARY_DOWNTIME] = summary.downtime_us,
+        [SUMMARY_SPLIT_BRAIN] = summary.split_brain_us,
+        [SWEEP_FIGURE_OUTAGE] = availability.longest.length_us,
+        [SWEEP_FIGURE_CLAIMS] = availability.split_us,
+    };
+    for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {
+        if (figures_us[i] == SUMMARY_UNMEASURED)
+            continue;
+        counts.worst[i] = (struct sweep_worst){ (uint64_t)figures_us[i], self->plan.seed };
+        counts.measured[i] = 1;
+    }
 
     /* Recovery (L1) is judged after the faults.  A run that failed amid them is not listed as
      * unable to judge it. */
@@ -573,8 +588,8 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
 /* Adds one seed to the counts and the histograms.  An entry without runs adds nothing. */
 static void add_seed(struct sweep_totals *sum, const struct sweep_counts *seed) {
     add_counts(&sum->counts, seed);
-    sum->outages[histogram_bucket((int64_t)seed->outage.value)] += seed->runs;
-    sum->splits[histogram_bucket((int64_t)seed->split.value)] += seed->runs;
+    for (int i = 0; i < SWEEP_FIGURE_COUNT; i++)
+        sum->histogram[i][histogram_bucket((int64_t)seed->worst[i].value)] += seed->measured[i];
 }
 
 /* Takes the result of the nth seed of the shard.  It waits in work->early until all seeds before
@@ -738,7 +753,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
 
     if (first != NULL && !options->keep_going) {
         if (work.shows_progress)
-            print(stderr, "\rseed %" PRIu64 ": %s; shortening it\033[K", first->plan.seed,
+            print(stderr, "\rseed %" PRIu64 ": %s; shrinking it\033[K", first->plan.seed,
                   first->trial.violation.detail);
         describe_failure(first);
     }

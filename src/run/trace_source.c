@@ -273,7 +273,7 @@ enum err trace_source_take_logs(struct trace_source *self,
     enum err err = find_trace_or_read_logs(self, source, false, &trace, info);
     if (err == ERR_NONE && trace != NULL)
         err = err_describe(info, ERR_USAGE,
-                           "%.150s is a trace, not a log: `ringleader verify` judges it, and "
+                           "%.150s is a trace, not a log: `ringleader verify` checks it, and "
                            "`ringleader replay` shows it",
                            trace);
 

@@ -247,7 +247,7 @@ enum process_read process_read_line(struct process *self, const char **line, siz
 /* Appends why the program has ended: process_write_line() has left the reason in the buffer. */
 void process_describe_exit(const struct process *self, struct text *out) {
     if (self->output.data != NULL)
-        text_addf(out, "an error; its last words: %s", self->output.data);
+        text_addf(out, "an error; its last output: %s", self->output.data);
 }
 
 bool process_flush(struct process *self) {

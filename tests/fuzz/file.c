@@ -19,8 +19,7 @@ static FILE *nowhere;
 
 static int snapshot(const struct options *options) {
     const struct tui_options asked = options_tui(options);
-    const enum picture_format format =
-        (enum picture_format)options_word_index(options, "format", PICTURE_TEXT);
+    const enum picture_format format = options_has(options, "format") ? PICTURE_SVG : PICTURE_TEXT;
     return tui_snapshot(&asked, format, nowhere, nowhere);
 }
 
@@ -63,7 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     PLAY(cmd_export.main, "export");
     PLAY(cmd_export.main, "export", "--from", "0s");
     PLAY(cmd_export.main, "export", "--format", "perfetto");
-    PLAY(snapshot, "snapshot", "--view", "why");
-    PLAY(snapshot, "snapshot", "--view", "space", "--format", "svg");
+    PLAY(snapshot, "export", "--view", "why");
+    PLAY(snapshot, "export", "--view", "space", "--format", "svg");
     return 0;
 }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Options are looked up by name, and a misspelt one would simply never be given.
 set -eu
-known=$(for command in $("$RINGLEADER" --help | sed -n '/^Commands/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+known=$(for command in $("$RINGLEADER" help | sed -n '/^Commands/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
     "$RINGLEADER" "$command" --help
 done | sed -n 's/^  [-a-zA-Z, ]\{4\}--\([a-z-]*\).*/\1/p' | tr '\n' ' ')
 grep -rnoE 'options_(has|text|number|second|us|moment)\([^,()]*, "[^"]*"' src |

@@ -18,7 +18,7 @@ int main(void) {
     const int status = pty_end(&pty);
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 128 + SIGINT, "^C ends it (%#x)",
        (unsigned)status);
-    const char *sum = strstr(pty.output, "sometimes");
+    const char *sum = strstr(pty.output, "coverage");
     ok(sum != NULL && sum - pty.output > 4 && memcmp(sum - 4, "\r\033[K", 4) == 0,
        "the sum begins on an empty line");
     pty_close(&pty);

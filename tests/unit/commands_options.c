@@ -51,6 +51,15 @@ TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes)
                  "run one --                  => error: --: expected a program, such as [...]\n");
 }
 
+TEST(headless_is_run_with_a_demonstration_that_suits_the_nodes) {
+    STORY(parse, "--headless              => run `demo`\n"
+                 "-n 10 --headless        => run `leader-dies`, 10 nodes\n"
+                 "--headless -- bully     => run `leader-dies`, running `bully`\n"
+                 "tui one --headless -q   => run `one`\n"
+                 "-- ./raft --headless    => (tui), running `./raft --headless`\n"
+                 "replay --headless x     => replay `x`\n");
+}
+
 TEST(without_a_command_it_is_the_dashboard) {
     STORY(parse, "               => (tui)\n"
                  "first-election => (tui) `first-election`\n"
@@ -88,9 +97,9 @@ static void number(const char *line, struct text *out) {
 TEST(each_kind_of_option_has_its_value) {
     STORY(number, "for:      run --for 2m x                    => 120000000\n"
                   "speed:    run --speed 0.5 x                 => 500\n"
-                  "format:   snapshot --format svg x           => 2\n"
-                  "at:       snapshot --at 0s x                => 0\n"
-                  "size:     snapshot --size 100x30 x          => 100 30\n"
+                  "format:   export --format svg x             => 4\n"
+                  "at:       export --at 0s x                  => 0\n"
+                  "size:     export --size 100x30 x            => 100 30\n"
                   "seq:      why --seq 7 x                     => 7\n"
                   "seeds:    sweep --seeds 3                   => 3 3\n"
                   "shard:    sweep --shard 2/8                 => 2 8\n"
@@ -155,9 +164,9 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
           "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
           "run --format svg x     => [...]expected text, json, tap or junit[...]\n"
-          "snapshot --format tap x => [...]expected text, ansi or svg[...]\n"
-          "snapshot --size 80 x   => [...]WxH[...]\n"
-          "snapshot --size 0x3 x  => [...]WxH[...]\n"
+          "export --format tap x  => [...]perfetto, text, ansi or svg[...]\n"
+          "export --size 80 x     => [...]WxH[...]\n"
+          "export --size 0x3 x    => [...]WxH[...]\n"
           "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
           "check --start bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
           "check --property S7    => [...]S6, S8 or L1[...]\n"
@@ -172,11 +181,11 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run x --quiet=yes      => [...]`--quiet` takes no value[...]\n"
           "run x --seed           => [...]`--seed` needs a value[...]\n"
           "run x -n               => [...]`-n` needs a value[...]\n"
-          "run                    => [...]an argument is missing; usage: ringleader run[...]\n"
+          "run                    => [...]`run` needs a scenario[...]\n"
           "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
           "check a                => [...]`a` is one word too many[...]\n"
-          "run --strict x         => [...]--strict does not belong to `run`[...]\n"
-          "sweep --seed 3         => [...]--seed does not belong to `sweep`[...]\n");
+          "run --strict x         => [...]--strict is an option of [...], not of `run`[...]\n"
+          "sweep --seed 3         => [...]not of `sweep`; did you mean `--seeds`?[...]\n");
 }
 
 static void run_with(const char *line, struct text *out) {

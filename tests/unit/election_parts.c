@@ -355,7 +355,8 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
           "lease runs out)" },
         { INEQUALITY_PRE_VOTE_COVERS_RING, offsetof(struct timers, pre_vote_interval_us), 55001,
           55000,
-          "E > R does not hold: E = 55ms, R = 55ms (a pre-vote must return before its node starts another)" },
+          "E > R does not hold: E = 55ms, R = 55ms (a pre-vote must return before its node starts "
+          "another)" },
         { INEQUALITY_HEARTBEAT_COVERS_RING, offsetof(struct timers, heartbeat_us), 55000, 54999,
           "H >= R does not hold: H = 54999us, R = 55ms (one heartbeat under way at a time)" },
     };
@@ -380,8 +381,9 @@ TEST(in_ticks_an_inequality_names_no_duration) {
     const struct timers t = { .promise_us = 36, .lease_us = 66, .drift_ppm = 0 };
     struct text text = text_in(buffer, sizeof buffer);
     timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 12, &text);
-    assert_string_equal(buffer, "P*(1-rho) >= L*(1+rho) does not hold: P = 3 ticks, L = 5.5 ticks, "
-                                "rho = 0 ppm (safety: a lease ends before its promises)");
+    assert_string_equal(buffer,
+                        "P*(1-rho) >= L*(1+rho) does not hold: P = 3 ticks, L = 5.5 ticks, "
+                        "rho = 0 ppm (for safety, a lease must expire before its votes do)");
     text = text_in(buffer, sizeof buffer);
     timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 36, &text);
     assert_non_null(strstr(buffer, "P = 1 tick, L = 1.8 ticks"));

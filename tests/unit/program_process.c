@@ -53,7 +53,7 @@ TEST(lines_arrive_whole_and_one_that_is_too_long_is_skipped) {
 }
 
 TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_life) {
-    STORY(talk, "$ echo 'no luck' >&2; exit 3     => status 3; its last words: no luck\n"
+    STORY(talk, "$ echo 'no luck' >&2; exit 3     => status 3; its last output: no luck\n"
                 "$ exit 4                         => status 4\n"
                 "$ kill -KILL $$                  => signal 9 (Killed)\n"
                 "$ sh -c 'kill -KILL $$'; exit $? => signal 9 (Killed)[...]\n");

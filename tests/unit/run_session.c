@@ -405,7 +405,7 @@ TEST(a_second_world_derives_its_own_timers_and_refuses_what_cannot_work) {
                        "quorum active         => follows\n"
                        "quorum none, nodes 10 => follows\n"
                        "nodes=3               => it needs the nodes A to E, too: [...]\n"
-                       "engine=threads        => the second world is always simulated\n"
+                       "engine=threads        => the second cluster is always simulated\n"
                        "lease=1ms             => L > H + R does not hold: L = 1ms, [...]\n");
 }
 
@@ -424,5 +424,6 @@ TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
     first.bytes_max = 1;
     while (first.first == 0)
         history_add(&first, &event);
-    STORY(follow_with, "quorum none => the beginning of the run is forgotten");
+    STORY(follow_with,
+          "quorum none => the beginning of the run is no longer in memory (see --memory)");
 }
