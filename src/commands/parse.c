@@ -89,7 +89,8 @@ static bool read_bytes(struct option_value *value) {
 /* Parses value->text into the member of *value for the row's type, and returns whether it is
  * valid.  value->word_bits comes in with the bits of earlier occurrences of the option. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
-    const char *text = value->text;
+    const struct option_synonym *synonym = option_row_synonym(row, value->text);
+    const char *text = synonym != NULL && synonym->is_accepted ? synonym->meant : value->text;
     int64_t us = 0;
     int word = 0;
     char *end;
@@ -178,8 +179,10 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     }
 
     /* did_you_mean() returns a hint with the nearest of the words, or "" if none is close. */
+    const struct option_synonym *synonym = option_row_synonym(row, text);
+    const char *hint = did_you_mean(synonym != NULL ? synonym->meant : text, words, count);
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
-                        expected.data, did_you_mean(text, words, count));
+                        expected.data, hint);
 }
 
 /* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,

@@ -1,0 +1,176 @@
+/* Measures one row of `survey` from the events of its run.
+ *
+ * The four numbers are the run's summary, as everywhere else.  For the details, the run is divided
+ * into phases: before, during and after the fault.
+ *
+ * The monitor sums the events up in a state.  In that state, availability sums up the times without
+ * a leader and with two (split_us).  A write_cost has the longest time without a durable write
+ * (pause_us), all such times together (paused_us), and the time in which two leaders acknowledged
+ * writes (two_us). */
+#include "commands/survey.h"
+
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "systems/member.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "trace/summary.h"
+#include "trace/writes.h"
+
+#define X(...) { __VA_ARGS__ },
+const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(X) };
+#undef X
+
+struct survey_row *survey_add_row(struct survey *self, const struct survey_fault *fault) {
+    REQUIRE(self->row_count < SURVEY_FAULT_COUNT);
+
+    struct survey_row *row = &self->row[self->row_count++];
+    *row = (struct survey_row){ .fault = fault, .next = NODE_NONE, .next_us = TIME_NEVER };
+    return row;
+}
+
+/* Enters a phase, and notes the time and the running totals, so that the phase can be measured
+ * as a difference. */
+static void begin_phase(struct survey_row *self, enum survey_phase phase, const struct state *state,
+                        int64_t now_us) {
+    self->phase = phase;
+    self->mark[phase] = (struct survey_mark){ now_us, state_availability(state, now_us),
+                                              writes_cost(&state->writes, 0, now_us) };
+}
+
+void survey_row_event(struct survey_row *self, const struct monitor *monitor,
+                      const struct event *event) {
+    const struct command *command = &event->command;
+    const bool failed = event->kind == EVENT_ERROR || (event->kind == EVENT_EXPECT && !event->met);
+    if (failed && self->remark[0] == '\0') {
+        text_copy(self->remark, sizeof self->remark,
+                  event->kind == EVENT_ERROR ? event->detail : event->statement);
+    }
+
+    /* In a real system, EVENT_LEASE says that a node has become the leader. */
+    self->elections += event->kind == EVENT_LEASE && self->phase != SURVEY_BEFORE;
+    if (event->kind == EVENT_LEASE && self->phase == SURVEY_DURING && event->node != self->old) {
+        if (self->next == NODE_NONE)
+            self->next_us = event->t_us - self->mark[SURVEY_DURING].t_us;
+        self->next = event->node;
+    }
+
+    if (event->kind != EVENT_COMMAND)
+        return;
+
+    /* The first command that acts on nodes or links begins the fault, and a later one ends it.
+     * A hung disk counts as unused until a note says that a node waits for it. */
+    if (!command_disturbs(command->kind)) {
+        self->disk_unused &= strstr(command->note, MEMBER_WAITS) == NULL;
+    } else if (self->phase == SURVEY_BEFORE) {
+        begin_phase(self, SURVEY_DURING, &monitor->state, event->t_us);
+        self->old = state_leader(&monitor->state, event->t_us);
+        self->disk_unused = command->hangs;
+    } else if (command->kind != COMMAND_CUT) { /* which is one command a link */
+        begin_phase(self, SURVEY_AFTER, &monitor->state, event->t_us);
+    }
+}
+
+/* Measures one phase of a run that is over, from the marks at its ends. */
+static struct survey_detail measure_phase(const struct survey_row *self, enum survey_phase phase,
+                                          const struct state *state) {
+    const struct writes *writes = &state->writes;
+    const struct survey_mark *from = &self->mark[phase], *to = from + 1;
+    struct write_cost cost = writes_cost(writes, from->t_us, to->t_us);
+
+    /* Only the latest spans of writes are kept.  If the phase began before those, take the
+     * difference of the totals that were noted at its ends. */
+    if (writes->past.until_us >= from->t_us) {
+        cost.paused_us = to->cost.paused_us - from->cost.paused_us;
+        cost.two_us = to->cost.two_us - from->cost.two_us;
+    }
+
+    /* Two writers can be told apart only if it is known which leader acknowledged a write. */
+    bool knows_writers = false;
+    for (int i = 0; i < writes->span_count; i++)
+        knows_writers |= writes->span[i].by_leader;
+
+    return (struct survey_detail){
+        .no_writes_us = state->has_clients ? cost.paused_us : TIME_NEVER,
+        .no_leader_us = to->spent.leaderless_us - from->spent.leaderless_us,
+        .two_leaders_us = to->spent.split_us - from->spent.split_us,
+        .two_writers_us = knows_writers ? cost.two_us : TIME_NEVER,
+    };
+}
+
+/* Adds the most important thing that the numbers of a measured row do not show, if there is one.
+ * The thresholds are rules of thumb: two claims for longer than polling explains, an outage for
+ * half of the time before the fault, more elections than one for the fault and one for its end, and
+ * over 5 s of outages beside the longest. */
+static void add_remark(const struct survey_row *self, const struct monitor *monitor,
+                       struct text *out) {
+    const struct survey_mark *end = &self->mark[SURVEY_OVER];
+    const int64_t claimed_us = self->summary.claimed_us;
+    if (monitor->state.has_clients && !self->read_back)
+        text_addf(out, "no client could read the writes back in the %s after the fault",
+                  short_seconds(end->t_us - self->mark[SURVEY_AFTER].t_us).data);
+    else if (monitor->warning[0] != '\0')
+        text_add(out, monitor->warning);
+    else if (claimed_us >= US_PER_S && self->during.two_writers_us == TIME_NEVER)
+        text_addf(out,
+                  "two nodes claimed to lead for %s, but no client can tell whether both "
+                  "acknowledged writes",
+                  short_seconds(claimed_us).data);
+    else if (self->mark[SURVEY_DURING].cost.paused_us > SURVEY_BEFORE_US / 2)
+        text_add(out, "writes took more than half a second even before the fault");
+    else if (self->disk_unused)
+        text_add(out, "the leader did not use its disk");
+    else if (self->elections > 2)
+        text_addf(out, "a leader was elected %d times", (int)self->elections);
+    else if (end->cost.paused_us > end->cost.pause_us + 5 * US_PER_S)
+        text_addf(out, "there were several outages, the longest of %s",
+                  short_seconds(end->cost.pause_us).data);
+}
+
+void survey_row_end(struct survey_row *self, const struct monitor *monitor, int64_t now_us) {
+    const struct state *state = &monitor->state;
+    /* The first error of the run is the best remark, and stays. */
+    const bool has_error = self->remark[0] != '\0';
+    self->took_us = now_us;
+    if (self->phase != SURVEY_AFTER) {
+        self->status = SURVEY_FAILED;
+        if (!has_error)
+            survey_row_fail(self, "the run ended before the fault was over");
+        return;
+    }
+
+    begin_phase(self, SURVEY_OVER, state, now_us);
+    self->status = SURVEY_MEASURED;
+    self->summary = summary_of(state, now_us);
+    self->violated = monitor->verdict.exit != EXIT_HOLDS;
+    self->read_back = writes_read_back(&state->writes);
+    self->acknowledged = state->writes.acknowledged;
+    self->lost = state->writes.lost;
+    self->during = measure_phase(self, SURVEY_DURING, state);
+    self->after = measure_phase(self, SURVEY_AFTER, state);
+    self->leaders = self->mark[SURVEY_OVER].spent.leaders;
+
+    if (!has_error) {
+        struct text remark = text_in(self->remark, sizeof self->remark);
+        add_remark(self, monitor, &remark);
+    }
+}
+
+void survey_row_fail(struct survey_row *self, const char *why) {
+    self->status = SURVEY_FAILED;
+    text_copy(self->remark, sizeof self->remark, why);
+}
+
+int survey_row_exit(const struct survey *self, const struct survey_row *row) {
+    if (self->strict && row->violated)
+        return EXIT_VIOLATED;
+
+    return self->header.has_clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+}

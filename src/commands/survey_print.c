@@ -1,0 +1,231 @@
+/* The three formats of `survey`.  The words are those of commands/survey_words.h.
+ *
+ * writer_put() writes a member of a JSON object, and writer_begin() and writer_end() bracket an
+ * object or a list. */
+#include "commands/survey_print.h"
+
+#include <stdint.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/junit.h"
+#include "commands/survey.h"
+#include "commands/survey_words.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "trace/summary.h"
+
+enum { LINE_COLUMNS = 80, FAULT_COLUMNS = 18, NUMBER_COLUMNS = 15 };
+
+/* ---- text ------------------------------------------------------------------------------- */
+
+/* Prints `lead` and then the words, wrapped below their beginning.  Prints nothing without words.
+ */
+static void print_wrapped(FILE *out, const char *lead, const char *words) {
+    struct manual manual = { .out = out, .columns = LINE_COLUMNS };
+    if (words[0] != '\0')
+        manual_wrap(&manual, lead, words);
+}
+
+static void begin_text(FILE *out, const struct survey *survey) {
+    struct text system = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
+    survey_describe_system(survey, &system);
+    survey_describe_method(survey, &method);
+    print_wrapped(out, "", system.data);
+    print_wrapped(out, "", method.data);
+
+    print(out, "\n%-*s", FAULT_COLUMNS, "fault");
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        print(out, "%*s", NUMBER_COLUMNS, survey_heading(number));
+    print(out, "\n");
+}
+
+static void print_text_row(FILE *out, const struct survey_row *row, bool verbose) {
+    print(out, "%-*s", FAULT_COLUMNS, row->fault->name);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        print(out, "%*s", NUMBER_COLUMNS, survey_cell(row, number).data);
+    print(out, "\n");
+
+    struct text remark = text_local(SURVEY_WORDS_BYTES);
+    survey_describe_remark(row, &remark);
+    print_wrapped(out, "    ", remark.data);
+    if (!verbose || row->status != SURVEY_MEASURED)
+        return;
+
+    for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
+        struct text words = text_local(SURVEY_WORDS_BYTES);
+        survey_describe_phase(row, phase, &words);
+        print_wrapped(out, "    ", words.data);
+    }
+}
+
+static void end_text(FILE *out, const struct survey *survey) {
+    const struct survey_legend legend = survey_legend(survey);
+    print(out, "\nLegend (`ringleader help results` defines the four numbers):\n");
+    for (int i = 0; i < legend.count; i++)
+        print_wrapped(out, text_temp("  %-*s ", FAULT_COLUMNS, legend.entry[i].word),
+                      legend.entry[i].meaning);
+
+    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
+    survey_conclude(survey, &conclusion);
+    print(out, "\n");
+    print_wrapped(out, "", conclusion.data);
+}
+
+/* ---- JSON ------------------------------------------------------------------------------- */
+
+/* Opens the document and its list of faults. */
+static void begin_json(struct writer *out, const struct survey *survey) {
+    const struct programs *programs = &survey->header.programs;
+    struct text date = text_local(16);
+    calendar_add_date(&date, survey->day_us, true);
+
+    writer_begin(out, NULL, '{');
+    writer_put(out, "version", program_version);
+    writer_put(out, "program", programs->command);
+    writer_put(out, "system", programs->system);
+    writer_put(out, "timeouts", programs->timeouts);
+    writer_put(out, "nodes", survey->header.elect.nodes);
+    writer_put(out, "date", date.data);
+    writer_put(out, "fault_us", survey->fault_us);
+    writer_begin(out, "faults", '[');
+}
+
+/* Writes a duration; TIME_NEVER, for not measured, is null. */
+static void put_duration(struct writer *out, const char *key, int64_t us) {
+    if (us == TIME_NEVER)
+        writer_literal(out, key, "null", NULL);
+    else
+        writer_put(out, key, us);
+}
+
+static void put_detail(struct writer *out, const char *key, const struct survey_detail *detail) {
+    writer_begin(out, key, '{');
+    put_duration(out, "no_writes_us", detail->no_writes_us);
+    put_duration(out, "no_leader_us", detail->no_leader_us);
+    put_duration(out, "two_leaders_us", detail->two_leaders_us);
+    put_duration(out, "two_writers_us", detail->two_writers_us);
+    writer_end(out);
+}
+
+/* Returns who leads at the end: the "old" leader, the "next" one that was elected during the
+ * fault, some "other", "none" or "two". */
+static const char *last_leader(const struct survey_row *row) {
+    if (set_count(row->leaders) != 1)
+        return set_is_empty(row->leaders) ? "none" : "two";
+    if (set_has(row->leaders, row->old))
+        return "old";
+
+    return set_has(row->leaders, row->next) ? "next" : "other";
+}
+
+/* Writes a measured row.  `fault` keeps the name that scripts know, and `name` is the table's. */
+static void put_row(struct writer *out, const struct survey_row *row) {
+    writer_begin(out, NULL, '{');
+    writer_put(out, "fault", row->fault->earlier_name);
+    writer_put(out, "name", row->fault->name);
+    writer_summary(out, "summary", &row->summary);
+    put_duration(out, "next_leader_us", row->next_us);
+    put_detail(out, "during", &row->during);
+    put_detail(out, "after", &row->after);
+    writer_put(out, "leader", last_leader(row));
+    writer_put(out, "acknowledged", row->acknowledged);
+    writer_put(out, "lost", row->lost);
+    writer_put(out, "read_back", row->read_back);
+    writer_put(out, "violated", row->violated);
+    writer_put(out, "remark", row->remark);
+    writer_end(out);
+}
+
+/* Closes the list of faults, which has only the measured ones, and adds the names of the others. */
+static void end_json(struct writer *out, const struct survey *survey) {
+    writer_end(out);
+    writer_begin(out, "not_measured", '[');
+    for (int i = 0; i < survey->row_count; i++) {
+        if (survey->row[i].status != SURVEY_MEASURED)
+            writer_put(out, NULL, survey->row[i].fault->name);
+    }
+    writer_end(out);
+
+    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
+    survey_conclude(survey, &conclusion);
+    writer_put(out, "conclusion", conclusion.data);
+    writer_end(out);
+}
+
+/* ---- JUnit ------------------------------------------------------------------------------ */
+
+/* Adds a measured row as a case.  Its result agrees with the exit code, so lost writes fail it only
+ * in a strict survey.  Its output has the four numbers and the details in any case. */
+static void add_measured_case(struct junit *junit, const struct survey *survey,
+                              const struct survey_row *row) {
+    const int code = survey_row_exit(survey, row);
+    struct text numbers = text_local(SURVEY_WORDS_BYTES), remark = text_local(SURVEY_WORDS_BYTES);
+    summary_describe(&row->summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, &numbers);
+    survey_describe_remark(row, &remark);
+
+    if (code == EXIT_INCONCLUSIVE)
+        junit_case(junit, row->fault->name, row->took_us, JUNIT_ERROR, row->remark);
+    else
+        junit_case(junit, row->fault->name, row->took_us,
+                   code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED, numbers.data);
+
+    junit_output(junit, row->fault->meaning);
+    junit_output(junit, numbers.data);
+    if (remark.length > 0)
+        junit_output(junit, remark.data);
+
+    for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
+        struct text words = text_local(SURVEY_WORDS_BYTES);
+        survey_describe_phase(row, phase, &words);
+        junit_output(junit, words.data);
+    }
+}
+
+static void print_junit(FILE *out, const struct survey *survey) {
+    struct junit junit;
+    junit_begin(&junit, out, "ringleader survey");
+
+    for (const struct survey_row *row = survey->row; row < survey->row + survey->row_count; row++) {
+        if (row->status == SURVEY_MEASURED)
+            add_measured_case(&junit, survey, row);
+        else if (row->status == SURVEY_FAILED)
+            junit_case(&junit, row->fault->name, row->took_us, JUNIT_ERROR, row->remark);
+        else
+            junit_case(&junit, row->fault->name, 0, JUNIT_SKIPPED,
+                       "the survey stopped before this fault");
+    }
+
+    junit_end(&junit);
+}
+
+/* ---- any format ------------------------------------------------------------------------- */
+
+void survey_print_begin(struct survey_printer *self, const struct survey *survey) {
+    self->writer = (struct writer){ .out = self->out, .json = true };
+    if (self->format == SURVEY_TEXT)
+        begin_text(self->out, survey);
+    else if (self->format == SURVEY_JSON)
+        begin_json(&self->writer, survey);
+}
+
+void survey_print_row(struct survey_printer *self, const struct survey_row *row) {
+    if (self->format == SURVEY_TEXT)
+        print_text_row(self->out, row, self->verbose);
+    else if (self->format == SURVEY_JSON && row->status == SURVEY_MEASURED)
+        put_row(&self->writer, row);
+}
+
+void survey_print_end(struct survey_printer *self, const struct survey *survey) {
+    if (self->format == SURVEY_TEXT)
+        end_text(self->out, survey);
+    else if (self->format == SURVEY_JSON)
+        end_json(&self->writer, survey);
+    else
+        print_junit(self->out, survey);
+}

@@ -1,0 +1,356 @@
+/* Puts the results of `survey` into words.  Nothing is measured or printed here. */
+#include "commands/survey_words.h"
+
+#include <stdint.h>
+
+#include "base/calendar.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/survey.h"
+#include "trace/header.h"
+#include "trace/summary.h"
+#include "trace/writes.h"
+
+/* ---- the table -------------------------------------------------------------------------- */
+
+void survey_describe_system(const struct survey *self, struct text *out) {
+    /* The user's own service has only its command. */
+    text_addf(out, "%s", self->header.programs.command);
+    if (self->header.programs.system[0] != '\0')
+        text_add(out, ": ");
+    header_add_system(&self->header, out);
+}
+
+void survey_describe_method(const struct survey *self, struct text *out) {
+    /* The date is in UTC; `true` includes the year. */
+    text_add(out, "Measured on ");
+    calendar_add_date(out, self->day_us, true);
+    text_addf(out, ". Each fault lasts %s, on a fresh cluster of %d nodes.",
+              short_seconds(self->fault_us).data, self->header.elect.nodes);
+}
+
+const char *survey_heading(enum summary_number number) {
+    return number == SUMMARY_FAILOVER ? "failover time" : summary_info[number].name;
+}
+
+struct short_text survey_cell(const struct survey_row *row, enum summary_number number) {
+    const struct summary nothing = summary_unmeasured();
+    return summary_cell(row->status == SURVEY_MEASURED ? &row->summary : &nothing, number);
+}
+
+void survey_describe_remark(const struct survey_row *row, struct text *out) {
+    if (row->remark[0] != '\0')
+        text_addf(out, "%s: %s.", row->status == SURVEY_FAILED ? "Not measured" : "Note",
+                  row->remark);
+}
+
+/* ---- the details ------------------------------------------------------------------------ */
+
+/* Appends a list of what went wrong within a phase, and for how long. */
+static void describe_detail(const struct survey_detail *detail, struct text *out) {
+    const struct {
+        int64_t us;
+        const char *words;
+    } all[] = {
+        { detail->no_writes_us, "no durable write was acknowledged" },
+        { detail->no_leader_us, "no node led" },
+        { detail->two_leaders_us, "two nodes claimed to lead" },
+        { detail->two_writers_us, "two leaders acknowledged writes" },
+    };
+    size_t shown[COUNT_OF(all)];
+    int count = 0;
+    for (size_t i = 0; i < COUNT_OF(all); i++) {
+        if (all[i].us != TIME_NEVER && all[i].us > 0)
+            shown[count++] = i;
+    }
+
+    if (count == 0)
+        text_add(out, "exactly one node led, without an outage");
+    for (int i = 0; i < count; i++) {
+        text_add_separator(out, i, count, ", and ");
+        text_addf(out, "%s for %s", all[shown[i]].words, summary_time(all[shown[i]].us).data);
+    }
+}
+
+/* Appends who leads at the end of a row's run, and what became of the writes. */
+static void describe_end(const struct survey_row *row, struct text *out) {
+    const uint8_t leader = set_count(row->leaders) == 1 ? set_first(row->leaders) : NODE_NONE;
+    if (set_is_empty(row->leaders))
+        text_add(out, "no node led");
+    else if (leader == NODE_NONE)
+        text_addf(out, "%s claimed to lead", short_names(row->leaders).data);
+    else if (leader == row->old)
+        text_addf(out, "the old leader %s led", node_name(leader));
+    else if (leader == row->next)
+        text_addf(out, "the new leader %s led", node_name(leader));
+    else
+        text_addf(out, "%s led", node_name(leader));
+
+    if (!row->summary.has_clients)
+        return;
+
+    text_add(out, " (");
+    summary_describe_writes(&row->summary, out);
+    text_add_char(out, ')');
+}
+
+void survey_describe_phase(const struct survey_row *row, enum survey_phase phase,
+                           struct text *out) {
+    REQUIRE(row->status == SURVEY_MEASURED && phase != SURVEY_BEFORE);
+
+    if (phase == SURVEY_OVER) {
+        text_add(out, "At the end, ");
+        describe_end(row, out);
+    } else {
+        text_addf(out, "%s the fault, ", phase == SURVEY_DURING ? "During" : "After");
+        describe_detail(phase == SURVEY_DURING ? &row->during : &row->after, out);
+    }
+
+    text_add_char(out, '.');
+}
+
+/* ---- the legend ------------------------------------------------------------------------- */
+
+/* Does some cell of the table consist of this word? */
+static bool table_has(const struct survey *self, const char *word) {
+    for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
+        for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+            if (row->status != SURVEY_NOT_RUN && text_equal(survey_cell(row, number).data, word))
+                return true;
+        }
+    }
+
+    return false;
+}
+
+struct survey_legend survey_legend(const struct survey *self) {
+    /* The second meaning is for a service without clients, of which only the roles are known. */
+    static const char *const columns[SUMMARY_NUMBERS][2] = {
+        [SUMMARY_FAILOVER] = { "The time until a new leader took over.",
+                               "The time until a new leader took over." },
+        [SUMMARY_DOWNTIME] = { "The total time in which no durable write was acknowledged.",
+                               "The total time in which no node led." },
+        [SUMMARY_SPLIT_BRAIN] = { "The total time in which two leaders acknowledged writes.",
+                                  "The total time in which two leaders could act." },
+        [SUMMARY_LOST_WRITES] = { "Acknowledged writes that a later read did not find.",
+                                  "Acknowledged writes that are lost. It takes --client." },
+    };
+    /* What summary_cell() returns in place of a number. */
+    static const struct survey_legend_entry cells[] = {
+        { "none", "There was no failover: the old leader leads at the end." },
+        { "never", "The leader was lost, and no node took over." },
+        { "-", "This could not be measured." },
+    };
+    struct survey_legend legend = { .count = 0 };
+    _Static_assert(SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + COUNT_OF(cells) == COUNT_OF(legend.entry),
+                   "a place for each entry");
+
+    for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
+        if (row->status != SURVEY_NOT_RUN)
+            legend.entry[legend.count++] =
+                (struct survey_legend_entry){ row->fault->name, row->fault->meaning };
+    }
+
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        const char *meaning = columns[number][self->header.has_clients ? 0 : 1];
+        legend.entry[legend.count++] =
+            (struct survey_legend_entry){ survey_heading(number), meaning };
+    }
+
+    for (size_t i = 0; i < COUNT_OF(cells); i++) {
+        if (table_has(self, cells[i].word))
+            legend.entry[legend.count++] = cells[i];
+    }
+
+    return legend;
+}
+
+/* ---- the conclusion --------------------------------------------------------------------- */
+
+/* Some of a survey's rows, in their order. */
+struct selection {
+    int count;
+    const struct survey_row *row[SURVEY_FAULT_COUNT];
+};
+
+/* The measured rows, sorted by one of their four numbers. */
+struct findings {
+    struct selection positive, zero, unknown;
+};
+
+static void select_row(struct selection *self, const struct survey_row *row) {
+    self->row[self->count++] = row;
+}
+
+/* Returns the rows that have this status. */
+static struct selection with_status(const struct survey *self, enum survey_status status) {
+    struct selection rows = { .count = 0 };
+    for (int i = 0; i < self->row_count; i++) {
+        if (self->row[i].status == status)
+            select_row(&rows, &self->row[i]);
+    }
+
+    return rows;
+}
+
+/* Sorts measured rows by whether their `number` is above 0, is 0, or is not known. */
+static struct findings findings_of(const struct selection *measured, enum summary_number number) {
+    struct findings found = { .positive.count = 0 };
+    for (int i = 0; i < measured->count; i++) {
+        const int64_t value = summary_value(&measured->row[i]->summary, number);
+        if (value == SUMMARY_UNMEASURED)
+            select_row(&found.unknown, measured->row[i]);
+        else
+            select_row(value > 0 ? &found.positive : &found.zero, measured->row[i]);
+    }
+
+    return found;
+}
+
+/* Appends the faults of the rows: "`kill`, `pause` and `kill-all`". */
+static void add_faults(const struct selection *rows, struct text *out) {
+    for (int i = 0; i < rows->count; i++) {
+        text_add_separator(out, i, rows->count, " and ");
+        text_addf(out, "`%s`", rows->row[i]->fault->name);
+    }
+}
+
+/* The ways in which a clause of the conclusion speaks of one number. */
+struct clause {
+    const char *positive; /* after the faults for which it is above 0 */
+    const char *zero;     /* after the faults for which it is 0 */
+    const char *nowhere;  /* it is 0 for all faults of the survey */
+    const char *unknown;  /* no row has measured it */
+};
+
+/* Appends one clause.  It says "no fault" only if all row_count rows of the survey have a 0. */
+static void add_clause(const struct clause *clause, const struct findings *found, int row_count,
+                       struct text *out) {
+    if (found->positive.count > 0) {
+        add_faults(&found->positive, out);
+        text_addf(out, " %s", clause->positive);
+    } else if (found->zero.count == 0) {
+        text_add(out, clause->unknown);
+    } else if (found->zero.count == row_count && row_count > 1) {
+        text_add(out, clause->nowhere);
+    } else {
+        add_faults(&found->zero, out);
+        text_addf(out, " %s", clause->zero);
+    }
+}
+
+/* Removes all rows but the one with the longest downtime from `rows`, which must not be empty, and
+ * returns that downtime. */
+static struct short_text keep_longest_downtime(struct selection *rows) {
+    for (int i = 1; i < rows->count; i++) {
+        if (rows->row[i]->summary.downtime_us > rows->row[0]->summary.downtime_us)
+            rows->row[0] = rows->row[i];
+    }
+
+    rows->count = 1;
+    return summary_cell(&rows->row[0]->summary, SUMMARY_DOWNTIME);
+}
+
+/* Appends the sentence about lost writes, split brain and downtime, and then one for each of them
+ * that only some rows could measure.  The survey has row_count rows, measured or not. */
+static void add_findings(const struct selection *measured, int row_count, struct text *out) {
+    struct text longest = text_local(80);
+    const struct clause clauses[] = {
+        { "lost acknowledged writes", "lost no acknowledged write",
+          "no fault lost an acknowledged write", "lost writes could not be counted" },
+        { "caused split brain", "caused no split brain", "no fault caused split brain",
+          "split brain could not be measured" },
+        { longest.data, "caused no downtime", "no fault caused downtime",
+          "downtime could not be measured" },
+    };
+    static const char *const subjects[] = { "Lost writes", "Split brain", "Downtime" };
+    struct findings found[] = { findings_of(measured, SUMMARY_LOST_WRITES),
+                                findings_of(measured, SUMMARY_SPLIT_BRAIN),
+                                findings_of(measured, SUMMARY_DOWNTIME) };
+    struct selection *down = &found[2].positive;
+    if (down->count > 0)
+        text_addf(&longest,
+                  measured->count > 1 ? "caused the longest downtime, %s" : "caused %s of downtime",
+                  keep_longest_downtime(down).data);
+
+    for (size_t i = 0; i < COUNT_OF(found); i++) {
+        text_add(out, i == 0 ? "" : i == 1 ? "; " : "; and ");
+        add_clause(&clauses[i], &found[i], row_count, out);
+    }
+    text_add_char(out, '.');
+
+    for (size_t i = 0; i < COUNT_OF(found); i++) {
+        if (found[i].unknown.count == 0 || found[i].unknown.count == measured->count)
+            continue;
+
+        text_addf(out, " %s could not be measured for ", subjects[i]);
+        add_faults(&found[i].unknown, out);
+        text_add_char(out, '.');
+    }
+}
+
+/* Appends the findings of a single fault, with their amounts.  Returns false, and appends nothing,
+ * if one of them is not known. */
+static bool add_single_finding(const struct survey_row *row, struct text *out) {
+    const struct summary *summary = &row->summary;
+    if (summary->lost_writes == SUMMARY_UNMEASURED || summary->downtime_us == SUMMARY_UNMEASURED ||
+        summary->split_brain_us == SUMMARY_UNMEASURED)
+        return false;
+
+    text_addf(out, "`%s` lost %s acknowledged write%s", row->fault->name,
+              summary->lost_writes > 0 ? summary_cell(summary, SUMMARY_LOST_WRITES).data : "no",
+              plural((uint64_t)summary->lost_writes));
+
+    const int64_t times_us[] = { summary->split_brain_us, summary->downtime_us };
+    for (size_t i = 0; i < COUNT_OF(times_us); i++) {
+        text_add(out, i == 0 ? ", and caused " : " and ");
+        text_add(out, times_us[i] > 0 ? text_temp("%s of", summary_time(times_us[i]).data) : "no");
+        text_add(out, i == 0 ? " split brain" : " downtime");
+    }
+
+    text_add_char(out, '.');
+    return true;
+}
+
+/* Appends a sentence that names the faults of the rows between `before` and `after`, unless there
+ * are no rows. */
+static void add_sentence(const char *before, const struct selection *rows, const char *after,
+                         struct text *out) {
+    if (rows->count == 0)
+        return;
+
+    text_addf(out, " %s ", before);
+    add_faults(rows, out);
+    text_add(out, after);
+}
+
+void survey_conclude(const struct survey *self, struct text *out) {
+    const struct selection measured = with_status(self, SURVEY_MEASURED);
+    const struct selection failed = with_status(self, SURVEY_FAILED);
+    const struct selection not_run = with_status(self, SURVEY_NOT_RUN);
+    struct selection violated = { .count = 0 }, unread = { .count = 0 };
+    for (int i = 0; i < measured.count; i++) {
+        if (measured.row[i]->violated)
+            select_row(&violated, measured.row[i]);
+        if (self->header.has_clients && !measured.row[i]->read_back)
+            select_row(&unread, measured.row[i]);
+    }
+
+    text_add(out, "Conclusion: ");
+    if (measured.count == 0)
+        text_add(out, "nothing was measured.");
+    else if (measured.count > 1 || !add_single_finding(measured.row[0], out))
+        add_findings(&measured, self->row_count, out);
+
+    /* Writes that turn out to be lost also count as downtime. */
+    add_sentence("No client could read back after", &unread,
+                 ", so writes may be lost unnoticed, and the downtime may be longer.", out);
+    add_sentence("The run of", &failed, " ended early, without a result.", out);
+    add_sentence("The survey stopped before", &not_run, ".", out);
+    add_sentence(self->strict ? "The survey fails (--strict) because of"
+                              : "With --strict, the survey would fail because of",
+                 &violated, ".", out);
+}

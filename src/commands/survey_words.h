@@ -1,0 +1,48 @@
+/* The results of `survey` in words, for every format that shows them.
+ *
+ * Each function appends whole sentences without line breaks, which the caller wraps.  They may
+ * contain what a system has printed, with control characters made visible but no markup escaped.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/text.h"
+#include "commands/survey.h"
+#include "trace/summary.h"
+
+enum { SURVEY_WORDS_BYTES = 4000 }; /* enough for what any one of these functions appends */
+
+/* Appends what is surveyed, which is no sentence: "redis: Redis 7.0.15, default timeouts". */
+void survey_describe_system(const struct survey *self, struct text *out);
+/* Appends how and when it was measured. */
+void survey_describe_method(const struct survey *self, struct text *out);
+
+/* Returns the heading of a column of the table. */
+const char *survey_heading(enum summary_number number);
+/* Returns a cell of the table, which is "-" in a row that was not measured. */
+struct short_text survey_cell(const struct survey_row *row, enum summary_number number);
+/* Appends the row's remark as a sentence, or nothing if it has none. */
+void survey_describe_remark(const struct survey_row *row, struct text *out);
+
+/* Appends what happened in a phase of a measured row: SURVEY_DURING, SURVEY_AFTER, or SURVEY_OVER
+ * for the state at the end. */
+void survey_describe_phase(const struct survey_row *row, enum survey_phase phase, struct text *out);
+
+/* A word of the table and what it means, both in static storage. */
+struct survey_legend_entry {
+    const char *word, *meaning;
+};
+
+struct survey_legend {
+    int count;
+    struct survey_legend_entry entry[SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + 3];
+};
+
+/* Returns the legend: the faults that were run, the columns, and those words that stand in place
+ * of a number in some cell. */
+struct survey_legend survey_legend(const struct survey *self);
+
+/* Appends "Conclusion: ", and which faults lost writes, which caused split brain, and the longest
+ * downtime; then what could not be measured, and which faults fail a strict survey. */
+void survey_conclude(const struct survey *self, struct text *out);

@@ -1,0 +1,280 @@
+/* The table of `survey` and its conclusion, without a cluster: from a recorded run of Redis, and
+ * from rows whose numbers are given. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/options.h"
+#include "commands/parse.h"
+#include "commands/survey.h"
+#include "commands/survey_print.h"
+#include "commands/survey_words.h"
+#include "judge/monitor.h"
+#include "run/trace_source.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/summary.h"
+
+#include "unit/test.h"
+
+static struct survey survey;
+
+static struct survey_row *add_row(const char *name) {
+    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
+        if (text_equal(survey_faults[i].name, name))
+            return survey_add_row(&survey, &survey_faults[i]);
+    }
+
+    fail_msg("there is no fault %s", name);
+    return NULL;
+}
+
+/* Begins a survey whose first row is a recorded partition of Redis, up to until_us.  The partition
+ * lasts from 5.6 s to 14.6 s, and the writes are read back at 28.2 s. */
+static struct survey_row *record(int64_t until_us) {
+    static struct trace_source source;
+    static struct monitor monitor;
+    static struct event event;
+    struct err_info info;
+    enum err err = trace_source_open(&source, "tests/tools/pictures/redis.jsonl", &info);
+    assert_int_equal(err, ERR_NONE);
+
+    survey = (struct survey){ .header = source.header, .fault_us = 9 * US_PER_S };
+    struct survey_row *row = add_row("partition");
+    monitor_init(&monitor, &source.header, NULL);
+    while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
+           event.t_us <= until_us) {
+        monitor_replay(&monitor, &event);
+        survey_row_event(row, &monitor, &event);
+    }
+
+    trace_source_close(&source);
+    survey_row_end(row, &monitor, monitor.state.now_us);
+    return row;
+}
+
+/* Returns the whole output, which is valid until the next call. */
+static const char *printed(enum survey_format format, bool verbose) {
+    static char output[8000];
+    struct survey_printer printer = { .out = fmemopen(output, sizeof output, "w"),
+                                      .format = format,
+                                      .verbose = verbose };
+    survey_print_begin(&printer, &survey);
+    for (int i = 0; i < survey.row_count && survey.row[i].status != SURVEY_NOT_RUN; i++)
+        survey_print_row(&printer, &survey.row[i]);
+    survey_print_end(&printer, &survey);
+
+    assert_int_equal(fclose(printer.out), 0);
+    return output;
+}
+
+TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
+    const struct survey_row *row = record(TIME_NEVER);
+    EXPECT_TEXT(printed(SURVEY_TEXT, false),
+                "redis: Redis 7.0.15, short timeouts\n"
+                "Measured on 1970-01-01. Each fault lasts 9.0 s, on a fresh cluster of 3 nodes.\n"
+                "\n"
+                "fault               failover time       downtime    split brain    lost writes\n"
+                "partition                   2.5 s          3.3 s         16.3 s            197\n"
+                "\n"
+                "Legend (`ringleader help results` defines the four numbers):\n"
+                "  partition          The leader is partitioned from all other nodes.\n"
+                "  failover time      The time until a new leader took over.\n"
+                "  downtime           The total time in which no durable write was acknowledged.\n"
+                "  split brain        The total time in which two leaders acknowledged writes.\n"
+                "  lost writes        Acknowledged writes that a later read did not find.\n"
+                "\n"
+                "Conclusion: `partition` lost 197 acknowledged writes, and caused 16.3 s of split\n"
+                "brain and 3.3 s of downtime. With --strict, the survey would fail because of\n"
+                "`partition`.\n");
+
+    assert_int_equal(survey_row_exit(&survey, row), EXIT_HOLDS);
+    survey.strict = true;
+    assert_int_equal(survey_row_exit(&survey, row), EXIT_VIOLATED);
+}
+
+TEST(verbose_tells_the_time_of_the_fault_from_the_time_after_it) {
+    record(TIME_NEVER);
+    EXPECT_TEXT(printed(SURVEY_TEXT, true),
+                "[...] 197\n"
+                "    During the fault, no durable write was acknowledged for 3.3 s, two nodes\n"
+                "    claimed to lead for 6.5 s, and two leaders acknowledged writes for 5.7 s.\n"
+                "    After the fault, two nodes claimed to lead for 10.8 s, and two leaders\n"
+                "    acknowledged writes for 10.6 s.\n"
+                "    At the end, the new leader B led (197 of 704 acknowledged writes lost).\n"
+                "\n"
+                "Legend[...]");
+}
+
+TEST(writes_that_were_not_read_back_are_not_called_safe) {
+    const struct survey_row *row = record(20 * US_PER_S);
+    assert_int_equal(survey_row_exit(&survey, row), EXIT_INCONCLUSIVE);
+    EXPECT_TEXT(printed(SURVEY_TEXT, false),
+                "[...] -\n"
+                "    Note: no client could read the writes back [...]\n"
+                "  -                  This could not be measured.\n"
+                "\n"
+                "Conclusion: lost writes could not be counted;[...]may be longer.\n");
+    EXPECT_TEXT(printed(SURVEY_JUNIT, false),
+                "[...]errors=\"1\"[...]<error message=\"no client could read[...]");
+}
+
+TEST(a_run_that_ends_within_its_fault_has_no_numbers) {
+    record(10 * US_PER_S);
+    add_row("pause");
+    EXPECT_TEXT(
+        printed(SURVEY_TEXT, true),
+        "[...]partition                       -              -              -              -\n"
+        "    Not measured: the run ended before the fault was over.\n"
+        "\n"
+        "Legend[...]\n"
+        "Conclusion: nothing was measured.[...]");
+    EXPECT_TEXT(printed(SURVEY_JSON, false),
+                "[...]\"faults\":[],\"not_measured\":[\"partition\",\"pause\"],[...]");
+}
+
+TEST(json_has_the_summary_beside_its_earlier_fields) {
+    record(TIME_NEVER);
+    EXPECT_TEXT(printed(SURVEY_JSON, false),
+                "[...]\"faults\":[{\"fault\":\"cut\",\"name\":\"partition\","
+                "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
+                "\"split_brain_us\":16308786,\"lost_writes\":197},\"next_leader_us\":2497436,"
+                "\"during\":{\"no_writes_us\":3300381,\"no_leader_us\":0,"
+                "\"two_leaders_us\":6503968,\"two_writers_us\":5700324},\"after\":{[...]},"
+                "\"leader\":\"next\",\"acknowledged\":704,\"lost\":197,\"read_back\":true,"
+                "\"violated\":true,\"remark\":\"\"}],\"not_measured\":[],"
+                "\"conclusion\":\"Conclusion: `partition` lost 197 [...]\"}\n");
+}
+
+TEST(junit_agrees_with_the_exit_code) {
+    record(TIME_NEVER);
+    survey_row_fail(add_row("pause"), "A said <no>");
+    add_row("kill-all");
+    EXPECT_TEXT(printed(SURVEY_JUNIT, false),
+                "[...]tests=\"3\" failures=\"0\" errors=\"1\" skipped=\"1\" time=\"28.2[...]"
+                "name=\"partition\" time=\"28.2[...]<system-out>[...]197 lost writes\n"
+                "[...]name=\"pause\"[...]<error message=\"A said &lt;no&gt;\">"
+                "[...]name=\"kill-all\"[...]<skipped [...]");
+
+    survey.strict = true;
+    EXPECT_TEXT(printed(SURVEY_JUNIT, false),
+                "[...]failures=\"1\"[...]<failure message=\"failover 2.5 s, downtime 3.3 s, "
+                "split brain 16.3 s, 197 lost writes\"[...]");
+}
+
+TEST(no_line_is_wider_than_80_columns) {
+    const struct survey_row measured = *record(TIME_NEVER);
+    survey.row_count = 0;
+    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
+        *survey_add_row(&survey, &survey_faults[i]) = measured;
+        survey.row[i].fault = &survey_faults[i];
+    }
+
+    const char *at = printed(SURVEY_TEXT, true);
+    EXPECT_TEXT(at, "[...]link-cut[...]`kill-all`.\n");
+    for (; *at != '\0'; at += strcspn(at, "\n") + 1)
+        assert_true(strcspn(at, "\n") <= 80);
+}
+
+/* Returns "-" as not measured, and a number multiplied by `unit`. */
+static int64_t number_of(const char *word, int64_t unit) {
+    return text_equal(word, "-") ? SUMMARY_UNMEASURED : atoi(word) * unit;
+}
+
+/* Rows are separated by commas.  Each is "FAULT DOWNTIME SPLIT-BRAIN LOST [violated]" with times in
+ * seconds, "FAULT failed", or a fault that was not run. */
+static void conclude(const char *line, struct text *out) {
+    survey = (struct survey){ .row_count = 0 };
+    for (; *line != '\0'; line += strspn(line, ",")) {
+        char name[24], down[8], split[8], lost[8], violated[12];
+        const int length = (int)strcspn(line, ",");
+        const int words = sscanf(text_temp("%.*s", length, line), "%23s %7s %7s %7s %11s", name,
+                                 down, split, lost, violated);
+        struct survey_row *row = add_row(name);
+        line += length;
+        if (words == 2)
+            survey_row_fail(row, "it did not start");
+        if (words < 4)
+            continue;
+
+        row->status = SURVEY_MEASURED;
+        row->violated = words == 5;
+        row->summary = (struct summary){ .downtime_us = number_of(down, US_PER_S),
+                                         .split_brain_us = number_of(split, US_PER_S),
+                                         .lost_writes = number_of(lost, 1) };
+    }
+
+    survey_conclude(&survey, out);
+}
+
+TEST(the_conclusion_claims_only_what_was_measured) {
+    STORY(conclude,
+          "kill 0 0 0, pause 0 0 0 => "
+          "Conclusion: no fault lost an acknowledged write; no fault caused split"
+          " brain; and no fault caused downtime.\n"
+
+          "kill 3 0 0, partition 9 4 60 violated, pause 2 1 0, kill-all 5 0 7 violated => "
+          "Conclusion: `partition` and `kill-all` lost acknowledged writes; "
+          "`partition` and `pause` caused split brain; and `partition` caused the"
+          " longest downtime, 9.0 s. With --strict, the survey would fail because"
+          " of `partition` and `kill-all`.\n"
+
+          /* --max-lost has allowed the loss, so --strict would not fail. */
+          "kill 3 0 1 => "
+          "Conclusion: `kill` lost 1 acknowledged write, and caused no split "
+          "brain and 3.0 s of downtime.\n"
+
+          /* Without clients. */
+          "kill 3 0 -, partition 1 - - => "
+          "Conclusion: lost writes could not be counted; `kill` caused no split "
+          "brain; and `kill` caused the longest downtime, 3.0 s. Split brain "
+          "could not be measured for `partition`.\n"
+
+          "kill 3 - - => "
+          "Conclusion: lost writes could not be counted; split brain could not be"
+          " measured; and `kill` caused 3.0 s of downtime.\n"
+
+          "kill 0 0 0, pause - - - => "
+          "Conclusion: `kill` lost no acknowledged write; `kill` caused no split "
+          "brain; and `kill` caused no downtime. Lost writes could not be "
+          "measured for `pause`. Split brain could not be measured for `pause`. "
+          "Downtime could not be measured for `pause`.\n"
+
+          "kill 0 0 0, shutdown 0 0 0, pause failed, link-cut, kill-all => "
+          "Conclusion: `kill` and `shutdown` lost no acknowledged write; `kill` "
+          "and `shutdown` caused no split brain; and `kill` and `shutdown` caused"
+          " no downtime. The run of `pause` ended early, without a result. The "
+          "survey stopped before `link-cut` and `kill-all`.\n"
+
+          "kill failed => "
+          "Conclusion: nothing was measured. The run of `kill` ended early, "
+          "without a result.\n");
+}
+
+/* The output is the fault that `--only WORD` chooses. */
+static void choose(const char *word, struct text *out) {
+    static struct options options;
+    char *argv[] = { text_temp("ringleader"), text_temp("survey"), text_temp("--only=%s", word),
+                     NULL };
+    struct err_info info;
+    if (options_parse(&options, 3, argv, &info) != ERR_NONE)
+        text_add(out, "refused");
+
+    for (int i = 0; i < SURVEY_FAULT_COUNT && out->length == 0; i++) {
+        if (options_word_bits(&options, "only", 0) == UINT64_C(1) << i)
+            text_add(out, survey_faults[i].name);
+    }
+}
+
+TEST(the_earlier_names_of_faults_are_still_read) {
+    STORY(choose, "partition    => partition\n"
+                  "clean-stop   => shutdown\n"
+                  "cut          => partition\n"
+                  "mute         => partition-outbound\n"
+                  "deaf         => partition-inbound\n"
+                  "frozen       => pause\n"
+                  "follower-cut => follower-partition\n"
+                  "crash        => refused\n");
+}
