@@ -92,14 +92,15 @@ $(TESTS_fuzz:%=%.search): %.search: %
 	    $<.found tests/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: bench pictures mutate systems grading
+.PHONY: bench pictures mutate systems partitions grading
 grading: all ## many right and wrong programs get the points that they deserve
 	@RINGLEADER='$(PROGRAM)' tests/transcripts/play tests/grade/all.txt
 bench: $(call programs,tools/bench) ## measure speed; ARGS=earlier only beside an earlier build
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system that is installed fails over once; ARGS='NAME...'
-bench pictures mutate systems: all
+partitions: ## what a partition costs each installed real system: the manual's table; ARGS='NAME...'
+bench pictures mutate systems partitions: all
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' tests/tools/$@/run $(ARGS)
 
 # ---- style --------------------------------------------------------------------
