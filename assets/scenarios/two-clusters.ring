@@ -10,11 +10,11 @@ say them, and one that does not, and compare.
 say Press W (Shift and w) to see both at once.
 wait key W
 
-say On the right is the ring that you know, now with five nodes. On the left is
+say On the left is the ring that you know, now with five nodes. On the right is
 say the same one without a quorum: a node leads as soon as those that it can
 say reach agree. What you do now happens to both.
 
-say A and B will be cut off from C, D and E. How many lead then on the left?
+say A and B will be cut off from C, D and E. How many lead then on the right?
 choice none
 choice one
 choice two
@@ -26,17 +26,17 @@ ask partition minority | majority
 +0s  expect agreement in majority within 20P
 +0s  expect leader in majority for 1P
 
-say On the right, A got two votes where it needs three: it stopped, and then the
-say others elected. On the left, A never stopped, and C was elected as well. Two
+say On the left, A got two votes where it needs three: it stopped, and then the
+say others elected. On the right, A never stopped, and C was elected as well. Two
 say leaders at once are called a split brain.
 answer 3
 
 say A client is somebody who uses the ring. On each side of the cut one has
-say asked for a write, say a booking. Look at the lines with ✓: on the left
-say both were confirmed. On the right, the client of A and B is kept waiting.
+say asked for a write, say a booking. Look at the lines with ✓: on the right
+say both were confirmed. On the left, the client of A and B is kept waiting.
 
 say When the cut heals, one leader stays, and all nodes take over its data. What
-say becomes of the two confirmed writes on the left?
+say becomes of the two confirmed writes on the right?
 choice both are kept
 choice one is gone
 
@@ -45,8 +45,8 @@ ask heal
 +0s  expect agreement within 20P
 +0s  expect stable for 3P
 
-say On the left C had to give way, and what it had confirmed is GONE: a booking
-say that was promised, and is not there. On the right a client had to wait, and
+say On the right C had to give way, and what it had confirmed is GONE: a booking
+say that was promised, and is not there. On the left a client had to wait, and
 say nothing is lost. That is what a majority is for.
 answer 2
 

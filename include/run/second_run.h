@@ -31,7 +31,6 @@ struct partners {
 struct second_run {
     struct settings over; /* what differs from the first */
     struct trace_header header, first;
-    bool left;      /* draw it on the left: it is the one without a quorum */
     bool caught_up; /* as of the last second_run_follow() */
     struct session session;
     struct history history;

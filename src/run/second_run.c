@@ -249,8 +249,6 @@ struct second_run *second_run_open(const struct trace_header *first, const struc
         return NULL;
     }
 
-    /* A run without a quorum is drawn on the left of one that has a quorum. */
-    self->left = self->header.elect.policy == QUORUM_NONE && first->elect.policy != QUORUM_NONE;
     return self;
 }
 
@@ -438,7 +436,7 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
         return err_describe(why, false,
-                            "the beginning of the run is no longer in memory (see --memory)");
+                            "the start of the run is no longer in memory (see --memory)");
 
     /* The dashboard draws again at once while this is false. */
     self->caught_up = catch_up(self, first, to_us);

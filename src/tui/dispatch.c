@@ -26,6 +26,7 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
+#include "tui/model/pending.h"
 
 /* Real time after which a paste is over, even if its end never came. */
 enum { PASTE_TIMEOUT_US = 400000 };
@@ -50,7 +51,7 @@ static bool paste_takes(struct dashboard *d, int code) {
 
     /* Text goes into an open input as one line, which waits for a real Enter. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
-        answer_refuse(d, "pasted text is not taken as keys; : takes a statement");
+        answer_refuse(d, "pasted text is not treated as keys; press : to enter a statement");
     } else if (is_text(code) && !breaks) {
         if (blank)
             input_type(d, ' ');
@@ -76,7 +77,7 @@ static void click_at(struct dashboard *d, int row, int col) {
 
     /* A second run that is shown beside the first (the other world) may have more nodes. */
     if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
-        answer_refuse(d, "%s is in the other world only", node_name((uint8_t)click.number));
+        answer_refuse(d, "%s exists only in the second cluster", node_name((uint8_t)click.number));
         return;
     }
 
@@ -108,6 +109,19 @@ static bool has_clicker(const struct dashboard *d) {
     return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
 }
 
+/* Returns whether the key is one for a fault or a repair, and the page on top makes way for it.
+ * The dialogs for links use the letters a to j for nodes, but only as far as there are nodes. */
+static bool passes_through(const struct dashboard *d, int code) {
+    const struct page *top = page_on_top(d);
+    const struct key *below = keymap_find_on(d, page_full(d), true, code);
+    if (!top->yields_to_faults || below == NULL || (below->flags & KEY_ACTS) == 0)
+        return false;
+
+    const bool names_no_node = code >= 'a' + d->view->nodes && code <= 'j';
+    return keymap_find_on(d, top, false, code) == NULL ||
+           (top->kind == PAGE_DIALOG && names_no_node);
+}
+
 /* Handles one key or click.  It stops a link that is still being played, clears the last answer,
  * and calls the key's function.  A character without one is typed into the open line, or
  * refused. */
@@ -128,6 +142,11 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     if (paste_takes(d, code))
         return;
 
+    if (code == CODE_ESC && d->on_top_count == 0 && pending_cancel(d))
+        return;
+    if (passes_through(d, code))
+        page_home(d);
+
     /* A remote control's buttons do what they do on the main page, whatever is shown.  `true`
      * includes the keys that all pages share. */
     const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
@@ -146,10 +165,10 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
         if (keymap_find_on(d, page_full(d), true, code) != NULL)
-            answer_refuse(d, "Esc first, then %s", code_name(code));
+            answer_refuse(d, "%s does nothing here: Esc first", code_name(code));
         else if (!subject_info[d->view->header.subject].takes_faults)
             answer_refuse(d, "%s", dashboard_why_no_branch(d));
         else
-            answer_refuse(d, "no such key: ? lists them");
+            answer_refuse(d, "this key does nothing; ? lists the keys");
     }
 }

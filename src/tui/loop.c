@@ -57,6 +57,7 @@
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
+#include "tui/model/pending.h"
 
 /* Real time. */
 enum {
@@ -233,6 +234,7 @@ static void turn(struct dashboard *d) {
     }
 
     playback_advance(d);
+    pending_continue(d);
     if (keys)
         take_keys(d);
     /* Write the speaker's notes, and note a finished lesson as done. */

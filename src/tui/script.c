@@ -374,7 +374,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         if ((real_us - step.timeout_us) / 20 < step.us)
             return false; /* it may just run slowly: allow for a twentieth of real time */
         err_info_describe(&script.failure,
-                          "the cluster's clock did not move on by %s (is it paused?)",
+                          "the cluster's clock did not move on by %s (is it stopped?)",
                           short_duration(step.us).data);
         return false;
     case SCREEN:

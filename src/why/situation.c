@@ -10,7 +10,7 @@
  * release.
  *
  * From other files:
- *   - A summary's `tone` is how grave things are; its `remedy` is what would help: to heal
+ *   - A situation's `tone` is how grave things are; its `remedy` is what would help: to heal
  *     links, wake or revive nodes, free a disk that hangs, or to ask "why?".
  *   - state_leaders(): the live claimants whose lease runs, stalled or not.  leaders_conflict():
  *     the set has more than one.  state_acknowledged(): the leader that a node is or follows, if
@@ -138,10 +138,29 @@ bool situation_old_leaders_linger(const struct state *state, struct node_set lea
     return set_is_empty(pair_in_one_term(state, leaders));
 }
 
-/* ---- the status line: these return its sentence, and set tone and remedy ---- */
+bool situation_has_started(const struct state *state) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (state->node[node].started)
+            return true;
+    }
 
-#define SHRUNKEN_LIST                                                                              \
-    "the dead are struck off a list all see at once; not in Raft: --quorum majority"
+    return false;
+}
+
+struct node_set situation_joining(const struct state *state) {
+    return set_minus(state_live(state), state_voters(state));
+}
+
+bool situation_quorum_is_coming(const struct state *state) {
+    const struct node_set connected = state_connected(state);
+    if (state->elect.policy != QUORUM_ACTIVE || state_is_quorum(state, connected))
+        return false;
+
+    /* In the end, the members will be the live nodes. */
+    return 2 * set_count(connected) > set_count(state_live(state));
+}
+
+/* ---- the status line: these return its sentence, and set tone and remedy ---- */
 
 /* What would bring a quorum together again: healing links if enough nodes are awake, else waking
  * the stalled if that is enough, else reviving the dead. */
@@ -175,7 +194,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
     if (state->elect.policy == QUORUM_NONE)
-        return why_phrase("a leader needs no majority here, so two can lead");
+        return why_phrase("each side has its own leader, because none needs a majority");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         /* `refused` counts the node's writes that the fence has turned away. */
@@ -222,8 +241,8 @@ static struct phrase rival_members(const struct state *state, struct node_set le
                           verb(old, "has", "have"), node_name(newest),
                           of_term(state->node[newest].term).data);
     const bool apart = !set_has(state_component(state, newest), set_first(old));
-    return why_phrase("%s %s lead%s", words_names(leaders).data, both_or_all(leaders),
-                      apart ? ", and cannot hear each other" : "");
+    return why_phrase("split brain: %s %s lead%s", words_names(leaders).data, both_or_all(leaders),
+                      apart ? ", and cannot reach each other" : "");
 }
 
 /* The status line when several programs lead.  It is only a warning if the old leaders are
@@ -238,21 +257,23 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
     const char *terms =
-        node_state->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
+        node_state->term == TERM_NONE ? "they have no terms" : "they are in the same term";
     /* Not lingering means that they have leases, or no terms that tell them apart. */
     if (!lingers)
         return why_phrase("%s can %s commit: %s", words_names(leaders).data, both_or_all(leaders),
                           node_state->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
     if (!set_is_empty(set_and(old, able)))
-        return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).data,
+        return why_phrase("the old leader %s can still commit: %s",
+                          words_names(set_and(old, able)).data,
                           state->minority_elects ? "here a leader needs no majority"
                                                  : "a majority still backs the old term");
     if (set_count(old) > 1)
-        return why_phrase("%s do no harm: they reach too few to commit", words_names(old).data);
+        return why_phrase("%s still claim to lead, but reach too few nodes to commit",
+                          words_names(old).data);
 
     /* state_backers(): the awake nodes with a working link to it that know no later term. */
     return why_phrase(
-        "%s does no harm: %u of %u nodes back it, too few to commit", words_names(old).data,
+        "%s still claims to lead, but cannot commit with %u of %u nodes", words_names(old).data,
         state_votes(state, state_backers(state, set_first(old))), set_count(state_voters(state)));
 }
 
@@ -261,14 +282,27 @@ static struct node_set cut_off_from(const struct state *state, uint8_t leader) {
     return set_minus(state_awake(state), state_component(state, leader));
 }
 
-/* "all 5 nodes", "both nodes" or "the 3 nodes that run" */
+/* "all 5 nodes", "both nodes" or "the 3 running nodes" */
 static struct phrase all_awake(const struct state *state) {
     const uint8_t awake = set_count(state_awake(state));
     /* With two nodes both are awake: the callers deal with a single awake node first. */
     if (state->elect.nodes == 2)
         return why_phrase("both nodes");
-    return why_phrase(awake == state->elect.nodes ? "all %u nodes" : "the %u nodes that run",
-                      awake);
+    return why_phrase(awake == state->elect.nodes ? "all %u nodes" : "the %u running nodes", awake);
+}
+
+/* The status line when all running nodes follow the leader, but others are down or paused.  Empty
+ * if all nodes run. */
+static struct phrase absent_nodes(const struct state *state, struct synopsis *out) {
+    const struct node_set down = set_minus(set_all(state->elect.nodes), state_live(state));
+    const struct node_set absent =
+        set_is_empty(down) ? set_minus(state_live(state), state_awake(state)) : down;
+    if (set_is_empty(absent))
+        return NO_PHRASE;
+
+    out->remedy = set_is_empty(down) ? REMEDY_WAKE : REMEDY_REVIVE;
+    return why_phrase("%s %s %s", words_names(absent).data, verb(absent, "is", "are"),
+                      set_is_empty(down) ? "paused" : "down");
 }
 
 /* What keeps the only leader of the built-in election from its work.  Empty if nothing does. */
@@ -278,7 +312,7 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
     const char *name = node_name(leader);
     if (node_state->stalled) {
         out->remedy = REMEDY_WAKE;
-        return why_phrase("%s is stalled, yet its lease holds the others off for %s", name,
+        return why_phrase("%s is paused, but its lease is valid for another %s", name,
                           words_duration(time_minus(node_state->lease_us, now_us)).data);
     }
 
@@ -286,8 +320,11 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
         return NO_PHRASE;
     /* The leader's component is no quorum, so its lease will run out.  If that is safe, the line
      * says why the others have to wait; else it says what the leader lacks. */
+    if (situation_quorum_is_coming(state) && set_has(state_connected(state), leader))
+        return why_phrase("%s cannot renew its lease until the membership has been updated", name);
     if (votes_outlast_leases(state))
-        return why_phrase("others can be elected only after %s's lease, so two never lead", name);
+        return why_phrase("%s has no quorum, but the others must wait until its lease has expired",
+                          name);
 
     out->remedy = remedy_for_quorum(state);
     return why_phrase("%s cannot renew its lease: it reaches %s votes, %u needed", name,
@@ -310,9 +347,9 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same)
             out->tone = TONE_BAD;
-        return why_phrase("%s still calls itself leader of%s, but its lease is over: %s",
+        return why_phrase("%s still claims to lead%s, but its lease has expired: %s",
                           node_name(old), of_term(state->node[old].term).data,
-                          same ? "two leaders in one term" : "it cannot act");
+                          same ? "the term has two leaders" : "it cannot act");
     }
 
     const struct phrase problem = lease_trouble(state, leader, now_us, out);
@@ -323,36 +360,50 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
 
     const struct node_set far = cut_off_from(state, leader);
     if (!set_is_empty(far)) {
-        const struct phrase cut =
-            why_phrase("%s %s cut off", words_names(far).data, verb(far, "is", "are"));
+        const struct phrase cut = why_phrase("%s %s partitioned from %s", words_names(far).data,
+                                             verb(far, "is", "are"), name);
         out->remedy = REMEDY_HEAL;
         if (counts_votes)
-            return why_phrase("%s, and %s votes elect nobody", cut.data,
+            return why_phrase("%s: no quorum with %s votes", cut.data,
                               words_votes(state, far).data);
 
-        return why_phrase("%s, and will choose %s", cut.data,
+        return why_phrase("%s, and will elect %s", cut.data,
                           verb(far, "itself", "their own leader"));
     }
+
+    const struct node_set joining = situation_joining(state);
+    if (counts_votes && !set_is_empty(joining))
+        return why_phrase("%s %s still joining the membership, and %s not count yet",
+                          words_names(joining).data, verb(joining, "is", "are"),
+                          verb(joining, "its vote does", "their votes do"));
 
     const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts))
             out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s not acknowledge %s", words_names(others).data,
+        return why_phrase("%s %s not follow %s yet", words_names(others).data,
                           verb(others, "does", "do"), name);
     }
 
-    /* Fewer voters than nodes: under `quorum active` some have been struck off. */
-    if (set_count(state_voters(state)) < state->elect.nodes)
-        return why_phrase(SHRUNKEN_LIST);
-    if (set_count(state_awake(state)) == 1)
-        return why_phrase("%s leads alone", name);
+    /* Under `quorum active`, half of all nodes or fewer can have a leader, which looks like a bug.
+     */
+    const uint8_t live = set_count(state_live(state));
+    if (state->elect.policy == QUORUM_ACTIVE && 2 * live <= state->elect.nodes)
+        return why_phrase(
+            "%s leads because only live nodes count; --quorum majority would need %u of %u", name,
+            state->elect.nodes / 2 + 1, state->elect.nodes);
+
+    const struct phrase absent = absent_nodes(state, out);
+    if (!why_phrase_is_empty(&absent))
+        return why_phrase("%s, and %s leads without %s", absent.data, name,
+                          set_count(state_awake(state)) + 1 == state->elect.nodes ? "it" : "them");
 
     const struct phrase who = all_awake(state);
     if (!counts_votes)
-        return why_phrase("%s agree, and each ♥ says that %s leads", who.data, name);
+        return why_phrase("%s agree, and each heartbeat (♥) tells them that %s leads", who.data,
+                          name);
 
-    return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.data, name);
+    return why_phrase("%s agree, and each heartbeat (♥) renews the lease of %s", who.data, name);
 }
 
 /* What keeps the only program that leads from its work.  Empty if nothing does. */
@@ -361,18 +412,18 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
         out->remedy = REMEDY_FREE;
-        return why_phrase("%s stays in office, but its disk hangs", name);
+        return why_phrase("%s is still the leader, but its disk hangs", name);
     }
 
     if (state->node[leader].stalled) {
         out->remedy = REMEDY_WAKE;
-        return why_phrase("%s is stalled, and led when it froze", name);
+        return why_phrase("%s was the leader when it was paused", name);
     }
 
     const bool split = !set_is_empty(cut_off_from(state, leader));
     if (split && !state_can_commit(state, leader)) {
         out->remedy = REMEDY_HEAL;
-        return why_phrase("%s leads, but reaches too few to commit", name);
+        return why_phrase("%s leads, but reaches too few nodes to commit", name);
     }
 
     /* Although nothing is cut off, the clients of a real system have had no write confirmed
@@ -380,7 +431,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state->hung_disks))
             out->remedy = REMEDY_FREE;
-        return why_phrase("%s says that it leads, but no client's write is confirmed", name);
+        return why_phrase("%s says that it leads, but acknowledges no writes", name);
     }
 
     return NO_PHRASE;
@@ -400,8 +451,8 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set far = cut_off_from(state, leader);
     if (!set_is_empty(far)) {
         out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s cut off from %s", words_names(far).data, verb(far, "is", "are"),
-                          name);
+        return why_phrase("%s %s partitioned from %s", words_names(far).data,
+                          verb(far, "is", "are"), name);
     }
 
     const struct node_set others = unaware(state, leader, now_us);
@@ -434,9 +485,10 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
     if (cuts_any(&state->cuts))
         out->remedy = REMEDY_HEAL;
     if (set_count(candidates) > 1)
-        return why_phrase("%s want to lead", words_names(candidates).data);
+        return why_phrase("%s are candidates", words_names(candidates).data);
     if (!set_is_empty(candidates))
-        return why_phrase("%s wants to lead%s", words_names(candidates).data,
+        return why_phrase("%s is a candidate%s%s", words_names(candidates).data,
+                          state->node[set_first(candidates)].term == TERM_NONE ? "" : " in",
                           of_term(state->node[set_first(candidates)].term).data);
 
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
@@ -454,7 +506,7 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                           state->node[leader].live ? "no longer leads" : "is down");
     }
 
-    return why_phrase("nobody says that it leads, or wants to");
+    return why_phrase("no node reports that it is the leader or a candidate");
 }
 
 /* The status line when there are only followers, `waiting`: they wait for a promise to run out,
@@ -475,28 +527,23 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
 
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, first), now_us);
-    /* So many dead have been struck off the list that half of all nodes, or fewer, are a quorum. */
-    const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
-    if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
-        return why_phrase(SHRUNKEN_LIST);
-    if (promised && votes_outlast_leases(state))
-        return why_phrase("a vote outlasts the lease that it gives, so two never lead");
-    if (promised) {
-        /* It is promised but follows nobody: that is the promise which a revived node keeps. */
-        const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
+    if (promised && votes_outlast_leases(state) && !set_has(waiting, whom))
         return why_phrase(
-            "%s %s to %s%s for %s", short_letters(waiting).data,
-            revived ? verb(waiting, "keeps an old promise", "keep an old promise")
-                    : verb(waiting, "has promised its vote", "have promised their votes"),
-            node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).data);
+            "the votes for %s must expire before a new election, to prevent a split brain",
+            node_name(whom));
+    if (promised) {
+        return why_phrase("%s cannot vote again until %s for %s %s in %s",
+                          words_names(waiting).data, verb(waiting, "its vote", "their votes"),
+                          node_name(whom), verb(waiting, "expires", "expire"),
+                          words_duration(free_us).data);
     }
 
     if (pre_vote_in_us <= 0)
-        return why_phrase("%s stands for election in a moment", node_name(first));
+        return why_phrase("%s is about to start a pre-vote", node_name(first));
 
     return why_phrase("%s %s in %s", node_name(first),
-                      free_us > 0 ? "may vote again" : "stands for election",
+                      free_us > 0 ? "may vote again" : "starts a pre-vote",
                       words_duration(pre_vote_in_us).data);
 }
 
@@ -508,17 +555,15 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
-        /* Those that are connected will be a majority once the dead have left the list.  Without
-         * any that are leaving this is false, because they are no quorum. */
-        if (2 * together > set_count(set_minus(voters, state->leaving)))
+        if (situation_quorum_is_coming(state))
             return why_phrase(
-                "the dead are struck off a list, one by one; then fewer votes will do");
+                "the membership is changing, one node at a time, until it is the live nodes");
 
         out->remedy = remedy_for_quorum(state);
         if (set_is_empty(voters))
-            return why_phrase("the active list is empty until a revived node joins");
+            return why_phrase("the membership is empty until a revived node has joined");
 
-        return why_phrase("%s votes in reach, %u needed, so that two never lead",
+        return why_phrase("no quorum: only %s votes are reachable, and %u are needed",
                           words_votes(state, connected).data, needed);
     }
 
@@ -532,32 +577,39 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
             state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
 
     if (set_count(candidates) > 1)
-        return why_phrase("%s ask for votes: each node has one", words_names(candidates).data);
+        return why_phrase("%s request votes, and each node can vote for only one of them",
+                          words_names(candidates).data);
     if (!set_is_empty(candidates)) {
         const uint8_t node = set_first(candidates);
         const char *name = node_name(node);
         /* Between its event of becoming leader and that of its lease, a node still counts as a
          * candidate. */
         if (state_lease_pending(state, node))
-            return why_phrase("%s is leader, and its lease comes with this very step", name);
+            return why_phrase("%s has won the election, and is about to get its lease", name);
         if (state->elect.policy == QUORUM_NONE)
-            return why_phrase("%s tells the others, and leads when ◉ is home", name);
+            return why_phrase("%s will lead when its announcement (◉) has gone round the ring",
+                              name);
         /* state_votes_for(): the nodes that have voted for it in its term, itself included. */
         if (state_votes(state, state_votes_for(state, node)) >= needed)
-            return why_phrase("%s has enough votes, and leads when ◉ is home", name);
+            return why_phrase(
+                "%s has a quorum, and will lead when its request (◉) has gone round the ring",
+                name);
 
-        return why_phrase("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
+        return why_phrase("the request (◉) of %s is going round the ring, and needs %u of %u votes",
+                          name, needed, set_count(voters));
     }
 
     if (set_count(pre_candidates) > 1)
-        return why_phrase("each candidate stops the ◇ of worse ones");
+        return why_phrase(
+            "electing a leader: the first name in the alphabet wins the pre-vote (◇)");
     if (!set_is_empty(pre_candidates))
-        return why_phrase("◇ asks: is there a better candidate than %s?",
+        return why_phrase("the pre-vote (◇) of %s checks that it can win before it requests votes",
                           words_names(pre_candidates).data);
     if (releasing)
-        return why_phrase("○ sets the others free to vote: nobody has to wait");
+        return why_phrase(
+            "the leader has resigned and releases (○) its votes, so no node has to wait");
     if (set_is_empty(waiting))
-        return why_phrase("nobody is awake to stand");
+        return why_phrase("no running node can start an election");
 
     return all_wait(state, waiting, now_us);
 }
@@ -604,7 +656,7 @@ static void describe_groups(const struct state *state, struct text *out) {
     if (!set_is_empty(down))
         text_addf(out, "%sdown: %s", out->length > 0 ? "; " : "", short_set(down).data);
     if (!set_is_empty(stalled))
-        text_addf(out, "%sstalled: %s", out->length > 0 ? "; " : "", short_set(stalled).data);
+        text_addf(out, "%spaused: %s", out->length > 0 ? "; " : "", short_set(stalled).data);
 }
 
 /* Describes several programs that lead at once.  `says` gets the situation and `means` why it is
@@ -616,7 +668,7 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
     /* It is called legal only if a leader needs a majority to commit, and at most one has that. */
     if (lingers && subject_info[state->subject].commits_by_majority &&
         !leaders_conflict(state->availability.able))
-        text_add(means, "legal: an old leader goes on until it hears of the new term");
+        text_add(means, "this is allowed: an old leader continues until it hears of the new term");
     return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
 
@@ -628,22 +680,22 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     const uint8_t one = set_first(leaders);
     /* With at most one lease, the violation is that of `pair`, which is then not empty. */
     if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
-        text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
+        text_addf(says, "SPLIT BRAIN: %s both claim to lead term %s, against S1 (election safety)",
                   words_names(pair).data, words_term(state->node[set_first(pair)].term).data);
-        text_add(means, "somebody voted for both in that term, or too few votes were enough");
+        text_add(means, "a node voted for both in that term, or too few votes were enough");
     } else {
         const uint8_t other = set_first(set_without(leaders, one));
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
                   with_lease_terms(state, leaders).data,
-                  same ? "one term (S1, S2)" : "different terms (S2)");
+                  same ? "the same term" : "different terms");
         text_addf(means, "each may act as the leader; %s",
-                  same ? "not even the fence tells their writes apart"
-                       : "only the fence still orders their writes");
+                  same ? "not even fencing can tell their writes apart"
+                       : "only fencing still orders their writes");
     }
 
     if (state->elect.policy == QUORUM_NONE)
-        text_add(means, "; quorum none allows it: the textbook ring");
+        text_add(means, "; quorum none, the textbook ring election, allows this");
     return BELIEFS_VIOLATED;
 }
 
@@ -655,35 +707,35 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     const struct short_text left = short_time(time_minus(state->node[leader].lease_us, now_us));
     const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
     const char *agreed = subject_info[state->subject].reports_roles
-                             ? ", and nobody says otherwise"
-                             : ", and all who run acknowledge it";
+                             ? ", and no node says otherwise"
+                             : ", and all running nodes follow it";
     text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).data);
     if (is == BELIEFS_AGREED)
         /* verb() takes the first text if only one node is awake. */
-        text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
+        text_add(says, verb(state_awake(state), ", and is the only running node", agreed));
     else
-        text_addf(says, "; %s %s not acknowledge it", words_names(others).data,
+        text_addf(says, "; %s %s not follow it", words_names(others).data,
                   verb(others, "does", "do"));
     if (!subject_info[state->subject].has_promises)
         return is;
 
     if (!state_reaches_quorum(state, leader))
-        text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
-                  left.data);
+        text_addf(means, "it reaches no quorum, so its lease will expire in %s", left.data);
     else if (set_is_empty(others))
-        text_addf(means, "its lease runs for another %s, every promise to it for longer",
+        text_addf(means, "its lease is valid for another %s, and the votes for it are valid longer",
                   left.data);
     /* All that do not acknowledge it are connected to it. */
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
-        text_add(means, "legal: its next heartbeat tells them");
+        text_add(means, "this is allowed: its next heartbeat will tell them");
     else
-        text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");
+        text_add(means,
+                 "this is allowed: it cannot reach them, and they have no quorum to elect another");
 
     return is;
 }
 
 static enum beliefs_case describe_no_leader(struct text *says) {
-    text_add(says, "nobody leads"); /* the status line says why */
+    text_add(says, "there is no leader"); /* the status line says why */
     return BELIEFS_NOBODY;
 }
 
@@ -710,17 +762,17 @@ static enum beliefs_case describe_election(const struct state *state, int64_t no
     if (leaders_conflict(leaders) || !set_is_empty(pair))
         return describe_violation(state, leaders, pair, says, means);
     if (old != NODE_NONE) {
-        text_addf(says,
-                  "%s still calls itself leader of term %s, but its lease is over: it cannot act",
+        text_addf(says, "%s still claims to lead term %s, but its lease has expired: it cannot act",
                   node_name(old), words_term(state->node[old].term).data);
         if (leader == NODE_NONE)
-            text_add(means, "legal: a lease ends by the clock alone, and nobody else leads yet");
+            text_add(means,
+                     "this is allowed: a lease expires by itself, and no other node leads yet");
         else
-            text_addf(means, "legal: %s leads term %s with the only valid lease", node_name(leader),
-                      words_term(state->node[leader].lease_term).data);
+            text_addf(means, "this is allowed: %s leads term %s with the only valid lease",
+                      node_name(leader), words_term(state->node[leader].lease_term).data);
 
         text_addf(means, "; %s steps down %s", node_name(old),
-                  state->node[old].stalled ? "when it wakes" : "in its next step");
+                  state->node[old].stalled ? "when it resumes" : "in its next step");
         return BELIEFS_OLD_LEADER;
     }
 
@@ -756,12 +808,9 @@ SUBJECT_TABLE_CHECK(tellers);
 static struct phrase summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     const struct teller *teller = &tellers[state->subject];
     const struct node_set leaders = situation_leaders(state, now_us);
-    bool started = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
-        started |= state->node[node].started;
 
-    if (!started)
-        return why_phrase("the nodes wait for their common start");
+    if (!situation_has_started(state))
+        return why_phrase("the nodes are starting");
     if (set_is_empty(state_live(state))) {
         out->tone = TONE_WARN;
         out->remedy = REMEDY_REVIVE;
@@ -770,7 +819,8 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
 
     /* A real system takes time to form; other subjects are always ready. */
     if (!writes_ready(&state->writes))
-        return why_phrase("starting: ready when every member answers and just one leads");
+        return why_phrase(
+            "starting: the cluster is ready when every node answers and exactly one leads");
 
     if (set_is_empty(leaders))
         return teller->no_leader(state, now_us, out);

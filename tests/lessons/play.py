@@ -27,10 +27,10 @@ SHOWN = {
     "No number is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],
     "If half were enough": ["no leader", "AB · 2 of 4", "CD · 2 of 4"],
-    "A client is somebody": ["confirmed by A", "confirmed by C", "not confirmed"],
-    "had to give way": ["confirmed write GONE", "confirmed write kept"],
-    "stopped at the time-out": ["PAUSED", "◇ B stands", "A ‖ stalled"],
-    "just ceased to lead": ["PAUSED", "no leader", "votes are promised to A"],
+    "A client is somebody": ["acknowledged by A", "acknowledged by C", "no answer"],
+    "had to give way": ["write LOST", "write kept"],
+    "stopped at the time-out": ["STOPPED", "◇ B starts", "A ‖ paused"],
+    "just ceased to lead": ["STOPPED", "no leader", "the votes for A expire"],
     "calls it unsafe": ["UNSAFE"],
     "in spite of the majority": ["SPLIT BRAIN"],
     "That is called fencing": ["refused a write of A"],
@@ -40,7 +40,7 @@ SHOWN = {
     "as they set out": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
     "there it was stopped": ["✗ E"],
     "only ◇ A is left": ["✗ B", "◇ A"],
-    "that is the delay": ["◇ C stands", "vote: A"],
+    "that is the delay": ["◇ C starts", "vote: A"],
 }
 
 # Keys that a page does not ask for, and the commands for which they would be right after all.

@@ -36,7 +36,7 @@ still() { # FILE: the screen, once it no longer changes
 for name in xterm-256color screen linux vt100 ansi; do
     tm new-session -d -s "$name" -x 120 -y 40 "TERM=$name '$program' tui -n 5 --engine sim --seed 3; exec sleep 99"
     shows 'A leads' && tm send-keys -t "$name" K '?' Escape p Escape t b Escape && shows 'B leads' &&
-        tm send-keys -t "$name" ' ' && shows PAUSED
+        tm send-keys -t "$name" ' ' && shows STOPPED
     claim $? "$name: it is played"
     still changes
     tm send-keys -t "$name" C-l
@@ -57,7 +57,7 @@ done
 # Wide characters and combining marks are covered by pages, and change their colours and places.
 name=foreign
 tm new-session -d -s foreign -x 120 -y 40 "'$program' tui --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 99"
-shows '我是领导者' && tm send-keys -t foreign ' ' && shows PAUSED &&
+shows '我是领导者' && tm send-keys -t foreign ' ' && shows STOPPED &&
     tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
 claim $? "foreign: it is played"
 for key in '?' Escape e Escape Tab; do
@@ -80,7 +80,7 @@ for _ in $(seq 200); do
     sleep 0.1
 done
 kill -CONT "$server"
-tm send-keys -t stopped ' ' && shows PAUSED
+tm send-keys -t stopped ' ' && shows STOPPED
 claim $? "stopped: it goes on when the terminal does"
 still changes
 tm send-keys -t stopped C-l

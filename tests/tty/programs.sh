@@ -40,7 +40,7 @@ tm send-keys -t it K
 see 'B leads'
 claim $? "K kills a process, and another leads"
 tm send-keys -t it ' '
-see PAUSED && tm send-keys -t it q && see 'ended 0'
+see STOPPED && tm send-keys -t it q && see 'ended 0'
 claim $? "it ends"
 tm kill-session -t it
 

@@ -424,6 +424,5 @@ TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
     first.bytes_max = 1;
     while (first.first == 0)
         history_add(&first, &event);
-    STORY(follow_with,
-          "quorum none => the beginning of the run is no longer in memory (see --memory)");
+    STORY(follow_with, "quorum none => the start of the run is no longer in memory (see --memory)");
 }

@@ -81,12 +81,14 @@ TEST(it_ends_by_expecting_agreement_among_those_that_can_agree) {
 
 TEST(what_is_not_guaranteed_is_only_a_comment) {
     open_ring("nodes 3\nquorum majority");
-    STORY(act, "loss 90   => # not promised as things are: +0s expect agreement within [...]\n"
-               "loss 0    => +0s expect agreement within [...]\n"
-               "cut A > B => # hard to say: +0s expect agreement [...]\n");
+    STORY(act,
+          "loss 90   => # not guaranteed under these faults: +0s expect agreement within [...]\n"
+          "loss 0    => +0s expect agreement within [...]\n"
+          "cut A > B => # hard to say: +0s expect agreement [...]\n");
     open_ring("nodes 2\nquorum none");
     type(":partition A | B\n");
-    EXPECT_TEXT(written(), "[...]\n# not promised as things are: +0s expect agreement in A [...]");
+    EXPECT_TEXT(written(),
+                "[...]\n# not guaranteed under these faults: +0s expect agreement in A [...]");
     pass(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
     EXPECT_TEXT(written(), "[...]\n+0s expect agreement in A within [...]");
 }
@@ -108,7 +110,7 @@ TEST(what_followed_each_command_is_expected_again) {
     type(":partition A B | C D E\n");
     pass(6 * US_PER_S);
     (void)parsed();
-    EXPECT_TEXT(written(), "[...]+0s expect violation S2 within [...]");
+    EXPECT_TEXT(written(), "[...]\n# +0s expect violation S2 within [...]");
     EXPECT_TEXT(written(), "[...]+0s expect write refused within [...]");
 }
 
@@ -144,7 +146,7 @@ static void act_at_random(struct rng *chance) {
     pass(rng_below(chance, 6000) * US_PER_MS);
 }
 
-TEST(what_is_saved_passes_when_it_is_played) {
+TEST(what_is_saved_passes_when_it_is_played_unless_it_had_a_violation) {
     static const char *const policies[] = { "quorum active\n", "quorum majority\n",
                                             "quorum none\n" };
     struct rng chance;
@@ -153,8 +155,10 @@ TEST(what_is_saved_passes_when_it_is_played) {
         open_with_leader(policies[i % 3]);
         const enum quorum_policy policy = session.header.elect.policy;
         act_at_random(&chance);
-        if (exit_of(parsed(), policy) != EXIT_HOLDS)
-            fail_msg("fails:\n%s", written());
+        const int code = exit_of(parsed(), policy);
+        const bool has_damage = strstr(written(), "was violated") != NULL;
+        if (code != (has_damage ? EXIT_VIOLATED : EXIT_HOLDS))
+            fail_msg("wrong verdict:\n%s", written());
     }
 }
 

@@ -26,6 +26,7 @@
 #include "tui/tui_options.h"
 
 #include "unit/test.h"
+#include "tui/model/pending.h"
 
 static struct dashboard d;
 static struct session session;
@@ -74,6 +75,7 @@ static inline void pass(int64_t us) {
         d.real_us = clock_now_us();
         intake_events(&d);
         playback_advance(&d);
+        pending_continue(&d);
     }
 }
 

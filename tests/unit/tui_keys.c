@@ -155,9 +155,9 @@ TEST(the_first_screen_of_the_help_fits_80x24) {
     open_with_leader("");
     press('?');
     draw_at(24, 80);
-    EXPECT_ON_SCREEN("kill the leader: the others elect another[...]section by section");
+    EXPECT_ON_SCREEN("kill the leader: the other nodes elect a new one[...]searches the help");
     draw_at(10, 40);
-    EXPECT_ON_SCREEN("K        kill the leader [...]why did this happen? ");
+    EXPECT_ON_SCREEN("K        kill the leader [...]revive a node ");
 }
 
 static void is_in_help(const char *text) {

@@ -84,7 +84,7 @@ static void panels_on(const char *line, struct text *out) {
 }
 
 TEST(panels_grow_with_the_terminal_and_shrink_with_the_ring) {
-    STORY(panels_on, "80 24  => 2: 24x4+11, 4: 24x4+3, 6: 20x4+11, 7: 20x4+3, 9: 20x3+2\n"
+    STORY(panels_on, "80 24  => 2: 25x5+9, 4: 25x5+2, 6: 20x4+11, 7: 20x4+3, 9: 20x3+2\n"
                      "100 30 => 2: 30x6+13, 4: 30x5+5, 6: 24x4+17, 7: 24x4+6, 9: 24x4+3\n"
                      "120 40 => 2: 36x6+23, 4: 36x6+8, 6: 28x6+23, 7: 28x6+8, 9: 28x5+5\n"
                      "160 50 => 2: 44x6+33, 4: 44x6+13, 6: 38x6+33, 7: 38x6+13, 9: 38x6+7\n"

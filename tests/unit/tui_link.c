@@ -205,7 +205,7 @@ struct seen {
     struct event *events; /* owned */
 };
 
-/* A link opens paused, and without the answer to the last key. */
+/* A link opens paused, without the answer to the last key or faults that wait for a leader. */
 static void look(struct seen *out) {
     struct text line = text_in(out->line, sizeof out->line);
     assert_null(link_write(&d, &line));
@@ -213,6 +213,7 @@ static void look(struct seen *out) {
     d.playhead->playing = d.story_cursor.picked = false;
     d.past_speed_permille = d.branch->speed_permille;
     d.answer[0] = '\0';
+    d.pending.count = 0;
     while (!intake_second_world(&d))
         continue;
     speed_apply(&d);

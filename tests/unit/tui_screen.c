@@ -12,6 +12,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
 #include "tui/draw/style.h"
@@ -21,6 +22,7 @@
 #include "tui/model/past.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/save.h"
+#include "tui/pages/scene.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
@@ -112,9 +114,11 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
 /* Where the panels are on a screen of this size. */
 static struct stage *stage_now(void) {
     static struct stage stage;
+    static struct scene scene;
     struct layout layout;
     screen_layout(&d, &layout);
-    stage_compute(d.view->nodes, layout.body.cols - 2, layout.body.rows, &stage);
+    scene_compute(&scene, &d, false, draw_narrowed(layout.body, layout.body.cols - 2), d.cells);
+    stage = scene.stage;
     for (int i = 0; i < stage.nodes; i++) {
         stage.panel[i].row += layout.body.row;
         stage.panel[i].col += layout.body.col + 1;
@@ -209,7 +213,8 @@ TEST(a_cut_that_is_only_planned_stops_no_token) {
     open_with_leader("");
     pass(US_PER_S);
     press('p');
-    EXPECT_ON_SCREEN("✂");
+    EXPECT_ON_SCREEN("group 1?");
+    assert_false(shows("✂"));
     for (int i = 0; i < 60; i++) {
         pass(10 * US_PER_MS);
         assert_false(shows("✗"));
@@ -277,13 +282,65 @@ TEST(a_click_on_the_timeline_means_what_was_drawn) {
     assert_in_range(d.now_us, 4900 * US_PER_MS, 5100 * US_PER_MS);
 }
 
-TEST(a_newcomer_sees_what_to_try_until_a_key_is_pressed) {
+TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
+    for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
+        open_ring(text_temp("nodes %d", nodes));
+        d.first_start = true;
+        draw_at(24, 80);
+        EXPECT_ON_SCREEN("K   kill the leader[...]r   revive it[...]p   partition[...]select a "
+                         "node[...]?   help");
+        press('2');
+        assert_false(shows("K   kill the leader"));
+    }
+}
+
+/* The text of a panel, row after row; it lasts until the next call. */
+static const char *text_of(struct rect panel) {
+    static char bytes[4000];
+    struct text out = text_in(bytes, sizeof bytes);
+    for (int row = panel.row; row < panel.row + panel.rows; row++) {
+        for (int col = panel.col; col < panel.col + panel.cols; col++) {
+            const uint32_t rune = d.cells->cell[row][col].rune;
+            if (rune == U'♥')
+                text_add(&out, "heartbeat");
+            else
+                text_add_char(&out, rune < 0x80 ? (char)rune : ' ');
+        }
+    }
+    return bytes;
+}
+
+TEST(every_panel_has_role_term_and_last_heartbeat) {
+    static const int screens[][2] = {
+        { 24, 80 }, { 25, 90 }, { 30, 100 }, { 40, 120 }, { 50, 200 }
+    };
+    for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
+        open_with_leader(text_temp("nodes %d", nodes));
+        pass(US_PER_S);
+        type(nodes > 4 ? ":pause B\n:kill C\n" : "");
+        for (size_t i = 0; i < COUNT_OF(screens); i++) {
+            draw_at(screens[i][0], screens[i][1]);
+            const struct stage *stage = stage_now();
+            assert_true(stage->fits);
+            for (int node = 0; node < nodes; node++) {
+                const char *wanted = node == 0 ? "leader" : "follower";
+                if (nodes > 4 && (node == 1 || node == 2))
+                    wanted = node == 1 ? "paused" : "down";
+                const char *age = text_equal(wanted, "down") ? "for" : "heartbeat";
+                EXPECT_TEXT(text_of(stage->panel[node]),
+                            text_temp("[...]%s[...]term 1 [...]%s [...] s[...]", wanted, age));
+            }
+        }
+    }
+}
+
+TEST(five_nodes_say_the_sentences_of_the_exercise_on_the_smallest_usual_terminal) {
     open_with_leader("");
-    d.first_start = true;
+    pass(US_PER_S);
     draw_at(24, 80);
-    EXPECT_ON_SCREEN("K  kill the leader");
-    press('2');
-    assert_false(shows("K  kill the leader"));
+    EXPECT_ON_SCREEN("\"I am the leader!\"[...]\"Node A is the leader.\"");
+    draw_at(40, 120);
+    EXPECT_ON_SCREEN("heartbeat 0.[...] s ago");
 }
 
 /* ---- the log of events ---- */
@@ -365,7 +422,7 @@ TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
     violate(3100, PROPERTY_S5, false);
     violate(3101, PROPERTY_S2, false);
     violate(3102, PROPERTY_S1, false);
-    EXPECT_ON_SCREEN("lease within votes broken at 3.1 s +2   UNSAFE ✗");
+    EXPECT_ON_SCREEN("lease within votes violated at 3.1 s +2   UNSAFE ✗");
 }
 
 TEST(after_a_day_the_times_in_the_log_are_not_cut) {
@@ -454,6 +511,6 @@ TEST(only_the_story_of_the_first_world_is_clicked) {
             steps[col / 60] += cells_click(d.cells, row, col).on == CLICK_STEP;
         }
     }
-    assert_int_equal(steps[0], 0);
-    assert_true(steps[1] > 0);
+    assert_true(steps[0] > 0);
+    assert_int_equal(steps[1], 0);
 }

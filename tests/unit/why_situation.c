@@ -83,53 +83,57 @@ static void step(const char *line, struct text *out) {
 
 TEST(without_a_quorum_the_summary_counts_the_votes_and_names_a_remedy) {
     unstarted(config_of(5, QUORUM_MAJORITY, (struct timers){ 0 }));
-    STORY(step, "summary => the nodes wait for their common start\n"
-                "ABCDE start\n"
-                "partition A B | C D | E\n"
-                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (heal)\n"
-                "heal\n"
-                "ABC stall\n"
-                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (wake)\n"
-                "ABC stop\n"
-                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (revive)\n");
+    STORY(step,
+          "summary => the nodes are starting\n"
+          "ABCDE start\n"
+          "partition A B | C D | E\n"
+          "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (heal)\n"
+          "heal\n"
+          "ABC stall\n"
+          "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (wake)\n"
+          "ABC stop\n"
+          "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (revive)\n");
 }
 
 TEST(the_summary_foretells_the_end_of_a_leader_in_the_minority) {
     ring_of(5, QUORUM_MAJORITY);
-    STORY(step, "400 A wins term 1 by ABCDE\n"
-                "700 summary => all 5 nodes agree, and each ♥ brings votes that renew A's lease\n"
-                "700 partition A B C | D E\n"
-                "700 summary => D and E are cut off, and 2 of 5 votes elect nobody (heal)\n"
-                "700 partition A B | C D E\n"
-                "700 summary => others can be elected only after A's lease, so two never lead\n"
-                "700 drift C 20000\n" /* Beyond rho nothing is certain. */
-                "700 summary "
-                "=> A cannot renew its lease: it reaches 2 of 5 votes, 3 needed (heal)\n"
-                "700 drift C 0\n"
-                "3000 C wins term 2 by CDE\n"
-                "3000 summary "
-                "=> A still calls itself leader of term 1, but its lease is over: it cannot act\n");
+    STORY(step,
+          "400 A wins term 1 by ABCDE\n"
+          "700 summary => all 5 nodes agree, and each heartbeat (♥) renews the lease of A\n"
+          "700 partition A B C | D E\n"
+          "700 summary => D and E are partitioned from A: no quorum with 2 of 5 votes (heal)\n"
+          "700 partition A B | C D E\n"
+          "700 summary => A has no quorum, but the others must wait until its lease has expired\n"
+          "700 drift C 20000\n" /* Beyond rho nothing is certain. */
+          "700 summary => A cannot renew its lease: it reaches 2 of 5 votes, 3 needed (heal)\n"
+          "700 drift C 0\n"
+          "3000 C wins term 2 by CDE\n"
+          "3000 summary => A still claims to lead term 1, but its lease has expired: it cannot "
+          "act\n");
 }
 
 TEST(the_summary_follows_an_election_step_by_step) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "0 summary => A stands for election in a moment\n"
-                "0 A campaigns\n"
-                "0 A sends pre-vote to B\n"
-                "0 summary => ◇ asks: is there a better candidate than A?\n"
-                "120 A is elected in term 1\n"
-                "120 summary => ◉ goes round: A needs 2 of 3 votes\n"
-                "160 AB vote for A in term 1\n"
-                "160 summary => A has enough votes, and leads when ◉ is home\n"
-                "240 A is leader in term 1\n"
-                "240 summary => A is leader, and its lease comes with this very step\n"
-                "240 A wins term 1 by ABC\n"
-                "300 kill A\n"
-                "300 A stops\n"
-                "300 summary => a vote outlasts the lease that it gives, so two never lead\n"
-                "1400 summary => B stands for election in a moment\n"
-                "1400 BC campaign\n"
-                "1840 summary => B stands for election in 100 ms\n");
+    STORY(step,
+          "0 summary => A is about to start a pre-vote\n"
+          "0 A campaigns\n"
+          "0 A sends pre-vote to B\n"
+          "0 summary => the pre-vote (◇) of A checks that it can win before it requests votes\n"
+          "120 A is elected in term 1\n"
+          "120 summary => the request (◉) of A is going round the ring, and needs 2 of 3 votes\n"
+          "160 AB vote for A in term 1\n"
+          "160 summary => A has a quorum, and will lead when its request (◉) has gone round the "
+          "ring\n"
+          "240 A is leader in term 1\n"
+          "240 summary => A has won the election, and is about to get its lease\n"
+          "240 A wins term 1 by ABC\n"
+          "300 kill A\n"
+          "300 A stops\n"
+          "300 summary => the votes for A must expire before a new election, to prevent a split "
+          "brain\n"
+          "1400 summary => B is about to start a pre-vote\n"
+          "1400 BC campaign\n"
+          "1840 summary => B starts a pre-vote in 100 ms\n");
 }
 
 TEST(the_summary_does_not_wait_for_a_candidate_that_cannot_win) {
@@ -139,73 +143,71 @@ TEST(the_summary_does_not_wait_for_a_candidate_that_cannot_win) {
                 "2500 A is follower in term 1\n"
                 "2500 B campaigns\n"
                 "2500 B sends pre-vote to C\n"
-                "2500 summary => C stands for election in a moment\n");
+                "2500 summary => C is about to start a pre-vote\n");
 }
 
 TEST(the_summary_shows_a_resignation_while_it_is_on_its_way) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "0 A sends resignation to B\n"
-                "39 summary => ○ sets the others free to vote: nobody has to wait\n"
-                "41 summary => A stands for election in a moment\n");
+    STORY(
+        step,
+        "0 A sends resignation to B\n"
+        "39 summary => the leader has resigned and releases (○) its votes, so no node has to wait\n"
+        "41 summary => A is about to start a pre-vote\n");
 }
 
 TEST(with_quorum_none_each_side_helps_itself) {
     ring_of(3, QUORUM_NONE);
-    STORY(step, "200 A wins term 1 by ABC\n"
-                "300 summary => all 3 nodes agree, and each ♥ says that A leads\n"
-                "300 partition A | B C\n"
-                "300 summary => B and C are cut off, and will choose their own leader (heal)\n"
-                "900 B wins term 2 by BC\n"
-                "900 summary => a leader needs no majority here, so two can lead (why)\n");
+    STORY(step,
+          "200 A wins term 1 by ABC\n"
+          "300 summary => all 3 nodes agree, and each heartbeat (♥) tells them that A leads\n"
+          "300 partition A | B C\n"
+          "300 summary => B and C are partitioned from A, and will elect their own leader (heal)\n"
+          "900 B wins term 2 by BC\n"
+          "900 summary => each side has its own leader, because none needs a majority (why)\n");
 }
 
 TEST(the_summary_of_a_split_brain_has_its_terms) {
     ring_of(5, QUORUM_MAJORITY);
-    STORY(step, "100 A wins term 1 by AB\n"
-                "200 C wins term 2 by CDE\n"
-                "200 summary => A (term 1) and C (term 2) hold valid leases at once (why)\n"
-                "300 A wins term 2 by AB\n"
-                "300 summary => A (term 2) and C (term 2) hold valid leases at once (why)\n"
-                "400 D wins term 2 by DE\n"
-                "400 summary => A (term 2), C (term 2) and D (term 2) hold valid "
-                "leases at once (why)\n");
+    STORY(step,
+          "100 A wins term 1 by AB\n"
+          "200 C wins term 2 by CDE\n"
+          "200 summary => A (term 1) and C (term 2) hold valid leases at once (why)\n"
+          "300 A wins term 2 by AB\n"
+          "300 summary => A (term 2) and C (term 2) hold valid leases at once (why)\n"
+          "400 D wins term 2 by DE\n"
+          "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases at once (why)\n");
 }
 
 TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
     ring_of(5, QUORUM_MAJORITY);
     STORY(step, "400 A wins term 1 by ABCDE\n"
-                "400 beliefs => (agreed) A leads term 1, and all who run acknowledge it\n"
+                "400 beliefs => (agreed) A leads term 1, and all running nodes follow it\n"
                 "400 partition A B | C D E\n"
-                "2500 beliefs "
-                "=> (old leader) A still calls itself leader of term 1, but its lease is over: "
-                "it cannot act\n"
+                "2500 beliefs => (old leader) A still claims to lead term 1, but its lease has "
+                "expired: it cannot act\n"
                 "3000 C wins term 2 by CDE\n"
-                "3000 beliefs "
-                "=> (old leader) A still calls itself leader of term 1, but its lease is over: "
-                "it cannot act\n"
-                "3000 meaning => legal: C leads term 2 with the only valid lease; "
-                "A steps down in its next step\n"
+                "3000 beliefs => (old leader) A still claims to lead term 1, but its lease has "
+                "expired: it cannot act\n"
+                "3000 meaning => this is allowed: C leads term 2 with the only valid lease; A "
+                "steps down in its next step\n"
                 "3000 groups => C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum\n"
                 "3000 A is leader in term 2\n"
-                "3000 beliefs "
-                "=> (violated) TWO LEADERS IN ONE TERM: A and C both call themselves leader of "
-                "term 2 (S1)\n"
+                "3000 beliefs => (violated) SPLIT BRAIN: A and C both claim to lead term 2, "
+                "against S1 (election safety)\n"
                 "3000 A leases term 1\n"
-                "3000 beliefs "
-                "=> (violated) SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at "
-                "once, in different terms (S2)\n"
+                "3000 beliefs => (violated) SPLIT BRAIN: A (term 1) and C (term 2) hold valid "
+                "leases at once, in different terms\n"
                 "3000 A leases term 2\n"
-                "3000 beliefs "
-                "=> (violated) SPLIT BRAIN: A (term 2) and C (term 2) hold valid leases at once, "
-                "in one term (S1, S2)\n"
-                "3000 meaning => [...]not even the fence[...]\n");
+                "3000 beliefs => (violated) SPLIT BRAIN: A (term 2) and C (term 2) hold valid "
+                "leases at once, in the same term\n"
+                "3000 meaning => [...]not even fencing[...]\n");
 }
 
 TEST(if_no_node_leads_the_groups_are_still_listed) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "beliefs => (no leader) nobody leads\n"
+    STORY(step, "beliefs => (no leader) there is no leader\n"
                 "ABC stop\n"
-                "beliefs => (no leader) nobody leads\n"
+                "beliefs => (no leader) there is no leader\n"
                 "groups => down: A B C\n");
 }
 
@@ -249,11 +251,11 @@ TEST(an_election_of_programs_is_told_by_their_roles_alone) {
                 "1210 summary => B and C still follow A, which is down\n"
                 "1410 B is candidate in term 2\n"
                 "1410 B follows -\n"
-                "1410 summary => B wants to lead term 2\n"
+                "1410 summary => B is a candidate in term 2\n"
                 "1420 B leads term 2\n"
                 "1420 C follows B\n"
                 "1420 story => A is killed; B is a candidate; B leads term 2; C follows B\n"
-                "1420 summary => the 2 nodes that run agree that B leads\n");
+                "1420 summary => the 2 running nodes agree that B leads\n");
 }
 
 static bool old_leader_lingers(void) {
@@ -262,11 +264,12 @@ static bool old_leader_lingers(void) {
 
 TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
     programs();
-    STORY(step, "1210 partition A | B C\n"
-                "1410 B is candidate in term 2\n"
-                "1410 B leads term 2\n"
-                "1410 summary => A does no harm: 1 of 3 nodes back it, too few to commit (heal)\n"
-                "1410 story => partition A|BC; B is a candidate; B leads term 2; split brain\n");
+    STORY(step,
+          "1210 partition A | B C\n"
+          "1410 B is candidate in term 2\n"
+          "1410 B leads term 2\n"
+          "1410 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (heal)\n"
+          "1410 story => partition A|BC; B is a candidate; B leads term 2; split brain\n");
     assert_true(set_count(situation_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
     put_line("C leads term 2");
     assert_false(old_leader_lingers());
@@ -274,10 +277,12 @@ TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
 
 TEST(an_old_leader_can_do_harm_until_a_majority_knows_the_new_term) {
     programs();
-    STORY(step, "1210 B leads term 2\n"
-                "1210 summary => A can do harm: a majority still backs the old term (why)\n"
-                "1211 C is follower in term 2\n"
-                "1211 summary => A does no harm: 1 of 3 nodes back it, too few to commit (why)\n");
+    STORY(step,
+          "1210 B leads term 2\n"
+          "1210 summary => the old leader A can still commit: a majority still backs the old term "
+          "(why)\n"
+          "1211 C is follower in term 2\n"
+          "1211 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (why)\n");
     assert_int_equal(state_availability(&ring, MS(1216)).harm_us, MS(1));
     assert_int_equal(state_availability(&ring, MS(1216)).split_us, MS(6));
 }
@@ -287,14 +292,15 @@ TEST(where_a_minority_has_elected_a_leader_needs_no_majority_to_do_harm) {
     STORY(step, "1210 partition A B | C\n"
                 "1211 C is candidate in term 2\n"
                 "1211 C leads term 2\n"
-                "1211 summary => A can do harm: here a leader needs no majority (heal)\n");
+                "1211 summary => the old leader A can still commit: here a leader needs no "
+                "majority (heal)\n");
     assert_int_equal(state_availability(&ring, MS(1216)).harm_us, MS(5));
 }
 
 TEST(a_stalled_program_is_shown_as_the_leader_only_while_there_is_no_other) {
     programs();
     STORY(step, "A stalls\n"
-                "summary => A is stalled, and led when it froze (wake)\n"
+                "summary => A was the leader when it was paused (wake)\n"
                 "B leads term 2\n");
     EXPECT_TEXT(letters(situation_leaders(&ring, trace.now_us)).data, "B");
 }

@@ -15,7 +15,7 @@ async function play(page, frame = page) {
   await press(page, 'K');
   await shows(frame, `${leader} is killed`);
   await press(page, 'Space');
-  await shows(frame, 'PAUSED');
+  await shows(frame, 'STOPPED');
   await press(page, ',', ',', '3', 'i', 'b');
   await shows(frame, /who believes what[^]*✂/);
 }
@@ -45,7 +45,7 @@ await claims({
     await press(other, 'Space', 'b');
     await shows(other, LEADS);
     await page.goBack();
-    await shows(page, /^(?![^]*(PAUSED|✂))[^]*leads/);
+    await shows(page, /^(?![^]*(STOPPED|✂))[^]*leads/);
   },
 
   async 'in a sandboxed iframe the link is shown, and opens the same in another'() {
@@ -68,11 +68,11 @@ await claims({
     const page = await open('#leader-in-minority --seed 7');
     await shows(page, /seed 7.*leader-in-minority/);
     await follow(page, `–seed 8 -n 4 --do "1.5s kill leader; loss 10%" --at 4s --view space`);
-    await shows(page, /4 nodes +seed 8.*PAUSED.*4\.000 s/);
+    await shows(page, /4 nodes +seed 8.*STOPPED.*4\.000 s/);
     await follow(page, `--scenario 'nodes 3%0Asay <b>Who</b>'\\''s next; A?%0A+1s kill leader'`);
     await shows(page, `<b>Who</b>'s next; A?`);
     await follow(page, `ringleader tui --seed 9 -n 3 --do '3s kill leader' --at 6s -- raft`);
-    await shows(page, /seed 9 +raft.*PAUSED.*6\.000 s/);
+    await shows(page, /seed 9 +raft.*STOPPED.*6\.000 s/);
     assert.equal(await text(page, '#notice span'), '');
   },
 
@@ -107,6 +107,6 @@ await claims({
     await shows(page, 'any key stops here');
     assert.equal(await page.evaluate(() => localStorage.length), 0);
     await press(page, '2');
-    await shows(page, 'PAUSED');
+    await shows(page, 'STOPPED');
   },
 });

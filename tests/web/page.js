@@ -72,7 +72,7 @@ await claims({
     await page.keyboard.type('ny');
     await shows(page, 'why does B lead?', '#told');
     await page.keyboard.press('q');
-    await shows(page, 'no such key');
+    await shows(page, 'this key does nothing');
   },
 
   async 'shortcuts stay the browser\'s, AltGr types, and the keyboard is not caught'() {
@@ -101,7 +101,7 @@ await claims({
     assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
     assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
     await tap(page, 'cut');
-    await tap(page, 'do it');
+    await tap(page, 'apply');
     await shows(page, '★ C leads');
     await tap(page, 'heal');
     await tap(page, 'back');
@@ -154,7 +154,7 @@ await claims({
     await page.keyboard.insertText('kill');
     await page.keyboard.insertText(' C');
     await shows(page, ':kill C');
-    await tap(page, 'do it');
+    await tap(page, 'apply');
     await shows(page, 'C ✖ down');
   },
 
@@ -207,7 +207,7 @@ await claims({
     const odd = { viewport: { width: 901, height: 707 }, deviceScaleFactor: 1.25 };
     const page = await led(FAST, odd);
     await page.keyboard.press('Space');
-    await shows(page, 'PAUSED');
+    await shows(page, 'STOPPED');
     const { across, down } = await page.evaluate(longestLines);
     assert.ok(across > 20 && down > 5, `${across} by ${down} cells`);
     const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('S')]);

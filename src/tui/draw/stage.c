@@ -25,6 +25,8 @@ enum {
     PANEL_ROWS_MAX = 6,
     TALL_PANEL_COLS = 28, /* narrower panels have at most ... */
     NARROW_PANEL_ROWS_MAX = 4,
+    QUOTE_PANEL_COLS = 25, /* these hold "Node A is the leader." in a third line */
+    QUOTE_PANEL_ROWS = 5,
     LINK_COLS_MIN = 8, /* between two panels in one row */
     WIDE_NODES = 6,    /* from here on the top row may have three panels */
 
@@ -37,9 +39,10 @@ enum {
     SHORT_STORY_COLS = 25,
     STORY_COLS = 42, /* for whole sentences */
     STORY_ROWS_MIN = 3,
+    STORY_ROWS = 6, /* for a whole failover */
     STORY_ROWS_MAX = 10,
     EVENTS_COLS = 60, /* a middle of this size also shows the latest events */
-    EVENTS_ROWS = 26,
+    EVENTS_ROWS = 22,
 };
 
 /* ---- panels ---- */
@@ -51,7 +54,27 @@ struct stage_shape {
     bool bottom; /* one more in the middle of the last row */
     int tiers;   /* rows of panels */
     int cols, rows, gap;
+    int spare; /* rows that the last gap has in addition */
 };
+
+/* Gives a narrow ring of up to five nodes a third line in each panel, if the stage can hold that.
+ * The top and bottom panels stand between the columns of the side panels, so one row of gap is
+ * enough there.  The link between two panels on the same side needs two.  Returns whether it did.
+ */
+static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stage_shape *shape) {
+    const int gaps = rows - shape->tiers * QUOTE_PANEL_ROWS;
+    const bool has_texts = cols - 2 * QUOTE_PANEL_COLS - 2 >= SHORT_STORY_COLS;
+    if (nodes >= WIDE_NODES || shape->cols >= TALL_PANEL_COLS || !has_texts)
+        return false;
+    if (gaps < (shape->tiers == 2 ? QUOTE_PANEL_ROWS + STORY_ROWS_MIN : 3))
+        return false;
+
+    shape->cols = shape->cols > QUOTE_PANEL_COLS ? shape->cols : QUOTE_PANEL_COLS;
+    shape->rows = QUOTE_PANEL_ROWS;
+    shape->gap = gaps / (shape->tiers - 1);
+    shape->spare = gaps % (shape->tiers - 1);
+    return true;
+}
 
 /* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
  * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
@@ -72,6 +95,9 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stag
     /* The fullest tier must hold its panels and the links beside them. */
     if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN)
         return false;
+
+    if (make_space_for_quotes(nodes, cols, rows, out))
+        return true;
 
     out->rows = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : PANEL_ROWS_MAX;
     if (out->slim && rows >= out->tiers * PANEL_ROWS_MAX + (out->tiers - 1) * SLIM_TALL_GAP)
@@ -190,13 +216,14 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
     /* `step` is the distance in rows from one tier to the next, and `drop` from the first to the
      * last. */
-    const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step;
+    const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step + shape.spare;
     const int top = (rows - drop - shape.rows) / 2, centre = (cols - shape.cols) / 2;
     out->panel[0] = (struct rect){ top, centre, shape.rows, shape.cols };
 
     /* Place i is on the right side, and place nodes - i opposite it on the left. */
     for (int i = 1; i <= shape.side; i++) {
-        const int row = top + (shape.wide ? i - 1 : i) * step;
+        const int tier = shape.wide ? i - 1 : i;
+        const int row = top + (tier == shape.tiers - 1 ? drop : tier * step);
         out->panel[i] = (struct rect){ row, cols - shape.cols, shape.rows, shape.cols };
         out->panel[nodes - i] = (struct rect){ row, 0, shape.rows, shape.cols };
     }
@@ -213,7 +240,14 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     /* The middle is the space between the panels, less a margin of one cell.  It ends above the
      * bottom panel, or without one above the ring's lower edge. */
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
-    const struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
+    struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
+
+    /* A story that is short of rows gets the margins above and below. */
+    const int missing =
+        middle.rows > 0 ? clamp(HEADLINE_LINES + 1 + STORY_ROWS - middle.rows, 0, 2) : 0;
+    middle.row -= missing > 0;
+    middle.rows += missing;
+
     if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)
         place_block(middle, out);
     else

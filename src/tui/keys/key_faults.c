@@ -25,16 +25,20 @@
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "why/words.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 
 static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
     struct command command = command_for(kind, set_of(node));
     act_on_ring(d, &command, 1);
 }
 
-/* The key k kills the selected node; the key s stalls it, or wakes it if it is stalled. */
+/* The key k kills the selected node; the key s pauses it, or resumes it if it is paused. */
 void key_kill_or_stall(struct dashboard *d) {
     const struct state_node *node = dashboard_selected(d);
-    if (!node->live)
+    if (!node->live && targets_revive(d) != d->selected)
+        answer_refuse(d, "%s has not started yet", node_name(d->selected));
+    else if (!node->live)
         answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
                       d->key == 'k' ? " already" : "");
     else if (d->key == 'k')
@@ -43,27 +47,28 @@ void key_kill_or_stall(struct dashboard *d) {
         act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
 }
 
-/* Restarts the selected node if it is down. */
 void key_revive(struct dashboard *d) {
-    if (!dashboard_selected(d)->live)
-        act_on_node(d, COMMAND_REVIVE, d->selected);
+    const uint8_t node = targets_revive(d);
+    if (node != NODE_NONE)
+        act_on_node(d, COMMAND_REVIVE, node);
     else if (dashboard_selected(d)->frozen)
-        answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
+        answer_refuse(d, "%s is paused, not down: s resumes it", node_name(d->selected));
     else
-        answer_refuse(d, "%s is not down", node_name(d->selected));
+        answer_refuse(d, "no node is down");
 }
 
-/* The key K kills the leader; the key R makes it resign. */
+/* The key K kills the leader; the key R makes it resign.  During an election they wait for it. */
 void key_end_leader(struct dashboard *d) {
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const bool kills = d->key == 'K';
     if (!kills && subject_info[d->view->header.subject].has_sandbox)
         answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
+    else if (pending_would_wait(d))
+        pending_add(d, kills ? PENDING_KILL : PENDING_RESIGN);
     else if (leader == NODE_NONE)
-        answer_refuse(d, "nobody leads at the moment, so there is %s",
-                      kills ? "no leader to kill" : "nothing to hand over");
+        answer_refuse(d, "there is no leader %s", kills ? "to kill" : "that could resign");
     else if (!kills && d->view->state->node[leader].frozen)
-        answer_refuse(d, "%s leads, but is stalled: it can do nothing until s wakes it",
+        answer_refuse(d, "the leader %s is paused, and cannot resign until s resumes it",
                       node_name(leader));
     else
         act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
@@ -81,7 +86,7 @@ void key_toggle_disk(struct dashboard *d) {
         answer_refuse(d, "%s", error.message);
 }
 
-/* Cuts the selected node off from all others.  If it is cut off already, restores its links. */
+/* Isolates the selected node from all others.  If it is isolated already, restores its links. */
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
@@ -120,6 +125,10 @@ void key_undo(struct dashboard *d) {
     /* dashboard_may_act() is false, and tells the user why, under --readonly, on too small a
      * screen, after the run's end, or in a past that cannot be forked. */
     if (!dashboard_may_act(d))
+        return;
+
+    /* A fault that still waits for a leader is the last one. */
+    if (pending_cancel(d))
         return;
 
     /* The log finds the fault's row, and the commands that repair it. */

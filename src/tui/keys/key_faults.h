@@ -3,15 +3,15 @@
 
 #include "tui/model/dashboard.h"
 
-/* k kills the selected node; s stalls or wakes it. */
+/* k kills the selected node; s pauses or resumes it. */
 void key_kill_or_stall(struct dashboard *d);
-/* Restarts the selected node. */
+/* Revives the selected node if it is down, or else the one that went down last. */
 void key_revive(struct dashboard *d);
-/* K kills the leader; R makes it resign. */
+/* K kills the leader; R makes it resign.  If there is none yet, they wait for it. */
 void key_end_leader(struct dashboard *d);
 /* Makes the disk of the selected node hang, or frees it. */
 void key_toggle_disk(struct dashboard *d);
-/* Cuts the selected node off from all others, or reconnects it. */
+/* Isolates the selected node from all others, or reconnects it. */
 void key_isolate(struct dashboard *d);
 /* Restores all links. */
 void key_heal(struct dashboard *d);

@@ -93,7 +93,8 @@ void key_pause(struct dashboard *d) {
         /* For logs that still grow (session_follows()), this holds the picture instead. */
         speed_set_paused(d, !d->branch->paused);
         if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
-            answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
+            answer_with(
+                d, "all nodes are stopped, but their own clocks run on, so timeouts may expire");
     }
 }
 
@@ -104,7 +105,7 @@ void key_step(struct dashboard *d) {
     if (d->playhead->past) {
         key_jump(d);
     } else if (subject_info[d->session->header.subject].runs_in_real_time) {
-        answer_refuse(d, "a real system has steps only in its past: , goes back");
+        answer_refuse(d, "a real system can be stepped only through its past: , goes back");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
@@ -112,6 +113,6 @@ void key_step(struct dashboard *d) {
         if (d->branch->paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else
-            answer_refuse(d, "the clock runs: Space stops it, then . steps");
+            answer_refuse(d, "the clock is running: Space stops it, and then . steps");
     }
 }

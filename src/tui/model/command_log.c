@@ -1,9 +1,9 @@
 /* Logs a run's commands and their outcomes, to undo a fault or to save the run as a scenario.
  *
- * Each row of the log is a command, an expectation that was met or failed, or an outcome:
- * something that happened (a new leader, a refused write), worded as a line `expect ...` for the
- * scenario.  The story is the list of the steps of the last incident.  The digest is a hash of
- * the events, by which a link recognises its run.
+ * Each row of the log is a command, an expectation that was met or failed, a violation, or an
+ * outcome: something that happened (a new leader, a refused write), worded as a line `expect ...`
+ * for the scenario.  The story is the list of the steps of the last incident.  The digest is a hash
+ * of the events, by which a link recognises its run.
  *
  * `events` counts the events seen so far, commanded_us is the time of the last command, and
  * `broken` has a bit for each property that was ever violated.  subject_info[] has the traits of
@@ -38,8 +38,9 @@
 #include "trace/subject.h"
 #include "view/story.h"
 #include "view/view.h"
+#include "trace/summary.h"
 
-#define NOT_PROMISED "# not promised as things are: "
+#define NOT_PROMISED "# not guaranteed under these faults: "
 
 /* ---- recording -------------------------------------------------------------------------- */
 
@@ -75,6 +76,17 @@ static void add_outcome(struct command_log *self, const struct state *state,
     const struct short_text span = deadline(state, state->now_us - self->commanded_us);
     add_row(self, state->now_us, RECORDED_OUTCOME,
             text_temp("expect %s within %s", condition, span.data));
+}
+
+/* Appends a row for the first violation of a property. */
+static void add_damage(struct command_log *self, const struct state *state,
+                       enum property property) {
+    add_outcome(self, state, text_temp("violation %s", property_name(property)));
+    if (self->cut)
+        return;
+
+    self->row[self->count - 1].kind = RECORDED_DAMAGE;
+    self->row[self->count - 1].property = property;
 }
 
 /* Turns each step of the story that began with the newest event into an expectation. */
@@ -133,7 +145,7 @@ void command_log_event(struct command_log *self, const struct event *event,
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         /* A violation that the scenario `expected` gets the row of that expectation. */
         if ((self->broken >> event->property & 1u) == 0 && !event->expected)
-            add_outcome(self, state, text_temp("violation %s", property_name(event->property)));
+            add_damage(self, state, event->property);
         self->broken |= UINT32_C(1) << event->property;
     }
 }
@@ -304,11 +316,59 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
         self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
         return; /* the next command came too soon */
 
-    /* What was broken on purpose breaks again. */
-    const bool breaks =
-        text_starts(row->text, "expect violation") && header->engine != ENGINE_CHECK;
     const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
-    print(out, "%s+0s %s\n", breaks ? "" : doubt(self, header, i, &cuts), row->text);
+    print(out, "%s+0s %s\n", doubt(self, header, i, &cuts), row->text);
+}
+
+/* Writes a violation as a comment, so that it is not expected and makes the scenario fail. */
+static void write_damage(const struct recorded *row, FILE *out) {
+    print(out,
+          "# Here %s (%s) was violated.  This scenario fails for as long as that happens.\n"
+          "# To make it pass only if that happens, remove the # from the next line.\n"
+          "# +0s %s\n",
+          property_name(row->property), property_info[row->property].title, row->text);
+}
+
+/* Returns the time in a scenario of t_us in the run.  A scenario's time starts when a real system
+ * is ready (ready_us; 0 for other nodes).  Only the simulator is exact, so other times are rounded
+ * down to milliseconds. */
+static int64_t scenario_us(const struct state *state, const struct trace_header *header,
+                           int64_t t_us) {
+    t_us = time_max(time_minus(t_us, state->writes.ready_us), 0);
+    return header->engine == ENGINE_SIM ? t_us : t_us - t_us % US_PER_MS;
+}
+
+/* Writes a line that keeps the run going until a little after the last violation, unless the last
+ * command is late enough.  The expectations alone might all be met before it. */
+static void write_wait_for_damage(const struct command_log *self, const struct state *state,
+                                  const struct trace_header *header, bool has_overlap, FILE *out) {
+    int64_t until_us = has_overlap ? state->now_us : TIME_PAST;
+    for (int i = 0; i < self->count; i++) {
+        if (self->row[i].kind == RECORDED_DAMAGE)
+            until_us = time_max(until_us, self->row[i].t_us + US_PER_S / 2);
+    }
+
+    if (until_us <= self->commanded_us)
+        return;
+
+    const int64_t seconds = scenario_us(state, header, until_us) / US_PER_S + 1;
+    print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
+}
+
+/* Programs and real systems may claim to lead at the same time, unless `overlap` limits that.  If
+ * the run had a split brain that was no violation, this sets a limit in *settings that it exceeds,
+ * and returns true. */
+static bool forbid_split_brain(const struct command_log *self, const struct state *state,
+                               struct settings *settings) {
+    const int64_t split_us = summary_of(state, state->now_us).split_brain_us;
+    const uint32_t two_leaders = 1u << PROPERTY_S1 | 1u << PROPERTY_S2;
+    if (split_us < 2 * US_PER_MS || !subject_info[state->subject].reports_roles ||
+        (self->broken & two_leaders) != 0)
+        return false;
+
+    settings->programs.overlap_us = time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
+    settings->given |= 1u << SETTING_OVERLAP;
+    return true;
 }
 
 /* Returns the prefix that turns a row into a comment, or "" if the row can be played again.  A
@@ -367,6 +427,7 @@ void command_log_write(const struct command_log *self, const struct state *state
     text_copy(settings.name, sizeof settings.name, name);
     /* `given` has a bit for each setting that is set; only those are printed. */
     settings.given |= 1u << SETTING_NAME;
+    const bool has_overlap = forbid_split_brain(self, state, &settings);
     settings_print(&settings, &lines);
     ENSURE(!lines.cut);
     print(out, "# Recorded in the dashboard of %s", header->program);
@@ -375,6 +436,12 @@ void command_log_write(const struct command_log *self, const struct state *state
 
     print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
           subject_info[header->subject].runs_command ? " -- " : "", header->programs.command);
+    if (has_overlap)
+        fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
+              "long as\n"
+              "# that happens; remove it to allow the split brain.\n",
+              out);
+
     print_lines(out, lines.data);
     fputs("\n", out);
 
@@ -385,11 +452,12 @@ void command_log_write(const struct command_log *self, const struct state *state
             continue;
         }
 
-        /* A scenario's time starts when a real system is ready (ready_us; 0 for other nodes).
-         * Only the simulator is exact, so other times are rounded down to milliseconds. */
-        int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
-        if (header->engine != ENGINE_SIM)
-            t_us -= t_us % US_PER_MS;
+        if (row->kind == RECORDED_DAMAGE) {
+            write_damage(row, out);
+            continue;
+        }
+
+        const int64_t t_us = scenario_us(state, header, row->t_us);
         struct text text = text_local(500);
         if (row->kind == RECORDED_COMMAND)
             command_print(&row->command, &text);
@@ -402,5 +470,6 @@ void command_log_write(const struct command_log *self, const struct state *state
 
     if (self->cut)
         print(out, "# more was done; only %d lines are kept\n", self->count);
+    write_wait_for_damage(self, state, header, has_overlap, out);
     write_end(self, state, header, out);
 }

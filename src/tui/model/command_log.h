@@ -10,6 +10,7 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "view/view.h"
+#include "trace/property.h"
 
 #pragma once
 
@@ -29,7 +30,9 @@ struct command_log {
             RECORDED_MET,     /* `text` is an expectation */
             RECORDED_FAILED,  /* `text` is an expectation */
             RECORDED_OUTCOME, /* `text` expects what happened after the row before */
+            RECORDED_DAMAGE,  /* `text` expects the first violation of `property` */
         } kind;
+        enum property property;
         struct command command;
         char text[120];
     } row[RECORDED_MAX];
@@ -45,6 +48,7 @@ void command_log_event(struct command_log *self, const struct event *event,
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]);
 /* Writes a scenario that repeats the run and expects its outcomes.  What is not guaranteed to
- * repeat becomes a comment.  state: after all events. */
+ * repeat becomes a comment.  So does a violation, which makes the scenario a regression test that
+ * fails for as long as the violation happens.  state: after all events. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out);

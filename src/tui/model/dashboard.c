@@ -27,14 +27,14 @@ const char *dashboard_why_no_branch(const struct dashboard *d) {
     if (!subject_info[d->session->header.subject].takes_faults)
         return "logs can only be looked at: ? lists their keys";
     if (!d->live && !d->playhead->past) /* only a snapshot shows a trace as the present */
-        return "this is a picture";
+        return "this is a snapshot, so keys cannot act on it";
     if (!subject_info[d->session->header.subject].can_be_simulated)
         return "the past of a real system cannot be changed";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";
     /* history.first is the number of the oldest event that has not been dropped. */
     if (d->playhead->history.first > 0)
-        return "no branch: the beginning is forgotten; --memory keeps more";
+        return "cannot branch: the start of the run is forgotten; --memory keeps more";
 
     return NULL;
 }
@@ -49,7 +49,7 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
     if (!d->ended)
         return NULL;
 
-    return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q leaves";
+    return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q quits";
 }
 
 /* Returns true if a key may act on the cluster; otherwise puts the reason into the answer. */
@@ -59,7 +59,8 @@ bool dashboard_may_act(struct dashboard *d) {
         return true; /* it was allowed when the link was made */
 
     /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
-    const char *why_not = d->too_small ? "not done: too small" : dashboard_why_not_act(d);
+    const char *why_not =
+        d->too_small ? "not done: the window is too small" : dashboard_why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
 

@@ -28,6 +28,7 @@
 #include "tui/themes.h"
 #include "view/story.h"
 #include "view/view.h"
+#include "tui/model/pending.h"
 
 #pragma once
 
@@ -67,6 +68,7 @@ struct dashboard {
     struct actions actions;
     struct seek seek;
     struct breakpoint breakpoint;
+    struct pending pending;
     struct lesson lesson;
     struct second_run *second; /* owned; NULL: there is one world */
     int64_t present_us;        /* cluster time now, wherever the screen is looking */

@@ -125,6 +125,6 @@ bool intake_second_world(struct dashboard *d) {
 
     lesson_lose_world(d);
     worlds_close(d);
-    answer_refuse(d, "no second world: %s", why.text);
+    answer_refuse(d, "no second cluster: %s", why.text);
     return true;
 }

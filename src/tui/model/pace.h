@@ -9,6 +9,7 @@
 #pragma once
 
 enum { PACE_HOP_US = 400000, PACE_PROJECTOR_HOP_US = 1000000, PACE_WAIT_US = 500000 };
+enum { PACE_ROUND_US = 1250000, PACE_QUICK_ROUND_US = 500000 }; /* once round the ring */
 enum { SPEED_MIN_PERMILLE = 10, SPEED_MAX_PERMILLE = 10000 };
 
 struct pace {

@@ -114,7 +114,7 @@ bool playlist_describe_last_page(const struct dashboard *d, struct text *out) {
     text_addf(out, "Enter begins %s %d", place.word, place.at + 2);
     if (!place.lecture)
         text_addf(out, ": %s", builtins[place.at + 1].name);
-    text_add(out, "  (Esc stays on this ring)");
+    text_add(out, "  (Esc stays here)");
     return true;
 }
 

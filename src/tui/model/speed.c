@@ -44,12 +44,26 @@ static uint32_t lesson_permille(const struct dashboard *d) {
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
-/* Returns the automatic speed for this state.  Hops take longer on a projector, and on a page of
- * a lesson that asks for slow motion.  `hurries` allows double speed while nothing happens. */
+/* Returns the real time that a hop of an election is to take.  It is long on a projector, in a
+ * scenario and in the past.  Otherwise a round takes at most PACE_ROUND_US however many nodes there
+ * are, and the user is hardly kept waiting for the first leader, or for one that a key is aimed at.
+ */
+static int64_t shown_hop_us(const struct dashboard *d, const struct state *state) {
+    if (d->projector || lesson_permille(d) < 1000)
+        return PACE_PROJECTOR_HOP_US;
+    if (d->session->player.count > 0 || d->playhead->past)
+        return PACE_HOP_US;
+
+    const bool is_awaited = state->elections == 0 || d->pending.count > 0;
+    return time_min(PACE_HOP_US,
+                    (is_awaited ? PACE_QUICK_ROUND_US : PACE_ROUND_US) / state->elect.nodes);
+}
+
+/* Returns the automatic speed for this state.  `hurries` allows double speed while nothing
+ * happens. */
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
                                   int64_t now_us, bool hurries) {
-    const bool slowly = d->projector || lesson_permille(d) < 1000;
-    return pace_of(state, now_us, hurries, slowly ? PACE_PROJECTOR_HOP_US : PACE_HOP_US);
+    return pace_of(state, now_us, hurries, shown_hop_us(d, state));
 }
 
 /* Returns the speed at which the cluster's clock should run: real time for a real system, else
@@ -126,7 +140,7 @@ void speed_set(struct dashboard *d, uint32_t permille) {
     }
 
     if (permille == 0 && !runs_in_real_time(d))
-        answer_with(d, "the clock follows the story: slow while a leader is elected");
+        answer_with(d, "the speed is automatic: the clock slows down during an election");
 }
 
 /* Returns the speed at which the time on the screen passes, in the present or in the past. */

@@ -47,13 +47,13 @@ static bool is_too_late(const struct dashboard *d) {
 bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct err_info why;
     if (is_too_late(d))
-        return answer_refuse(d, "no second world: %s",
-                             d->live ? "a second cluster cannot catch up: :restart, then W"
+        return answer_refuse(d, "no second cluster: %s",
+                             d->live ? "it must start before the first fault; use :restart, then W"
                                      : "a real system cannot be simulated; see ringleader compare");
 
     struct second_run *second = second_run_open(&d->session->header, over, &why);
     if (second == NULL)
-        return answer_refuse(d, "no second world: %s", why.text);
+        return answer_refuse(d, "no second cluster: %s", why.text);
 
     worlds_close(d);
     d->second = second;
@@ -61,7 +61,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct text label = text_local(ANSWER_BYTES);
     /* `true` asks for what sets the second world apart, such as "quorum none". */
     second_run_label(second, true, &label);
-    answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.data);
+    answer_with(d, "second cluster: %s; W closes it, V chooses another", label.data);
     return true;
 }
 
@@ -100,7 +100,7 @@ bool worlds_toggle(struct dashboard *d) {
         d->second = hidden;
         hidden = shown;
         if (shown != NULL)
-            answer_with(d, "the second cluster runs on, unseen; :beside off stops it");
+            answer_with(d, "the second cluster is hidden but keeps running; :beside off stops it");
     } else if (shown != NULL) {
         worlds_close(d);
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {

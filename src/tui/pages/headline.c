@@ -85,11 +85,11 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     if (best == NODE_NONE || !state_is_quorum(state, state_connected(state)))
         return STYLE_WARN;
     if (self->status[best] == STATUS_PRE_CANDIDATE)
-        text_addf(out, "◇ %s stands for election\nno votes yet\n", node_name(best));
+        text_addf(out, "◇ %s starts a pre-vote\nno votes yet\n", node_name(best));
     else if (self->need == 0)
-        text_addf(out, "◆ %s tells the others\n\n", node_name(best));
+        text_addf(out, "◆ %s announces itself\n\n", node_name(best));
     else
-        text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
+        text_addf(out, "◆ %s requests votes\n%s, %u needed\n", node_name(best),
                   figure_votes(state, state_votes_for(state, best)).data, self->need);
 
     return look_of_status[self->status[best]].style;
@@ -106,18 +106,21 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
             first = node;
     }
 
-    if (!state_is_quorum(self->state, side)) {
-        text_addf(out, "no side has %u vote%s\n", self->need, plural(self->need));
+    if (situation_quorum_is_coming(self->state)) {
+        text_add(out, "membership is changing\n");
+    } else if (!state_is_quorum(self->state, side)) {
+        text_addf(out, "no quorum: %s\n", figure_votes(self->state, side).data);
     } else if (first == NULL || first->promise_us <= self->now_us) {
-        text_add(out, "somebody will stand soon\n");
+        text_add(out, "an election begins soon\n");
     } else {
         /* `voted` is the node that the promise was given to.  Without one, the node is bound to
          * vote for nobody until then. */
         if (first->voted == NODE_NONE)
-            text_add(out, "nobody may vote yet\n");
+            text_add(out, "no node may vote\n");
         else
-            text_addf(out, "votes are promised to %s\n", node_name(first->voted));
-        text_addf(out, "for another %s\n", figure_time(first->promise_us - self->now_us).data);
+            text_addf(out, "the votes for %s expire\n", node_name(first->voted));
+        text_addf(out, "%s %s\n", first->voted == NODE_NONE ? "for another" : "in",
+                  figure_time(first->promise_us - self->now_us).data);
     }
 }
 
@@ -133,7 +136,9 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         const enum style style =
             (self->programs ? describe_candidates : describe_best_candidate)(self, out);
         text_addf(out, "no leader for %s\n", since.data);
-        if (set_is_empty(state_live(state)))
+        if (!situation_has_started(state))
+            text_add(out, "the nodes are starting\n");
+        else if (set_is_empty(state_live(state)))
             text_add(out, "all nodes are down\n");
         /* STYLE_WARN means that no candidate was found. */
         else if (style == STYLE_WARN && !self->programs)

@@ -52,13 +52,15 @@
 #include "tui/widgets/page.h"
 #include "view/view.h"
 #include "why/words.h"
+#include "tui/model/targets.h"
+#include "why/situation.h"
 
 enum {
     BAR_COLS_MIN = 4,
-    HEARTBEAT_COLS = 26, /* to spell out "heartbeat" */
-    QUOTE_COLS = 23,     /* for the longest quote in one row */
+    QUOTE_COLS = 21, /* for the longest quote in one row, with its quotation marks in the margins */
     SHORT_QUOTE_COLS = 19,
-    OVERDUE_HOPS = 60, /* a program's heartbeat period is unknown */
+    OVERDUE_HOPS = 60,   /* a program's heartbeat period is unknown */
+    LONG_HEAD_COLS = 22, /* of a panel that holds "A ◇ pre-candidate" between its corners */
     PANEL_LINES = 4,
 };
 
@@ -118,62 +120,102 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
     draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
 }
 
-/* Draws a line such as "term 3   ♥ 0.2 s".  On the left is the term, or for a program without
- * terms what it does.  On the right is the age of the last heartbeat if the node `listens` for
- * them, as a warning when overdue, or else for how long it has been in its state. */
-static void put_term(const struct panel *panel) {
-    const struct scene *scene = panel->scene;
-    const struct elect_config *elect = &scene->view->header.elect;
-    const struct state_node *node = panel->state;
-    /* In the built-in election a leader listens too, for its own heartbeat to come back round
-     * the ring.  A program does only while it follows a known leader. */
-    const bool listens = scene->programs
-                             ? panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE
-                             : panel->runs && panel->status != STATUS_CANDIDATE;
-    struct text label = text_local(24);
-    if (!node->started)
-        text_add(&label, "not started");
-    else if (!scene->programs || node->term != TERM_NONE)
-        text_addf(&label, "term %s", words_term(node->term).data);
-    else if (listens)
-        text_addf(&label,
-                  subject_info[scene->view->header.subject].sends_packets ? "follows %s"
-                                                                          : "hears %s",
-                  node_name(node->follows));
-    else if (panel->status == STATUS_LEADER)
-        text_add(&label, "leads");
-    else if (panel->status == STATUS_CANDIDATE)
-        text_add(&label, "asks");
+/* Draws a label, and at the right end the first of `figures` that fits.  The list ends with NULL.
+ */
+static void put_longest(const struct panel *panel, const char *label, enum style style,
+                        const char *const *figures) {
+    while (figures[1] != NULL && text_columns(label) + text_columns(*figures) >= panel->line.cols)
+        figures++;
+    put_pair(panel, label, style, *figures);
+}
 
-    /* With TIME_PAST nothing is shown on the right, and with TIME_NEVER nothing is overdue. */
-    const char *word = "for";
-    int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
-    if (listens && subject_info[scene->view->header.subject]
-                       .sends_packets) { /* few of its heartbeats are events */
-        since_us = panel->report->follows_us;
-    } else if (listens) {
-        word = panel->line.cols >= HEARTBEAT_COLS ? "heartbeat" : "♥";
-        since_us = node->heartbeat_us;
-        /* The next heartbeat is due after one period, and may take ring_us to come round the
-         * ring. */
-        overdue_us = scene->programs ? OVERDUE_HOPS * elect->timers.hop_us
-                                     : elect->timers.heartbeat_us + elect->timers.ring_us;
-    } else if (node->started && panel->status != STATUS_FOLLOWER) {
-        since_us = node->changed_us;
+/* Draws a label, and the age of the node's last heartbeat: as a warning if a node that waits for
+ * the next one has waited too long. */
+static void put_heartbeat(const struct panel *panel, const char *label) {
+    const struct scene *scene = panel->scene;
+    const struct timers *timers = &scene->view->header.elect.timers;
+    if (panel->state->heartbeat_us == TIME_PAST) {
+        /* A program may get heartbeats without saying whom it follows. */
+        static const char *const none[] = { "no heartbeat yet", "no ♥ yet", "no ♥", NULL };
+        static const char *const unknown[] = { "heartbeat unknown", "♥ unknown", "♥ ?", NULL };
+        put_longest(panel, label, STYLE_DIM, scene->programs ? unknown : none);
+        return;
     }
 
-    const int64_t age_us = time_minus(scene->now_us, since_us);
-    put_pair(panel, label.data, age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
-             since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).data));
+    /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
+    const int64_t overdue_us =
+        scene->programs ? OVERDUE_HOPS * timers->hop_us : timers->heartbeat_us + timers->ring_us;
+    const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
+    const struct short_text age = figure_time(age_us);
+    const char *const figures[] = { text_temp("heartbeat %s ago", age.data),
+                                    text_temp("♥ %s ago", age.data), text_temp("♥ %s", age.data),
+                                    NULL };
+    put_longest(panel, label, panel->runs && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
+                figures);
+}
+
+/* Draws a line such as "term 3   ♥ 0.2 s ago".  On the left is the term, or for a program without
+ * terms whom it follows.  On the right is the last heartbeat, or for how long the node is down. Few
+ * heartbeats of a real system are events, so there it is for how long the node has had its role. */
+static void put_term(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct state_node *node = panel->state;
+    const bool follows = panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE;
+    if (!node->started) {
+        put_text(panel, STYLE_PLAIN, "not started");
+        return;
+    }
+
+    struct text label = text_local(24);
+    if (!scene->programs || node->term != TERM_NONE)
+        text_addf(&label, "term %s", words_term(node->term).data);
+    else if (follows)
+        text_addf(&label, "follows %s", node_name(node->follows));
+    else if (panel->status == STATUS_LEADER)
+        text_add(&label, "leads");
+
+    const int64_t since_us = follows ? panel->report->follows_us : node->changed_us;
+    const struct short_text since = figure_time(time_minus(scene->now_us, since_us));
+    if (panel->status == STATUS_DOWN) {
+        const char *const figures[] = { text_temp("down for %s", since.data),
+                                        text_temp("for %s", since.data), NULL };
+        put_longest(panel, label.data, STYLE_PLAIN, figures);
+    } else if (subject_info[scene->view->header.subject].sends_packets) {
+        put_pair(panel, label.data, STYLE_PLAIN,
+                 since_us == TIME_PAST ? "" : text_temp("for %s", since.data));
+    } else {
+        put_heartbeat(panel, label.data);
+    }
+}
+
+/* Draws for how long a node has been paused. */
+static void put_paused(const struct panel *panel) {
+    const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
+    put_text(panel, STYLE_PLAIN, text_temp("paused for %s", figure_time(paused_us).data));
+}
+
+/* Draws which keys revive a node that is down, if the user may press them.  A lesson tells that
+ * itself. */
+static void put_revive(const struct panel *panel) {
+    const struct dashboard *d = panel->scene->d;
+    const uint8_t node = panel->scene->in_first[panel->node];
+    if (!panel->state->started || dashboard_why_not_act(d) != NULL || dashboard_shows_lesson(d))
+        return;
+
+    /* The keys 1 to 9 select a node, and 0 the tenth. */
+    const bool is_next = targets_revive(d) == node;
+    put_text(panel, STYLE_DIM,
+             is_next ? "r revives it" : text_temp("%d r revives it", (node + 1) % 10));
 }
 
 /* Draws the line about voting: a leader's lease (as a warning in its last quarter), a follower's
  * promise, a candidate's votes, or else a few words for the status. */
 static void put_vote(const struct panel *panel) {
     static const char *const otherwise[STATUS_COUNT] = {
-        [STATUS_FOLLOWER] = "free to vote", [STATUS_CANDIDATE] = "tells the others",
-        [STATUS_LAPSED] = "lease over",     [STATUS_PRE_CANDIDATE] = "no votes yet",
-        [STATUS_STALLED] = "does nothing",  [STATUS_DOWN] = "keeps its vote"
+        [STATUS_FOLLOWER] = "free to vote",
+        [STATUS_CANDIDATE] = "announces itself",
+        [STATUS_LAPSED] = "lease expired",
+        [STATUS_PRE_CANDIDATE] = "in a pre-vote",
     };
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
@@ -181,7 +223,13 @@ static void put_vote(const struct panel *panel) {
     const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
     const int64_t promise_us = time_minus(panel->state->promise_us, scene->now_us);
 
-    if (panel->status == STATUS_LEADER) {
+    if (panel->status == STATUS_DOWN) {
+        put_revive(panel);
+    } else if (panel->status == STATUS_STALLED) {
+        put_paused(panel);
+    } else if (set_has(situation_joining(scene->state), panel->node)) {
+        put_text(panel, STYLE_WARN, "still joining");
+    } else if (panel->status == STATUS_LEADER) {
         put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
     } else if (panel->status == STATUS_FOLLOWER && promise_us > 0) {
@@ -193,8 +241,7 @@ static void put_vote(const struct panel *panel) {
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         put_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
                  figure_dots(state_votes(scene->state, voters), scene->need).data);
-    } else if (panel->status != STATUS_DOWN || voted != NODE_NONE) {
-        /* A dead node that has never voted has no vote to keep, and its line stays empty. */
+    } else {
         put_text(panel, STYLE_PLAIN, otherwise[panel->status]);
     }
 }
@@ -215,12 +262,17 @@ static void put_quote(const struct panel *panel) {
     if (leader == panel->node)
         quote = "I am the leader!";
     else if (leader == NODE_NONE && panel->status == STATUS_CANDIDATE)
-        quote = scene->need > 0 ? "I ask for your votes." : "Follow me.";
+        quote = scene->need > 0 ? "Vote for me." : "Follow me.";
     else if (leader == NODE_NONE)
         quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
 
-    const struct rect line = panel->line; /* it has margins already */
-    draw_lines(scene->cells, (struct rect){ line.row, line.col - 1, line.rows, line.cols + 2 }, 0,
+    /* draw_lines() leaves margins, which the line has already.  The quotation marks may use them if
+     * that saves a row. */
+    const struct rect line = panel->line;
+    const int columns = text_columns(quote);
+    const int margin = columns <= line.cols && columns + 2 > line.cols ? 2 : 1;
+    draw_lines(scene->cells,
+               (struct rect){ line.row, line.col - margin, line.rows, line.cols + 2 * margin }, 0,
                leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, text_temp("\"%s\"", quote));
 }
 
@@ -273,9 +325,9 @@ static void put_report(const struct panel *panel) {
     else if (set_has(panel->scene->state->hung_disks, panel->node))
         put_text(panel, STYLE_WARN, "its disk hangs");
     else if (panel->status == STATUS_STALLED)
-        put_text(panel, STYLE_PLAIN, "does nothing");
+        put_paused(panel);
     else if (down && report->stored[0] != '\0')
-        put_text(panel, STYLE_PLAIN, text_temp("keeps %s", report->stored));
+        put_text(panel, STYLE_PLAIN, text_temp("stored %s", report->stored));
     else if (down)
         put_text(panel, STYLE_PLAIN,
                  report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
@@ -303,11 +355,11 @@ static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     /* cuts_mutual() is the node and those whose link with it works in both directions. */
     const struct node_set away =
-        set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->cuts, panel->node));
+        set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
     if (!scene->programs && panel->line.cols < QUOTE_COLS)
         return; /* the quote needs this row */
     if (panel->runs && !set_is_empty(away))
-        put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).data));
+        put_text(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(away).data));
 }
 
 /* Draws line number `line` of the panel.  The lines are in the order of their importance, and
@@ -326,11 +378,20 @@ static void put_line(const struct panel *panel, int line) {
     lines[kind][line](panel);
 }
 
+/* Returns the line to show if there is space for only one: that with term and heartbeat.  But
+ * lessons are about leases and votes, and a program's trouble must not be missed. */
+static int only_line(const struct panel *panel) {
+    const bool has_trouble =
+        panel->report->error[0] != '\0' || set_has(panel->scene->state->hung_disks, panel->node);
+    return has_trouble || dashboard_shows_lesson(panel->scene->d) ? 1 : 0;
+}
+
 /* ---- the frame ---- */
 
 /* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if programs
- * have names of their own.  `frame` is the style of the blanks between the words. */
-static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
+ * have names of their own.  `frame` is the style of the blanks between the words.
+ * `is_wide` says that the longest role fits. */
+static void put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
     const enum style style = look_of_status[panel->status].style;
@@ -340,10 +401,14 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
      * reported one. */
     if (panel->status == STATUS_LAPSED)
         role = "no lease";
+    else if (panel->status == STATUS_STALLED)
+        role = "paused";
     else if (scene->programs && panel->runs)
         role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
-    else if (panel->status == STATUS_CANDIDATE || panel->status == STATUS_PRE_CANDIDATE)
+    else if (panel->status == STATUS_CANDIDATE)
         role = "candidate";
+    else if (panel->status == STATUS_PRE_CANDIDATE)
+        role = is_wide ? "pre-candidate" : "pre-vote";
 
     /* `names` is "" unless the nodes have names besides their letters. */
     struct short_text name = { "" };
@@ -367,26 +432,45 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
         cells_mark(cells, outer, 0, 2, 1, true);
 }
 
-/* Returns the nodes of a side that are awake, and so can vote and pass messages on.  While the
- * partition dialog is open, it returns all of them. */
-static struct node_set members_of(const struct scene *self, int side) {
-    if (page_on_top(self->d) == &partition_page)
-        return self->side[side];
-    return set_and(self->side[side], state_awake(self->state));
+/* Returns the nodes of a side that can vote: they are awake, and have joined the membership. */
+static struct node_set voters_of(const struct scene *self, int side) {
+    return set_and(set_and(self->side[side], state_awake(self->state)), state_voters(self->state));
 }
 
-/* Formats the label " CDE · 3 of 5 ", or if `brief` " CDE 3/5 ": the nodes of a side and how
- * many of all votes they have.  In the partition dialog the digit of its group comes first. */
-static struct short_text side_label(const struct scene *self, int side, bool brief) {
-    /* state_voters() are the nodes whose votes count: the membership, or else all. */
-    const struct node_set members = members_of(self, side), voters = state_voters(self->state);
-    /* links_group[] has the dialog's group of each node, from 0; the keys count from 1. */
-    const char *key = page_on_top(self->d) != &partition_page
-                          ? ""
-                          : text_temp(" %u:", links_group[self->in_first[set_first(members)]] + 1u);
-    return short_format(brief ? "%s %s %u/%u " : "%s %s · %u of %u ", key,
-                        short_letters(members).data, set_count(set_and(members, voters)),
-                        set_count(voters));
+/* Formats the label of a side: its voters, and how many of all they are.  `length` is 2 for
+ * " CDE · 3 of 5 votes ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
+static struct short_text side_label(const struct scene *self, int side, int length) {
+    const struct node_set voters = voters_of(self, side);
+    const char *unit = self->programs || self->need == 0 ? "nodes " : "votes ";
+    return short_format(length == 0 ? " %s %u/%u %s" : " %s · %u of %u %s",
+                        short_letters(voters).data, set_count(voters),
+                        set_count(state_voters(self->state)), length == 2 ? unit : "");
+}
+
+/* Draws on the panel's bottom edge, at least 2 columns from each end, the side that the node is on,
+ * or the group that the partition dialog would put it into. */
+static void put_side(const struct panel *panel, struct rect outer, int side, enum style frame) {
+    const struct scene *scene = panel->scene;
+    if (page_on_top(scene->d) == &partition_page) {
+        /* links_group[] counts the groups from 0, and the keys from 1. */
+        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame,
+                        text_temp(" group %u? ", links_group[scene->in_first[panel->node]] + 1u));
+        return;
+    }
+
+    if (scene->sides == 1 || page_on_top(scene->d) == &cut_page ||
+        !set_has(voters_of(scene, side), panel->node))
+        return;
+
+    /* All panels get the same length. */
+    int length = 2;
+    for (int i = 0; i < scene->sides; i++) {
+        while (length > 0 && text_columns(side_label(scene, i, length).data) > outer.cols - 4)
+            length--;
+    }
+
+    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame,
+                    side_label(scene, side, length).data);
 }
 
 /* Chooses the style of the frame: red for one of several leaders (once a real system has started
@@ -430,22 +514,14 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
         cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
 
-    put_head(&panel, outer, frame);
-    if (self->sides > 1 && set_has(members_of(self, side), node)) {
-        /* The label sits on the bottom edge, at least 2 columns from each end. */
-        bool brief = false; /* on all panels, if the longest label does not fit */
-        for (int i = 0; i < self->sides; i++)
-            brief |= text_columns(side_label(self, i, false).data) > outer.cols - 4;
-        draw_text_right(self->cells, outer, outer.rows - 1, outer.cols - 2, frame,
-                        side_label(self, side, brief).data);
-    }
+    put_head(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS);
+    put_side(&panel, outer, side, frame);
 
     /* Inside the frame, with one more blank on the left and on the right. */
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
 
-    /* A single row does without the term: the headline has the leader's. */
-    for (int line = panel.line.rows > 1 ? 0 : 1; line < PANEL_LINES && panel.line.rows > 0;
-         line++) {
+    for (int line = panel.line.rows > 1 ? 0 : only_line(&panel);
+         line < PANEL_LINES && panel.line.rows > 0; line++) {
         put_line(&panel, line);
         panel.line.row++;
         panel.line.rows--;
@@ -462,11 +538,12 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     /* The last column is a margin. */
     const int end = rect.col + rect.cols - 1;
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
-    put_head(&panel, rect, STYLE_PLAIN);
+    put_head(&panel, rect, STYLE_PLAIN, false);
     panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
 
-    /* The term is shown only if as much again is left for the next line. */
-    if (end - panel.line.col >= TERM + GAP + TERM) {
+    /* Two lines are shown if as much again is left for the second. */
+    const bool has_two = end - panel.line.col >= TERM + GAP + TERM;
+    if (has_two) {
         put_line(&panel, 0);
         panel.line.col += TERM + GAP;
     }
@@ -478,7 +555,7 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     if (self->view->header.has_clients)
         system_draw_row(self, node, panel.line);
     else
-        put_line(&panel, 1);
+        put_line(&panel, has_two ? 1 : only_line(&panel));
 
     panel.line.col += VOTE + GAP;
     panel.line.cols = end - panel.line.col;

@@ -84,21 +84,30 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
               U"→↓←↑"[blocked], STYLE_CUT);
 }
 
-/* Draws the line from each node to the next one in the ring, with scissors where it is cut. */
+/* Draws the line from each node to the next one in the ring, with scissors where it is cut.  A link
+ * that the open dialog would cut or restore is dashed, and has a question mark. */
 void main_ring_draw_links(const struct scene *self) {
     const struct stage *stage = &self->stage;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
         const int place = scene_place(self, node);
 
+        /* self->cuts are those that the dialog would leave, and the state has those in force. */
+        const bool forward_ok = state_reaches(self->state, node, next);
+        const bool back_ok = state_reaches(self->state, next, node);
+        const bool changes = forward_ok != cuts_reach(&self->cuts, node, next) ||
+                             back_ok != cuts_reach(&self->cuts, next, node);
+
         for (int i = stage->first[place]; i < stage->first[place + 1]; i++) {
             const struct stage_cell at = stage->path[i];
-            put(self, at, (at.corner ? U"╭╮╯╰" : U"─│─│")[at.edge], STYLE_LINK);
+            const uint32_t straight = (changes ? U"╌┊╌┊" : U"─│─│")[at.edge];
+            put(self, at, at.corner ? U"╭╮╯╰"[at.edge] : straight,
+                changes ? STYLE_KEY : STYLE_LINK);
         }
 
-        const bool forward_ok = cuts_reach(&self->cuts, node, next);
-        const bool back_ok = cuts_reach(&self->cuts, next, node);
-        if (!forward_ok || !back_ok)
+        if (changes)
+            put(self, stage->path[stage->cut[place]], '?', STYLE_KEY);
+        else if (!forward_ok || !back_ok)
             draw_cut(self, place, forward_ok, back_ok);
     }
 }

@@ -51,7 +51,7 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     for (int p = 0; p < PROPERTY_COUNT; p++)
         broken += end->broken[p];
 
-    text_addf(&help, broken == 0 ? ", nothing broken" : ", %llu BROKEN", broken);
+    text_add(&help, broken == 0 ? ", no violation" : ", UNSAFE");
     menu_add(menu, name.data, help.data);
 }
 
@@ -80,6 +80,6 @@ void menu_branches(struct dashboard *d) {
      * cannot fork at the moment shown, or NULL if it can. */
     const char *why_not = dashboard_why_no_branch(d);
     if (why_not == NULL)
-        why_not = "go back with , and act there: the run branches";
+        why_not = "to branch, go back with , and cause a fault there";
     menu_add(menu, "", why_not)->kind = MENU_NOTE;
 }

@@ -39,7 +39,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
 void menu_worlds(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
-        menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
+        menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
     if (d->session->header.subject == SUBJECT_SYSTEM) {
         for (int i = 0; i < system_count; i++)
             menu_add(menu, systems[i].name, systems[i].title);

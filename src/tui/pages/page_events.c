@@ -256,6 +256,7 @@ static const struct key keys[] = {
 const struct page events_page = {
     .title = "Events",
     .kind = PAGE_SHEET,
+    .yields_to_faults = true,
     .key = { "e", key_page, "events", "every event, one per line; those of the picked moment first",
              .rank = 6 },
     .keys = keys,

@@ -42,6 +42,13 @@
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
+#include "base/macros.h"
+#include "tui/keys/key_playlist.h"
+#include "tui/keys/key_time.h"
+#include "tui/keys/press.h"
+#include "tui/model/past.h"
+#include "tui/pages/menu_branches.h"
+#include "tui/pages/menu_library.h"
 
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };
@@ -51,6 +58,9 @@ const char *help_section(const struct dashboard *d, const char *name) {
     /* The word for the kind of run, such as "ring". */
     const char *run = subject_info[d->view->header.subject].help_word;
     const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
+    if (at == NULL)
+        at = strstr(dashboard_help, text_temp("[%s]\n", name));
+
     ENSURE(at != NULL);
     return strchr(at, '\n') + 1;
 }
@@ -125,14 +135,79 @@ static void add_syntax(struct help *help, const char *word, const char *syntax, 
         "");
 }
 
+/* Adds the entry of a key.  Its `word` is its short name in the footer; that is not shown here, but
+ * a search finds it. */
+static void add_key(struct help *help, const struct key *key) {
+    add(help, key->label, STYLE_KEY, key->help, key->word != NULL ? key->word : "");
+}
+
 /* Adds an entry for each key of a page, under that page's title. */
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
     const struct key *keys[KEYS_MAX];
     help->heading = page->title;
-    /* keymap_in_help() fills in the keys to list, and returns their number.  A key's `word` is
-     * its short name in the footer; it is not shown here, but a search finds it. */
+    /* keymap_in_help() fills in the keys to list, and returns their number. */
     for (int i = 0, count = keymap_in_help(d->page_set, page, keys); i < count; i++)
-        add(help, keys[i]->label, STYLE_KEY, keys[i]->help, keys[i]->word ? keys[i]->word : "");
+        add_key(help, keys[i]);
+}
+
+/* The groups in which the keys of the main page are listed, in this order. */
+enum key_group {
+    GROUP_FAULTS,
+    GROUP_NODES,
+    GROUP_VIEWS,
+    GROUP_TIME,
+    GROUP_LESSONS,
+    GROUP_OTHER,
+    GROUPS
+};
+
+/* Returns the group of a key of the main page, by what the key does. */
+static enum key_group group_of(const struct key *key) {
+    static const struct {
+        key_function *press;
+        enum key_group group;
+    } groups[] = {
+        { key_select, GROUP_NODES },      { key_pause, GROUP_TIME },
+        { key_step, GROUP_TIME },         { key_jump, GROUP_TIME },
+        { key_speed, GROUP_TIME },        { past_leave, GROUP_TIME },
+        { menu_branches, GROUP_TIME },    { menu_library, GROUP_LESSONS },
+        { key_read_on, GROUP_LESSONS },   { press_continue, GROUP_LESSONS },
+        { key_act_again, GROUP_LESSONS }, { key_playlist, GROUP_LESSONS },
+        { key_notes, GROUP_LESSONS },     { key_page, GROUP_VIEWS },
+    };
+    if ((key->flags & KEY_ACTS) != 0)
+        return GROUP_FAULTS;
+
+    for (size_t i = 0; i < COUNT_OF(groups); i++) {
+        if (key->press == groups[i].press)
+            return groups[i].group;
+    }
+
+    return GROUP_OTHER;
+}
+
+/* Adds the keys of the main page, group by group.  The footer puts repairs first (a rank below 0),
+ * but here they follow the faults. */
+static void add_shared_keys(const struct dashboard *d, struct help *help) {
+    static const char *const headings[GROUPS] = {
+        [GROUP_FAULTS] = "Faults and repairs", [GROUP_NODES] = "Selecting a node",
+        [GROUP_VIEWS] = "Other pages",         [GROUP_TIME] = "Time",
+        [GROUP_LESSONS] = "Lessons",           [GROUP_OTHER] = "Other keys",
+    };
+    const struct key *keys[KEYS_MAX];
+    const int count = keymap_in_help(d->page_set, d->page_set->pages[0], keys);
+
+    for (enum key_group group = 0; group < GROUPS; group++) {
+        help->heading = headings[group];
+        for (int repairs = 0; repairs <= 1; repairs++) {
+            for (int i = 0; i < count; i++) {
+                if (group_of(keys[i]) == group && (keys[i]->rank < 0) == repairs)
+                    add_key(help, keys[i]);
+            }
+        }
+    }
+
+    help->heading = NULL;
 }
 
 /* Adds the prose section `name`.  Its title lines become headings.  A browser omits the key q,
@@ -163,9 +238,9 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     /* why[] has for each property the reason why it cannot be judged so far. */
     const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
     const char *holds = subject_info[header->subject].has_log_events
-                            ? "no line shows it broken so far"
+                            ? "no log line shows a violation so far"
                             : "holds so far";
-    help->heading = "What is judged";
+    help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *name = property_name(i), *title = property_info[i].title;
@@ -175,7 +250,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
             add(help, name, STYLE_BAD, d->view->property[i].detail, "");
         else if (unjudged.why[i] != UNJUDGED_NOT)
             add(help, name, STYLE_DIM,
-                text_temp("%s: not judged, %s", title, unjudged_reason(unjudged.why[i])), "");
+                text_temp("%s: not checked, %s", title, unjudged_reason(unjudged.why[i])), "");
         else if (property_applies(i, header->subject, header->elect.policy))
             add(help, name, STYLE_GOOD, text_temp("%s: %s", title, holds), "");
     }
@@ -183,7 +258,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
 
 /* Adds the scenario language: the commands, the forms of `expect`, and the conditions. */
 static void add_statements(struct help *help) {
-    help->heading = "After : and in scenarios";
+    help->heading = "Statements, typed after : or in a scenario";
     for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
         add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
 /* The verbs that make a disk hang or work have a list of their own. */
@@ -198,7 +273,7 @@ static void add_statements(struct help *help) {
     }
     /* CONDITIONS() gives each condition's `words`, the syntax of the `rest` behind them (both
      * string literals, joined here), and `what` it means. */
-    help->heading = "Conditions: of expect, wait and until";
+    help->heading = "Conditions of expect, wait and until";
 #define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
     CONDITIONS(X)
 #undef X
@@ -225,8 +300,10 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
             "`ringleader list`; " PAGE_ADVICE,
             "");
     } else if (which == SHARED_KEYS) {
-        add_keys_of(d, help, d->page_set->pages[0]);
+        add_shared_keys(d, help);
     } else if (which == GLOSSARY) {
+        if (subject_info[header->subject].takes_faults)
+            add_prose(d, help, "numbers");
         if (!subject_info[header->subject].has_known_rules)
             add_properties(d, help);
         else
@@ -235,7 +312,7 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
         for (int i = 1; d->page_set->pages[i] != NULL; i++)
             add_keys_of(d, help, d->page_set->pages[i]);
     } else if (which == PROMPT_WORDS) {
-        help->heading = "After : the words of the dashboard";
+        help->heading = "Dashboard commands, typed after :";
 
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
             /* Words without help are not listed.  Log files take no faults, and have only the
@@ -274,6 +351,11 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
 /* Draws the help over everything but the footer.  Its title shows the section or the search. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    static const char *const titles[SECTIONS] = {
+        [FIRST_SCREEN] = "the essentials", [SHARED_KEYS] = "all keys",
+        [GLOSSARY] = "glossary",           [PAGE_KEYS] = "keys of other pages",
+        [PROMPT_WORDS] = "commands",       [STATEMENTS] = "statements",
+    };
     const struct line *search = &page_sheet_state(d, &help_page)->search;
     const int section = page_sheet_state(d, &help_page)->section;
     const bool typing = page_on_top(d) == &search_page, searching = search->length > 0;
@@ -292,8 +374,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     /* `shrinks`: no higher than its lines need.  A search keeps the full height. */
     sheet.shrinks = !typing && !searching;
-    sheet.title = sheet.shrinks ? text_temp("help %d/%d", section + 1, section_count(d))
-                                : text_temp("%s%s", prompt, search->text);
+    sheet.title = sheet.shrinks
+                      ? text_temp("help %d/%d: %s", section + 1, section_count(d), titles[section])
+                      : text_temp("%s%s", prompt, search->text);
     /* This calls fill(), and draws the frame and the lines. */
     sheet_draw(d, &help_page, &sheet);
     /* Show the cursor in the title, which begins in column 3. */
@@ -343,6 +426,7 @@ static const struct key keys[] = {
 const struct page help_page = {
     .title = "This help",
     .kind = PAGE_SHEET,
+    .yields_to_faults = true,
     .key = { .label = "?" }, /* it works on every page, so its row is in shared_keys.c */
     .keys = keys,
     .fill = fill,

@@ -39,8 +39,13 @@
 #include "tui/pages/pages.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 
 uint8_t links_group[NODES_MAX];
+
+/* The groups are still those that the dialog has suggested, and follow the leader. */
+static bool suggested;
 
 static struct {
     uint8_t other; /* the link's other end; the first is the selected node */
@@ -100,13 +105,44 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
     return cuts_any(&state->cuts) ? 1 : 0;
 }
 
+/* Makes links_group[] from these sides.  Every node must be on exactly one. */
+static void set_groups(const struct node_set *side, uint8_t nodes) {
+    for (uint8_t node = 0; node < nodes; node++) {
+        for (links_group[node] = 0; !set_has(side[links_group[node]], node);)
+            links_group[node]++;
+    }
+}
+
+/* Puts the leader and a minority into the first group, unless the user has chosen the groups.  The
+ * leader may change while the dialog is open. */
+static void suggest_groups(const struct dashboard *d) {
+    if (!suggested || page_on_top(d) != &partition_page)
+        return;
+
+    const struct node_set minority = targets_minority(d);
+    const struct node_set side[] = { minority, set_minus(set_all(d->view->nodes), minority) };
+    set_groups(side, d->view->nodes);
+}
+
+/* The suggested partition is aimed at the leader.  Would it have to wait for one? */
+static bool waits_for_leader(const struct dashboard *d) {
+    return page_on_top(d) == &partition_page && suggested && pending_would_wait(d);
+}
+
 /* Closes the dialog and carries out its commands. */
 static void apply(struct dashboard *d) {
     struct command commands[LINK_COMMANDS_MAX];
+    suggest_groups(d);
     const int count = links_commands(d, commands);
+    const bool waits = waits_for_leader(d);
     page_close(d);
+
     if (count == 0)
-        answer_refuse(d, "all nodes are in one group: nothing to cut");
+        answer_refuse(d, "all nodes are in one group, so there is nothing to partition");
+    else if (waits)
+        pending_add(d, PENDING_PARTITION);
+    else if (commands[0].kind == COMMAND_PARTITION && state_reflects(d->view->state, commands))
+        answer_refuse(d, "the network is partitioned like this already: h heals it");
     else if (dashboard_may_act(d))
         act_on_ring(d, commands, count);
 }
@@ -117,27 +153,32 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect = layout->message;
     struct command commands[LINK_COMMANDS_MAX];
     struct text statement = text_local(96), meaning = text_local(80);
+    suggest_groups(d);
     if (d->answer_bad && d->answer[0] != '\0')
         return;
     if (page_on_top(d) != &cut_page && page_on_top(d) != &partition_page)
         return;
 
     if (links_commands(d, commands) == 0) {
-        text_add(&statement, "nothing to cut:");
-        text_add(&meaning, "all are in one group; 2 puts the selected node into another");
+        text_add(&statement, "no partition:");
+        text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
+    } else if (waits_for_leader(d)) {
+        text_add(&statement, "partition the next leader from the majority?");
+        text_add(&meaning, "p or Enter confirms");
     } else if (page_on_top(d) == &partition_page) {
         command_print(&commands[0], &statement);
-        text_add(&meaning, commands[0].kind == COMMAND_HEAL
-                               ? "all reach one another again"
-                               : "these groups will not reach one another");
+        text_add(&statement, "?");
+        text_add(&meaning, "this is a preview: p or Enter applies it");
     } else {
         const char *from = node_name(commands[0].from), *to = node_name(commands[0].to);
         const bool cuts = commands[0].kind == COMMAND_CUT, both = cut.direction == BOTH_WAYS;
         text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", from, both ? " " : " > ", to);
         if (both)
-            text_add(&meaning, cuts ? "neither hears the other" : "both hear each other again");
+            text_addf(&meaning, "messages will %s in both directions",
+                      cuts ? "be dropped" : "pass");
         else
-            text_addf(&meaning, "%s hears %s from %s", to, cuts ? "nothing" : "again", from);
+            text_addf(&meaning, "messages from %s to %s will %s", from, to,
+                      cuts ? "be dropped" : "pass");
     }
 
     draw_erase(cells, rect);
@@ -153,12 +194,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 /* ---- a partition ----------------------------------------------------------------------------- */
 
 /* Chooses the groups that the partition dialog starts with: what a lesson asks for, or the
- * groups that exist already.  Otherwise it cuts the leader (or the selected node) off with a
- * minority, but leaves enough nodes to elect another.  Returns true: the dialog always opens. */
+ * groups that exist already, or else the leader with a minority.  Returns true: it always opens. */
 static bool open_partition(struct dashboard *d) {
-    const struct state *state = d->view->state;
-    const struct elect_config *elect = &state->elect;
-    struct cuts cuts = state->cuts;
+    struct cuts cuts = d->view->state->cuts;
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
     /* Apply the command that a lesson asks the user for to a copy of the cuts.  player_asked()
@@ -168,34 +206,13 @@ static bool open_partition(struct dashboard *d) {
         cuts_command(&cuts, &asked[0]);
 
     /* cuts_sides() fills in the connected groups, and returns their number. */
-    if (cuts_sides(&cuts, side) == 1) {
-        const uint8_t leader = state_leader(state, d->now_us);
-        const uint8_t first = leader != NODE_NONE ? leader : d->selected;
-        /* The nodes that the word `minority` would mean in a scenario, starting from `first`. */
-        const struct who_context whom = { elect, leader, first };
-        const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
-        const struct node_set live = state_live(state);
-        side[0] = set_of(first);
-
-        /* Add them in the order of the ring, while the live rest is still a quorum.
-         * quorum_holds() asks that of its last argument; `live` stands in for the membership,
-         * which only the quorum `active` looks at.  Coming back to `first` ends the walk. */
-        for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
-            const struct node_set rest = set_minus(live, set_with(side[0], node));
-            if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest))
-                break;
-            side[0] = set_with(side[0], node);
-        }
-
-        side[1] = set_minus(set_all(elect->nodes), side[0]);
+    suggested = cuts_sides(&cuts, side) == 1;
+    if (suggested) {
+        side[0] = targets_minority(d);
+        side[1] = set_minus(set_all(d->view->nodes), side[0]);
     }
 
-    /* A node's group is the index of its side; every node is on exactly one. */
-    for (uint8_t node = 0; node < elect->nodes; node++) {
-        for (links_group[node] = 0; !set_has(side[links_group[node]], node);)
-            links_group[node]++;
-    }
-
+    set_groups(side, d->view->nodes);
     return true;
 }
 
@@ -203,10 +220,13 @@ static bool open_partition(struct dashboard *d) {
  * nodes, as there are at most as many. */
 static void to_group(struct dashboard *d) {
     uint8_t number = 0;
-    if (key_to_node(d, &number))
-        links_group[d->selected] = number;
-    else
+    if (!key_to_node(d, &number)) {
         answer_refuse(d, "there cannot be more groups than nodes");
+        return;
+    }
+
+    links_group[d->selected] = number;
+    suggested = false;
 }
 
 /* Moves a node to the next group, cycling through those that exist, at least two.  Space moves
@@ -222,13 +242,15 @@ static void to_next_group(struct dashboard *d) {
     }
 
     links_group[d->selected] = (uint8_t)((links_group[d->selected] + 1) % (last + 1));
+    suggested = false;
 }
 
 static const struct key partition_keys[] = {
-    { "Enter", apply, "do it", "do it", .flags = KEY_PINNED },
-    { "1-9", to_group, "to group", "put the selected node into this group", .also = "0" },
-    { "Space", to_next_group, "next group", "put it into the next group; a-j: node A to J",
-      .also = "a-j" },
+    { "Enter", apply, "apply", "apply the partition; so does a second p", .also = "p",
+      .flags = KEY_PINNED },
+    { "a-j", to_next_group, "move a node",
+      "move node A to J into the next group; Space moves the selected one", .also = "Space" },
+    { "1-9", to_group, "group", "move the selected node into this group", .also = "0" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
     { 0 },
 };
@@ -236,8 +258,10 @@ static const struct key partition_keys[] = {
 const struct page partition_page = {
     .title = "Partition",
     .kind = PAGE_DIALOG,
+    .yields_to_faults = true,
     .key = { "p", key_page, "partition",
-             "divide the ring into groups that cannot reach one another", .rank = 1, KEY_ACTS },
+             "partition the network: shows a preview, which a second p or Enter applies", .rank = 1,
+             KEY_ACTS },
     .keys = partition_keys,
     .draw = draw,
     .open = open_partition,
@@ -290,8 +314,8 @@ static bool click_other(struct dashboard *d, struct click click) {
 }
 
 static const struct key cut_keys[] = {
-    { "Enter", apply, "do it", "do it", .flags = KEY_PINNED },
-    { "Space", next_direction, "direction", .help = "both ways, or one of them" },
+    { "Enter", apply, "apply", "cut or restore the link", .flags = KEY_PINNED },
+    { "Space", next_direction, "direction", .help = "choose both directions, or one of them" },
     { "Tab a-j", choose_other, "other end", "choose the other end of the link",
       .also = "0-9 S-Tab Up Down Left Right" },
     { 0 },
@@ -300,8 +324,9 @@ static const struct key cut_keys[] = {
 const struct page cut_page = {
     .title = "Cutting a link",
     .kind = PAGE_DIALOG,
-    .key = { "c", key_page, "cut", "cut or restore one link, both ways or one way", .rank = 4,
-             KEY_ACTS },
+    .yields_to_faults = true,
+    .key = { "c", key_page, "cut a link", "cut or restore one link, in both directions or in one",
+             .rank = 4, KEY_ACTS },
     .keys = cut_keys,
     .draw = draw,
     .open = open_cut,

@@ -54,6 +54,7 @@
 #include "tui/widgets/page.h"
 #include "view/story.h"
 #include "view/view.h"
+#include "tui/pages/main_numbers.h"
 
 /* ---- the story ---- */
 
@@ -121,33 +122,42 @@ static void draw_story(const struct scene *self, struct rect rect) {
     }
 }
 
-/* Draws some keys to try in place of the story, from the first election until a key is pressed.
- * Returns whether it drew them. */
-static bool draw_first_steps(const struct scene *self, struct rect rect) {
-    static const char *const lines[][2] = { { "K", "kill the leader" },
-                                            { "p", "cut the ring in two" },
-                                            { "L", "begin the course" },
-                                            { "?", "every key" } };
-    /* first_start holds until the first key.  The hints wait for a leader and for a real system
-     * to start up, since K needs somebody to kill. */
-    if (!self->d->first_start || rect.rows < (int)COUNT_OF(lines) ||
-        state_leader(self->state, self->now_us) == NODE_NONE || !writes_ready(&self->state->writes))
-        return false;
+/* Draws some keys to try, until the first key is pressed.  They take the place of the story, and of
+ * as many lines of the headline as they need.  Returns how many lines of it may still be drawn, or
+ * -1 if no keys were drawn. */
+static int draw_invitation(const struct scene *self) {
+    enum { TEXT_COL = 4, COLS = 25 };
+    const bool is_system = subject_info[self->view->header.subject].has_sandbox;
+    /* The course is about the built-in election, so a real system offers its log instead. */
+    const char *const lines[][2] = {
+        { "K", "kill the leader" },
+        { "r", "revive it" },
+        { "p", "partition the network" },
+        { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select a node" },
+        { is_system ? "o" : "L", is_system ? "read a node's log" : "begin the course" },
+        { "?", "help" },
+    };
+    const struct rect headline = scene_rect(self, self->stage.headline);
+    const struct rect story = scene_rect(self, self->stage.story);
+    if (!self->d->first_start || story.rows == 0 || self->view != self->d->view)
+        return -1;
 
-    /* The key goes in column 2 and its words in column 5; a click on either presses it. */
+    /* On a narrow ring there are panels between the headline and the story.  Otherwise the keys may
+     * move up, until only one line of the headline and an empty row are left above them. */
+    const bool adjoins = story.row == headline.row + headline.rows + 1;
+    const int raised = adjoins ? clamp((int)COUNT_OF(lines) - story.rows, 0, headline.rows - 1) : 0;
+    const struct rect rect = draw_narrowed(
+        (struct rect){ story.row - raised, story.col, story.rows + raised, story.cols }, COLS);
+
+    /* A click on a key or its words presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
-        /* The course is about the built-in election, so a real system offers its log instead. */
-        static const char *const log_line[] = { "o", "read a node's log" };
-        const bool is_system = subject_info[self->view->header.subject].has_sandbox;
-        const char *const *line = is_system && lines[i][0][0] == 'L' ? log_line : lines[i];
-
-        cells_begin(self->cells, CLICK_KEY, (uint32_t)line[0][0]);
-        cells_text(self->cells, rect, i, 2, STYLE_KEY, line[0]);
-        cells_text(self->cells, rect, i, 5, STYLE_PLAIN, line[1]);
+        cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
+        cells_text(self->cells, rect, i, 0, STYLE_KEY, lines[i][0]);
+        cells_text(self->cells, rect, i, TEXT_COL, STYLE_PLAIN, lines[i][1]);
     }
 
     cells_end(self->cells);
-    return true;
+    return headline.rows - raised;
 }
 
 /* ---- one ring ---- */
@@ -180,8 +190,8 @@ static void draw_list(const struct scene *self, char *headline, enum style style
 }
 
 /* Draws one cluster: links, headline, story, events, messages and panels, and below them the
- * writes of a real system's clients.  `rect` is the one that the scene was computed for. */
-static void draw_scene(const struct scene *self, struct rect rect) {
+ * writes of a real system's clients and the four numbers. */
+static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
@@ -191,22 +201,24 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const enum style style =
         (system ? system_describe_headline : headline_describe)(self, &headline);
 
+    main_numbers_draw(self, self->numbers);
     if (!stage->fits) {
         draw_list(self, headline.data, style);
         return;
     }
 
     main_ring_draw_links(self);
-    for (int i = 0; i < HEADLINE_LINES && headline.data != NULL; i++) {
+    const int beside_invitation = draw_invitation(self);
+    const int headline_lines = beside_invitation < 0 ? HEADLINE_LINES : beside_invitation;
+    for (int i = 0; i < headline_lines && headline.data != NULL; i++) {
         const char *line = strsep(&headline.data, "\n");
         const struct rect place =
             draw_narrowed(scene_rect(self, stage->headline), text_columns(line));
         draw_text_cut(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN, line);
     }
 
-    const struct rect story = scene_rect(self, stage->story);
-    if (!draw_first_steps(self, story))
-        draw_story(self, story);
+    if (beside_invitation < 0)
+        draw_story(self, scene_rect(self, stage->story));
     /* A projector shows no small print. */
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
@@ -216,10 +228,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     for (uint8_t node = 0; node < self->view->nodes; node++)
         main_panels_draw_node(self, node);
 
-    /* The bars of writes go into the rows that the scene has left below its stage, if any. */
-    rect.row += self->rect.rows;
-    rect.rows -= self->rect.rows;
-    system_draw_writes(self, rect);
+    system_draw_writes(self, self->writes);
 }
 
 /* ---- two worlds ---- */
@@ -232,10 +241,10 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         const char *glyph, *text, *brief;
         enum style style;
     } looks[] = {
-        [SIDE_UNACKNOWLEDGED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
-        [SIDE_ACKNOWLEDGED] = { "✓", "write confirmed by ", "confirmed", STYLE_GOOD },
-        [SIDE_KEPT] = { "✓", "confirmed write kept", "kept", STYLE_GOOD },
-        [SIDE_LOST] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
+        [SIDE_UNACKNOWLEDGED] = { "·", "no answer", "no answer", STYLE_WARN },
+        [SIDE_ACKNOWLEDGED] = { "✓", "acknowledged by ", "acknowledged", STYLE_GOOD },
+        [SIDE_KEPT] = { "✓", "write kept", "kept", STYLE_GOOD },
+        [SIDE_LOST] = { "✗", "write LOST", "LOST", STYLE_BAD },
     };
     if (set_is_empty(client->side))
         return;
@@ -251,43 +260,26 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
                   text_columns(full) <= rect.cols ? full : brief);
 }
 
-/* Draws below a world what the faults have cost: what became of its clients' writes, and in the
- * last row for how long no leader could act and for how long two did harm. */
-static void draw_costs(const struct scene *self, struct rect rect) {
+/* Draws below one of two clusters what the faults have cost: what became of its clients' writes in
+ * the first `clients` rows, and the four numbers in the others. */
+static void draw_costs(const struct scene *self, struct rect rect, int clients) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
-    /* A real system's counts of writes come first: a single row is all theirs. */
-    if (self->view->header.has_clients)
-        system_draw_costs(self, rect);
-    if (self->view->header.has_clients && rect.rows == 1)
-        return;
 
-    /* Runs without real clients have two imagined ones, on the first two sides of a cut. They
-     * are drawn only if a row is left for the last line. */
-    for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
+    /* Runs without real clients have two imagined ones, on the first two sides of a partition. */
+    if (self->view->header.has_clients && clients > 0)
+        system_draw_costs(self, rect);
+    for (int i = 0; !self->view->header.has_clients && i < clients; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
 
-    /* The total times in which no leader could commit, and in which two or more could. */
-    const struct short_text outage = figure_time(self->availability.unable_us);
-    const struct short_text harm = figure_time(self->availability.harm_us);
-    const char *const texts[] = {
-        text_temp("nobody could act %s · two did harm %s", outage.data, harm.data),
-        text_temp("nobody could act %s · harm %s", outage.data, harm.data),
-        text_temp("outage %s · harm %s", outage.data, harm.data),
-        text_temp("harm %s", harm.data),
-    };
-    size_t i = 0;
-    while (i + 1 < COUNT_OF(texts) && text_columns(texts[i]) > rect.cols)
-        i++;
-
-    draw_text_cut(self->cells, rect, rect.rows - 1, 0, rect.cols,
-                  self->availability.harm_us > 0 ? STYLE_BAD : STYLE_PLAIN, texts[i]);
+    main_numbers_draw(
+        self, (struct rect){ rect.row + clients, rect.col, rect.rows - clients, rect.cols });
 }
 
 /* Draws two worlds side by side, or one above the other on a narrow, tall screen.  Each has a
  * row of status above it and its costs below; they also take over the screen's status line. */
 static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
-    enum { SIDE_BY_SIDE_COLS = 70 };
+    enum { SIDE_BY_SIDE_COLS = 70, NUMBERS_COLS = 76 /* for all four in one row */ };
     /* The + 1 is the status row.  The 5 columns are two margins, and the divider with a blank on
      * each side.  A stacked world needs a row for each node, its status and its costs. */
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
@@ -301,27 +293,31 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
 
     for (int second = 0; second < 2; second++) {
         struct scene scene;
-        /* second->left: the second world goes on the left, as the one without a quorum. */
-        const bool right = (second != 0) != d->second->left;
+        const bool right = second != 0;
         struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
         if (stacked)
             rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
 
-        /* The 3 rows are the status, a headline and the last line of costs. */
-        const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
+        /* The nodes come first, with the status and a headline.  Then the costs get one row for the
+         * numbers, the rows of the clients, and a second row for the numbers. */
+        const int spare = rect.rows - nodes - 2;
+        const int client_rows = spare > clients ? clients : 0;
+        const int number_rows = spare - client_rows >= 2 && rect.cols < NUMBERS_COLS ? 2 : 1;
+        const int costs = client_rows + number_rows;
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
         /* The third argument chooses the world. */
         scene_compute(&scene, d, second, ring, cells);
         /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
-        draw_scene(&scene, ring);
-        draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
+        draw_scene(&scene);
+        draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols },
+                   client_rows);
     }
 
     /* The divider.  With `false`, draw_frame() draws only a line, with the text on the right. */
     if (stacked) /* lessons speak of left and right */
         draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
-                   "↑ left world, ↓ right world");
+                   "↑ your cluster, ↓ the second one");
     for (int row = 0; !stacked && row < rows; row++)
         cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
                   STYLE_FRAME);
@@ -353,7 +349,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
     /* `false`: the first world. */
     scene_compute(&scene, d, false, rect, cells);
-    draw_scene(&scene, rect);
+    draw_scene(&scene);
 }
 
 /* Moves the cursor in the story up or down; without a cursor, it picks the last step. */
@@ -384,7 +380,7 @@ static void key_leave(struct dashboard *d) {
     else if (dashboard_scenario_step(d, NULL))
         library_stop(d);
     else
-        answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
+        answer_with(d, "there is nothing to close%s", IN_BROWSER ? "" : "; q quits");
 }
 
 /* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
@@ -404,7 +400,7 @@ const struct key main_keys[] = {
     { "Enter", key_go, "go there", .useful = step_is_picked },
     { "Enter", key_read_on, "begins the next", .useful = playlist_waits },
     { "Up Down", key_move, "story",
-      "pick a moment of the story; Enter goes there, e lists its events", .rank = 7 },
+      "pick a step of the story; Enter goes to its time, e lists its events", .rank = 7 },
     { "Esc", key_leave, .also = "^G" },
     { 0 },
 };

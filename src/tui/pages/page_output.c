@@ -138,6 +138,7 @@ static const struct key keys[] = {
 const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
+    .yields_to_faults = true,
     .key = { "o", key_page, "output",
              "the selected node's log, or what its program wrote to stderr", .rank = 6,
              .when = IF_PROGRAMS },

@@ -143,15 +143,15 @@ static void toggle_projector(struct dashboard *d) {
 }
 
 const struct prompt_word prompt_words[] = {
-    { "play", "play NAME|FILE", "play a scenario on this ring", library_play,
+    { "play", "play NAME|FILE", "play a scenario on this cluster", library_play,
       .name = library_name },
-    { "open", "open NAME|FILE", "start a scenario on a ring of its own, in place of this one",
+    { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
       next_open, .name = library_name },
     { "restart", "restart [SETTINGS]",
       "start over with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s",
       .run = run_restart },
-    { "beside", "beside [WORLD | off]",
-      "a second world with the same faults: quorum none, raft, python3 node.py, built-in",
+    { "beside", "beside [CLUSTER | off]",
+      "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
       run_beside, .name = worlds_name },
     { "exec", "exec NODE COMMAND",
       "run a command inside a node of a real system: exec B redis-cli role", .run = exec_command },
@@ -165,13 +165,14 @@ const struct prompt_word prompt_words[] = {
       save_screen, .for_logs = true },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
       .for_logs = true },
-    { "theme", "theme NAME", "other colours", run_choice, .name = theme_name, .for_logs = true },
+    { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name,
+      .for_logs = true },
     { "forget", "forget", "forget which lessons are done", .action = progress_forget },
-    { "projector", "projector", "large tokens, slow votes and no small print; again: as usual",
+    { "projector", "projector", "switch large messages, slow elections and fewer details on or off",
       .action = toggle_projector },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
       help_open, .for_logs = true },
-    { "stop-clock", "stop-clock", "stop the clock, or let it run", .action = key_pause,
+    { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause,
       .for_logs = true },
     { "pause", "pause", .action = key_pause, .for_logs = true }, /* its earlier spelling */
     { "undo", "undo", "undo the last fault", .action = key_undo },
@@ -362,7 +363,7 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     struct err_info why;
     /* A recording has no present; a fault there makes a branch that runs. */
     if (d->playhead->past)
-        return answer_refuse(d, "expect is about what comes: %s",
+        return answer_refuse(d, "`expect` works only in the present: %s",
                              d->playhead->recorded ? "act here first" : "n returns to now");
     if (!session_expect(d->session, statement, &why))
         return answer_refuse(d, "%s", why.text);
@@ -384,10 +385,11 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (!statement_suits(statement, &d->view->header, &error))
         return answer_refuse(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
-        return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
+        return answer_refuse(
+            d, "`wait` works only in a scenario; `until` stops the clock when this is true");
     /* The kinds from STATEMENT_SAY on are the steps of a lesson. */
     if (statement->kind >= STATEMENT_SAY)
-        return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
+        return answer_refuse(d, "this statement works only in a scenario file; use quit to leave");
     /* If the cluster cannot be acted on, this call puts the reason into the answer. */
     if (!dashboard_may_act(d))
         return false;
@@ -407,7 +409,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(statement, &whom, commands);
     if (count == 0 && leader == NODE_NONE)
-        return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");
+        return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
     if (count == 0)
         return answer_refuse(d, "that names no node at the moment");
     /* A drift beyond what the timers allow for gets a warning, but is carried out.  In the past,
@@ -486,7 +488,7 @@ static bool run_line(struct dashboard *d) {
 
     prompt.error_at = (int)(text - line);
     if (has_time)
-        return answer_refuse(d, "no time here: a statement is carried out at once");
+        return answer_refuse(d, "leave out the time: a statement is carried out at once");
 
     return run_restart(d, text);
 }
@@ -543,7 +545,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 }
 
 static const struct key keys[] = {
-    { "Enter", accept, "do it", .help = "run the line" },
+    { "Enter", accept, "run", .help = "run the line" },
     { "Tab", complete, "complete", .help = "complete the word" },
     { "Up Down", recall, "history", "earlier and later statements", .also = "^P ^N" },
     { 0 },

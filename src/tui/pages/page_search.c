@@ -52,7 +52,7 @@ static void pass_down(struct dashboard *d) {
 
 static const struct key keys[] = {
     { "Up Down", pass_down, "move", .useful = is_on_menu },
-    { "Enter", pass_down, "do it", .help = "keep the filter; in a menu: choose the row" },
+    { "Enter", pass_down, "apply", .help = "keep the filter; in a menu: choose the row" },
     { 0 },
 };
 

@@ -275,6 +275,7 @@ const struct page why_page = {
     .name = "why",
     .title = "Why?",
     .kind = PAGE_SHEET,
+    .yields_to_faults = true,
     .key = { "y", key_page, "why?", "why did this happen, and why does this node not lead?",
              .rank = 2 },
     .keys = keys,

@@ -16,11 +16,37 @@
 #include "tui/pages/page_links.h"
 #include "view/view.h"
 
+/* Divides `rect` among the stage, the bars of writes and the row of the four numbers.  The numbers
+ * give way if they would cost the ring its panels or a node its row.  Two clusters have rows of
+ * their own for them, and a lesson needs the space on a small screen. */
+static void divide_rows(struct scene *out, struct rect rect) {
+    enum { ROOMY_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
+    const uint8_t nodes = out->view->nodes;
+    const bool is_roomy = rect.rows >= ROOMY_ROWS;
+    int bars = out->view->header.has_clients ? nodes + is_roomy : 0;
+    int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
+                  (is_roomy || !dashboard_shows_lesson(out->d));
+
+    /* stage.fits: the rows hold the drawing of a ring; otherwise the nodes are shown as a list. */
+    stage_compute(nodes, rect.cols, rect.rows - bars - numbers, &out->stage);
+    if (!out->stage.fits && numbers > 0) {
+        stage_compute(nodes, rect.cols, rect.rows - bars, &out->stage);
+        numbers = !out->stage.fits;
+    }
+
+    /* In a list, each node's row has its bar. */
+    if (!out->stage.fits)
+        bars = 0;
+
+    out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - numbers, rect.cols };
+    out->writes = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
+    out->numbers = (struct rect){ out->writes.row + bars, rect.col, numbers, rect.cols };
+}
+
 /* Fills *out for drawing the first or the `second` world into `rect` of `cells`.  For a real
  * system, rows at the bottom are kept for one bar of writes a node. */
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells) {
-    enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
     const struct view *view = second ? second_run_view(d->second, d->now_us) : d->view;
     out->d = d;
     out->cells = cells;
@@ -36,13 +62,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     for (uint8_t i = 0; i < view->nodes; i++)
         out->status[i] = state_status(view->state, i, out->now_us);
 
-    /* The rows for the bars of writes.  stage.fits: the remaining rows hold the drawing of a
-     * ring; otherwise the nodes are shown as a list. */
-    const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
-    stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
-    out->rect = rect;
-    if (out->stage.fits)
-        out->rect.rows -= bars; /* else each node's row has its bar */
+    divide_rows(out, rect);
 
     /* Whom keys would hit in this world, and which cuts an open dialog would make there.
      * partners.of[] maps a node of the first world to this one, and in_first[] maps it back. */

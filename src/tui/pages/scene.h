@@ -20,8 +20,9 @@ struct scene {
     const struct view *view;
     const struct state *state;
     int64_t now_us;
-    bool programs;    /* the nodes do not run the built-in election */
-    struct rect rect; /* of the stage on the screen */
+    bool programs;               /* the nodes do not run the built-in election */
+    struct rect rect;            /* of the stage on the screen */
+    struct rect writes, numbers; /* on the screen, below the stage; they may have no rows */
     struct stage stage;
     struct availability availability;
     enum node_status status[NODES_MAX];
@@ -33,7 +34,8 @@ struct scene {
 };
 
 /* Computes the scene of the first or the `second` world, to be drawn into `rect` of `cells`.
- * The stage may leave rows at the bottom for the bars of a real system's writes. */
+ * The stage may leave rows at the bottom for the bars of a real system's writes, and for the four
+ * numbers of a single cluster. */
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells);
 

@@ -51,6 +51,8 @@
 #include "view/view.h"
 #include "why/situation.h"
 #include "why/words.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 
 /* Formats a time to the millisecond, because a step can be that small: "12.345", followed by "
  * s" if `unit` is set, or from one hour on "1:02:03.456". */
@@ -67,20 +69,20 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     const char *glyph = d->playhead->playing ? "▸" : "‖";
     const bool past = d->playhead->past;
     if (past && d->live) {
-        strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", glyph,
+        strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago, n returns", glyph,
                   words_duration(dashboard_newest_us(d) - d->now_us).data);
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
     } else if (d->ended || d->branch->paused) {
-        strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
+        strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
     /* NULL: nothing forbids acting here.  A replay has its time in the first item already. */
     if (past && dashboard_why_not_act(d) == NULL)
-        strip_add(strip, 1, style, "a fault here makes a branch");
+        strip_add(strip, 1, style, "a fault here starts a branch");
     if (past && !d->live)
         return;
 
@@ -197,38 +199,43 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* Adds the counts to the status line: the votes needed, the live nodes, and either the clients'
- * writes or the longest time without a leader. */
+/* Adds to the status line how many votes a leader needs, and why not all nodes count if so. */
+static void add_quorum(const struct state *state, struct strip *strip) {
+    const struct node_set voters = state_voters(state), joining = situation_joining(state);
+    if (state->elect.policy == QUORUM_NONE) {
+        strip_add(strip, 10, STYLE_PLAIN, "no votes needed");
+        return;
+    }
+
+    /* Only the quorum `active` has voters that are not all nodes.  While its membership is behind
+     * the kills and revivals, the count would only confuse. */
+    if (situation_quorum_is_coming(state))
+        strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
+    else if (!set_is_empty(voters))
+        strip_add(strip, 10, STYLE_PLAIN, "%u of %u vote%s needed", state_quorum_size(state),
+                  set_count(voters), plural(set_count(voters)));
+
+    if (!set_is_empty(joining))
+        strip_add(strip, 9, STYLE_PLAIN, "%s joining", short_letters(joining).data);
+    else if (set_count(voters) < state->elect.nodes && set_equal(voters, state_live(state)))
+        strip_add(strip, 9, STYLE_PLAIN, "quorum of live nodes");
+}
+
+/* Adds the counts to the status line: the votes needed, the live nodes, and the clients' writes. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
-    /* Shorter times without a leader are not worth mentioning. */
-    enum { OUTAGE_MIN_US = 100000 };
     const struct state *state = d->view->state;
-    const struct elect_config *elect = &d->view->header.elect;
-    const uint8_t voters = set_count(state_voters(state));
+    const uint8_t live = set_count(state_live(state));
 
-    /* the quorum of programs is unknown */
-    if (subject_info[d->view->header.subject].has_known_quorum) {
-        struct text text = strip_begin(strip, 10, STYLE_PLAIN);
-        if (elect->policy == QUORUM_NONE)
-            text_add(&text, "no votes needed");
-        else if (voters == 0)
-            text_add(&text, "nobody may vote");
-        else
-            text_addf(&text, "%u of %u votes needed", state_quorum_size(state), voters);
-    }
+    /* The quorum of programs is unknown. */
+    if (subject_info[state->subject].has_known_quorum && live > 0)
+        add_quorum(state, strip);
+    if (live > 0)
+        strip_add(strip, 8, STYLE_PLAIN, "%u live", live);
+    else if (situation_has_started(state))
+        strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
 
-    /* Only a quorum that removes dead nodes from the membership has fewer voters than nodes. */
-    if (voters > 0 && voters < elect->nodes)
-        strip_add(strip, 9, STYLE_PLAIN, "the dead are struck off");
-    strip_add(strip, 8, STYLE_PLAIN, "%u live", set_count(state_live(state)));
-
-    if (state->has_clients) {
+    if (state->has_clients)
         system_add_writes(d, strip);
-    } else if (writes_ready(&state->writes)) {
-        const int64_t outage_us = state_availability(state, d->now_us).longest.length_us;
-        if (outage_us >= OUTAGE_MIN_US)
-            strip_add(strip, 1, STYLE_PLAIN, "longest outage %s", figure_time(outage_us).data);
-    }
 }
 
 /* Adds the verdict for a run without violations: "safe ✓" if all safety properties (those before
@@ -252,7 +259,7 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
     else if (monitor->state.elections == 0)
         strip_add(strip, 15, STYLE_PLAIN, "no violation");
     else
-        strip_add(strip, 15, STYLE_PLAIN, "%s not judged", names.data);
+        strip_add(strip, 15, STYLE_PLAIN, "%s not checked", names.data);
 }
 
 /* Adds the verdict on the right, such as "single leader broken at 3.1 s +1 · UNSAFE ✗": the
@@ -277,7 +284,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     if (count > 0) {
         const enum style style = expected ? STYLE_WARN : STYLE_BAD;
         struct text text = strip_begin(strip, 2, style);
-        text_addf(&text, "%s broken %s", property_info[first].title,
+        text_addf(&text, "%s violated %s", property_info[first].title,
                   expected ? "as expected" : "at ");
         if (!expected)
             text_add(&text, words_clock(view->property[first].first_us).data);
@@ -316,11 +323,11 @@ void status_draw_world(const struct scene *self, struct rect rect) {
 
 /* ---- the sentence ---- */
 
-/* Appends which keys to press for this remedy, as in "; h heals the ring" or "; 4 r revives D",
+/* Appends which keys to press for this remedy, as in "; h heals the network" or "; 4 s resumes D",
  * where the digit selects the node.  Repairs are offered only where the user can act. */
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
     if (remedy == REMEDY_ASK_WHY)
-        text_add(out, "; y says why");
+        text_add(out, "; y explains why");
     if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
         return;
     /* The user cannot act on a recording, a read-only or finished run, or the present from the
@@ -329,22 +336,23 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         return;
 
     if (remedy == REMEDY_HEAL) {
-        text_add(out, "; h heals the ring");
+        text_add(out, "; h heals the network");
         return;
     }
 
-    /* The nodes that the remedy applies to: the dead, or the stalled (live but not awake), or
-     * those whose disk hangs. */
-    const struct state *state = d->view->state;
-    struct node_set faulty = set_minus(set_all(state->elect.nodes), state_live(state));
-    const char *action = "r revives";
-    if (remedy == REMEDY_WAKE) {
-        faulty = set_minus(state_live(state), state_awake(state));
-        action = "s wakes";
-    } else if (remedy == REMEDY_FREE) {
-        faulty = state->hung_disks;
-        action = "d frees";
+    if (remedy == REMEDY_REVIVE) {
+        if (targets_revive(d) != NODE_NONE)
+            text_addf(out, "; r revives %s", node_name(targets_revive(d)));
+        return;
     }
+
+    /* The nodes that the remedy applies to: the paused ones (live but not awake), or those whose
+     * disk hangs. */
+    const struct state *state = d->view->state;
+    const bool resumes = remedy == REMEDY_WAKE;
+    const struct node_set faulty =
+        resumes ? set_minus(state_live(state), state_awake(state)) : state->hung_disks;
+    const char *action = resumes ? "s resumes" : "d frees";
 
     /* Prefer the leader, then the selected node, then one whose vote counts. */
     const struct node_set voters = set_and(faulty, state_voters(state));
@@ -407,7 +415,13 @@ static enum style explain(const struct dashboard *d, struct text *out) {
     }
 
     text_add(out, summary.says);
-    add_remedy(d, summary.remedy, out);
+
+    /* The footer offers the keys, too, so the remedy is not worth an ellipsis. */
+    struct text remedy = text_local(40);
+    add_remedy(d, summary.remedy, &remedy);
+    if (text_columns(out->data) + text_columns(remedy.data) <= d->cols - 2)
+        text_add(out, remedy.data);
+
     return styles[summary.tone];
 }
 
@@ -425,7 +439,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
             strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");
         else if (d->ended || d->branch->paused)
-            strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
+            strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
     add_leader(d, &strip);
@@ -435,7 +449,12 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     /* The answer to a key replaces the sentence, but a mere echo does not hide bad news. */
     struct text sentence = text_local(240);
-    const enum style style = explain(d, &sentence);
+    enum style style = STYLE_KEY;
+    if (d->pending.count > 0)
+        pending_describe(d, &sentence);
+    else
+        style = explain(d, &sentence);
+
     /* An echo (answer_echo) only repeats the command that was given.  An error (answer_bad) is
      * always shown. */
     const bool bad_news =

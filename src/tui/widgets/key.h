@@ -39,10 +39,10 @@ enum key_when {
     IF_CAN_STEP,
     IF_CAN_BRANCH,
     IF_CAN_RESIGN,
-    IF_LEADER,
+    IF_LEADER, /* or a fault can wait for one */
+    IF_ANY_DOWN,
     IF_CUT,
     IF_NODE_RUNS, /* the selected one */
-    IF_NODE_DOWN,
     IF_NODE_STALLED,
     IF_DISK_WORKS,
     IF_DISK_HANGS,

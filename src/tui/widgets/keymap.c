@@ -25,6 +25,8 @@
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 
 static void scroll(struct dashboard *d) {
     struct sheet_state *self = page_sheet_state(d, page_on_top(d));
@@ -80,6 +82,15 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
             REQUIRE(count < KEYS_MAX);
             out[count++] = key;
         }
+    }
+
+    /* Of the keys for faults that work through a sheet or dialog, it offers the pinned ones. */
+    for (const struct key *key = set->full_keys; key->label != NULL; key++) {
+        const unsigned wanted = KEY_ACTS | KEY_PINNED;
+        if (!shared || !page->yields_to_faults || (key->flags & wanted) != wanted)
+            continue;
+        REQUIRE(count < KEYS_MAX);
+        out[count++] = key;
     }
 
     /* On a full page, the keys that open the other pages work, too.  For logs they are rows of
@@ -196,13 +207,13 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return state_leader(state, d->now_us) != NODE_NONE &&
                !subject_info[state->subject].has_sandbox;
     case IF_LEADER:
-        return state_leader(state, d->now_us) != NODE_NONE;
+        return state_leader(state, d->now_us) != NODE_NONE || pending_would_wait(d);
     case IF_CUT:
         return cuts_any(&state->cuts);
     case IF_NODE_RUNS:
         return node->live && !node->frozen;
-    case IF_NODE_DOWN:
-        return !node->live;
+    case IF_ANY_DOWN:
+        return targets_revive(d) != NODE_NONE;
     case IF_NODE_STALLED:
         return node->live && node->frozen;
     case IF_DISK_WORKS:
@@ -225,8 +236,9 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
         return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
         /* In the past, the shared keys for faults leave the footer to the keys of time.  A
-         * page's own keys have rank 0, and stay. */
-        if (dashboard_why_not_act(d) != NULL || (d->playhead->past && key->rank != 0))
+         * page's own keys have rank 0, and stay, as do pinned ones. */
+        const bool stays = key->rank == 0 || (key->flags & KEY_PINNED) != 0;
+        if (dashboard_why_not_act(d) != NULL || (d->playhead->past && !stays))
             return CODE_NONE;
     }
 

@@ -30,6 +30,8 @@ struct page {
     enum page_kind kind;
     struct key key;         /* opens it from any full page; its function is key_page */
     const struct key *keys; /* its own keys; they take precedence over shared ones */
+    /* For a sheet or dialog: the keys for faults that it does not use itself close it and act. */
+    bool yields_to_faults;
     /* Adds the lines of a PAGE_SHEET that scrolls.  It is called twice for every frame. */
     void (*fill)(const struct dashboard *d, struct sheet *sheet);
     page_function *draw; /* for every frame; a sheet without it is drawn in the usual place */

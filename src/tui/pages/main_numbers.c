@@ -1,0 +1,89 @@
+/* The four numbers below a cluster: failover time, downtime, split brain and lost writes.
+ *
+ * trace/summary.h computes and words them, for the run up to the moment shown.  This file only
+ * fits them into the rows that it is given.  A rect is { row, col, rows, cols }. */
+#include "tui/pages/main_numbers.h"
+
+#include "base/text.h"
+#include "trace/command.h"
+#include "trace/summary.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/model/command_log.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/scene.h"
+#include "base/time.h"
+
+#define SEPARATOR " · "
+
+/* Has a command been given up to the moment shown? */
+static bool has_had_command(const struct dashboard *d) {
+    const struct command_log *log = d->branch->command_log;
+    for (int i = 0; i < log->count && log->row[i].t_us <= d->now_us; i++) {
+        if (log->row[i].kind == RECORDED_COMMAND && log->row[i].command.kind != COMMAND_NOTE)
+            return true;
+    }
+
+    return false;
+}
+
+/* Are the numbers worth showing?  After a fault, even "no downtime" is news. */
+static bool has_news(const struct scene *self, const struct summary *summary) {
+    if (summary->leadership == LEADERSHIP_NEVER)
+        return false;
+
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        if (summary_value(summary, number) > 0)
+            return true;
+    }
+
+    return has_had_command(self->d);
+}
+
+/* Lays the numbers out from left to right, and wraps between two of them.  Draws them unless
+ * `cells` is NULL.  Returns the number of rows that they take. */
+static int lay_out(const struct summary *summary, struct rect rect, struct cells *cells) {
+    const enum summary_number end = summary->has_clients ? SUMMARY_NUMBERS : SUMMARY_TIMES;
+    const int gap = text_columns(SEPARATOR);
+    int row = 0, col = 0;
+
+    for (enum summary_number number = 0; number < end; number++) {
+        struct text words = text_local(64);
+        summary_describe_number(summary, number, &words);
+        const int cols = text_columns(words.data);
+        if (col > 0 && col + gap + cols > rect.cols) {
+            row++;
+            col = 0;
+        }
+
+        const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && summary_value(summary, number) > 0;
+        if (col > 0 && cells != NULL)
+            cells_text(cells, rect, row, col, STYLE_FRAME, SEPARATOR);
+        col += col > 0 ? gap : 0;
+        if (cells != NULL)
+            cells_text(cells, rect, row, col, is_damage ? STYLE_BAD : STYLE_TITLE, words.data);
+        col += cols;
+    }
+
+    return row + 1;
+}
+
+void main_numbers_draw(const struct scene *self, struct rect rect) {
+    const struct summary summary =
+        summary_of(self->state, time_max(self->now_us, self->state->now_us));
+    if (rect.rows <= 0 || !has_news(self, &summary))
+        return;
+
+    if (lay_out(&summary, rect, NULL) <= rect.rows) {
+        lay_out(&summary, rect, self->cells);
+        return;
+    }
+
+    /* draw_lines() leaves a margin of one column on each side, which `rect` has already. */
+    struct text brief = text_local(120);
+    const bool has_damage = summary.split_brain_us > 0 || summary.lost_writes > 0;
+    summary_describe(&summary, SUMMARY_SHORT | SUMMARY_WITH_LOST, &brief);
+    draw_lines(self->cells, (struct rect){ rect.row, rect.col - 1, rect.rows, rect.cols + 2 }, 0,
+               has_damage ? STYLE_BAD : STYLE_TITLE, brief.data);
+}
