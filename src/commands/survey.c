@@ -105,6 +105,16 @@ static struct survey_detail measure_phase(const struct survey_row *self, enum su
     };
 }
 
+/* Returns how much of the downtime lies before the fault only because the writes of that time were
+ * lost later.  It is 0 if the spans of those writes are no longer kept. */
+static int64_t lost_before_us(const struct survey_row *self, const struct writes *writes) {
+    const struct survey_mark *fault = &self->mark[SURVEY_DURING];
+    if (writes->past.until_us >= fault->t_us)
+        return 0;
+
+    return writes_cost(writes, 0, fault->t_us).paused_us - fault->cost.paused_us;
+}
+
 /* Adds the most important thing that the numbers of a measured row do not show, if there is one.
  * The thresholds are rules of thumb: two claims for longer than polling explains, an outage for
  * half of the time before the fault, more elections than one for the fault and one for its end, and
@@ -113,6 +123,7 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                        struct text *out) {
     const struct survey_mark *end = &self->mark[SURVEY_OVER];
     const int64_t claimed_us = self->summary.claimed_us;
+    const int64_t before_us = lost_before_us(self, &monitor->state.writes);
     if (monitor->state.has_clients && !self->read_back)
         text_addf(out, "no client could read the writes back in the %s after the fault",
                   short_seconds(end->t_us - self->mark[SURVEY_AFTER].t_us).data);
@@ -125,6 +136,9 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                   short_seconds(claimed_us).data);
     else if (self->mark[SURVEY_DURING].cost.paused_us > SURVEY_BEFORE_US / 2)
         text_add(out, "writes took more than half a second even before the fault");
+    else if (before_us >= US_PER_S)
+        text_addf(out, "the downtime includes %s before the fault, whose writes were lost",
+                  short_seconds(before_us).data);
     else if (self->disk_unused)
         text_add(out, "the leader did not use its disk");
     else if (self->elections > 2)
