@@ -92,8 +92,9 @@ static struct survey_detail measure_phase(const struct survey_row *self, enum su
         cost.two_us = to->cost.two_us - from->cost.two_us;
     }
 
-    /* Two writers can be told apart only if it is known which leader acknowledged a write. */
-    bool knows_writers = false;
+    /* Two writers can be told apart only if it is known which leader acknowledged a write: from
+     * the clients' answers, or because a partition separated the two (a rivalry). */
+    bool knows_writers = state->has_clients && writes->rivalry_count > 0;
     for (int i = 0; i < writes->span_count; i++)
         knows_writers |= writes->span[i].by_leader;
 
@@ -129,11 +130,10 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                   short_seconds(end->t_us - self->mark[SURVEY_AFTER].t_us).data);
     else if (monitor->warning[0] != '\0')
         text_add(out, monitor->warning);
-    else if (claimed_us >= US_PER_S && self->during.two_writers_us == TIME_NEVER)
-        text_addf(out,
-                  "two nodes claimed to lead for %s, but no client can tell whether both "
-                  "acknowledged writes",
-                  short_seconds(claimed_us).data);
+    else if (claimed_us >= US_PER_S && self->summary.split_brain_us <= 0) /* or not measured */
+        text_addf(out, "two nodes claimed to lead for %s%s", short_seconds(claimed_us).data,
+                  monitor->state.has_clients ? ", but were not both seen to acknowledge writes"
+                                             : "");
     else if (self->mark[SURVEY_DURING].cost.paused_us > SURVEY_BEFORE_US / 2)
         text_add(out, "writes took more than half a second even before the fault");
     else if (before_us >= US_PER_S)

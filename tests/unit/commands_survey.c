@@ -20,6 +20,7 @@
 #include "unit/test.h"
 
 static struct survey survey;
+static bool hides_writes_of_b; /* from record() */
 
 static struct survey_row *add_row(const char *name) {
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
@@ -46,6 +47,9 @@ static struct survey_row *record(int64_t until_us) {
     monitor_init(&monitor, &source.header, NULL);
     while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
            event.t_us <= until_us) {
+        if (hides_writes_of_b && event.kind == EVENT_ACKNOWLEDGED && event.node == 1)
+            continue;
+
         monitor_replay(&monitor, &event);
         survey_row_event(row, &monitor, &event);
     }
@@ -162,6 +166,15 @@ TEST(junit_agrees_with_the_exit_code) {
     EXPECT_TEXT(printed(SURVEY_JUNIT, false),
                 "[...]failures=\"1\"[...]<failure message=\"failover 2.5 s, downtime 3.3 s, "
                 "split brain 16.3 s, 197 lost writes\"[...]");
+}
+
+TEST(two_claims_without_two_writers_get_a_note) {
+    hides_writes_of_b = true;
+    record(TIME_NEVER);
+    hides_writes_of_b = false;
+    EXPECT_TEXT(
+        survey.row[0].remark,
+        "two nodes claimed to lead for 17.3 s, but were not both seen to acknowledge writes");
 }
 
 TEST(no_line_is_wider_than_80_columns) {
