@@ -95,7 +95,7 @@ a page can hold. Keep counters and clocks out of \`me\`, or download it and chec
   }
   const text = `Nothing is wrong in ${states} situations: three nodes, every order of messages and \
 timeouts, one crash, one message twice.`;
-  if (!/not judged: S1/.test(out))
+  if (!/not checked: S1/.test(out))
     return { holds: true, text: `${text} No term has two leaders; Test asks for more.`, details };
   return { holds: null, text: `${text} But without me.term, two leaders go unnoticed.`, details };
 }

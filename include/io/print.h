@@ -3,10 +3,12 @@
 #pragma once
 
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
 #include "election/rules.h"
+#include "trace/summary.h"
 
 /* Prints as fprintf would, at most 32 KiB at a time. */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -30,3 +32,13 @@ void print_lines(FILE *out, const char *string);
 
 /* Prints a line for each rule of the election that is broken on purpose. */
 void print_broken_rules(FILE *out, struct rule_set broken);
+
+/* Does the user's locale use UTF-8? */
+bool print_is_unicode(void);
+/* Returns the line with the numbers of a run, in ASCII unless print_is_unicode().  `style` is as
+ * for summary_describe().  The text is valid until the next call. */
+const char *print_numbers(const struct summary *summary, unsigned style);
+/* Prints the first line of a verdict: "FAIL  name: reason".  The lines below it are indented by
+ * VERDICT_INDENT. */
+void print_verdict_line(FILE *out, const char *word, const char *name, const char *reason);
+#define VERDICT_INDENT "      "

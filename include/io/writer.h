@@ -68,5 +68,5 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken);
  * measured; only in the JSON.  A range has its upper end there, and adds "failover_least_us" or the
  * like. */
 void writer_summary(struct writer *self, const char *key, const struct summary *summary);
-/* [{"property":"S2","why":"..."}], or "; not judged: S2 (...)" if there is any. */
+/* [{"property":"S2","why":"..."}], or "; not checked: S2 (...): ..." if there is any. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged);

@@ -23,6 +23,16 @@
 #include "trace/header.h"
 #include "trace/state.h"
 
+/* The failure that says most about a run: see main_failure_rank() in monitor.c. */
+struct main_failure {
+    int rank; /* 0: nothing has failed */
+    bool is_violation;
+    uint8_t property; /* of a violation */
+    uint32_t line;    /* of an expectation in its scenario; 0: it was typed */
+    uint8_t node;     /* whose program has failed, or NODE_NONE, */
+    bool has_ended;   /* and whether by exiting */
+};
+
 struct monitor {
     struct event_sink sink; /* for engines: calls monitor_event() */
     struct event_sink *to;  /* borrowed, or NULL; gets each event before `state` changes */
@@ -36,8 +46,12 @@ struct monitor {
 
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */
-    char warning[NOTE_BYTES];     /* see NOTE_WARNING */
-    struct state state;           /* after all events so far */
+    struct main_failure main_failure;
+    bool has_expected_violation;
+    bool has_error, error_ended; /* of the last EVENT_ERROR, */
+    uint8_t error_node;          /* and whose it was */
+    char warning[NOTE_BYTES];    /* see NOTE_WARNING */
+    struct state state;          /* after all events so far */
 
     /* The rest belongs to the judges. */
     struct trace_header header;

@@ -8,32 +8,37 @@
 #include "election/timers.h"
 #include "trace/property.h"
 
-/* symbol, reason */
+/* symbol, its words in JSON (which never change), its words for people */
 #define UNJUDGED_REASONS(X)                                                                        \
-    X(TERM, "no node tells a term")                                                                \
-    X(LEASE, "no node tells a lease")                                                              \
-    X(LEADER, "no node tells whom it follows")                                                     \
-    X(RECOVER, "give --recover")                                                                   \
-    X(LIVENESS, "give --liveness")                                                                 \
-    X(STOPPED, "the search was stopped")                                                           \
-    X(STILL, "answers depend on `now_ms` or `seed`, which stand still here")                       \
-    X(MANY, "some states have too many ways on to try all")                                        \
-    X(SWEEP, "check has no clock for leases")                                                      \
-    X(QUORUM, "quorum none")                                                                       \
-    X(TIMERS, "the timers break an inequality")                                                    \
-    X(FAULTS, "faults last to the end")                                                            \
-    X(OVERLAP, "give --overlap")                                                                   \
-    X(CLIENT, "give --client")                                                                     \
-    X(ALONE, "this system's leaders need no majority")                                             \
-    X(WINNERS, "no line tells both of a win and of its term")                                      \
-    X(UNPROVEN, "two may have led at once, but the logs do not prove it")                          \
-    X(LOGS, "logs do not tell enough")                                                             \
-    X(UNSTARTED, "the cluster has not started")                                                    \
-    X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works")
+    X(TERM, "no node tells a term", "no node reports a term")                                      \
+    X(LEASE, "no node tells a lease", "no node reports a lease")                                   \
+    X(LEADER, "no node tells whom it follows", "no node reports whom it follows")                  \
+    X(RECOVER, "give --recover", "give --recover")                                                 \
+    X(LIVENESS, "give --liveness", "give --liveness")                                              \
+    X(STOPPED, "the search was stopped", "the search was stopped")                                 \
+    X(STILL, "answers depend on `now_ms` or `seed`, which stand still here",                       \
+      "the answers depend on `now_ms` or `seed`, which do not change here")                        \
+    X(MANY, "some states have too many ways on to try all",                                        \
+      "some states have too many successors to try them all")                                      \
+    X(SWEEP, "check has no clock for leases", "the model checker has no clock for leases")         \
+    X(QUORUM, "quorum none", "the quorum is `none`")                                               \
+    X(TIMERS, "the timers break an inequality", "the timers do not fit each other")                \
+    X(FAULTS, "faults last to the end", "a fault lasts to the end of the run")                     \
+    X(OVERLAP, "give --overlap", "give --overlap")                                                 \
+    X(CLIENT, "give --client", "give --client")                                                    \
+    X(ALONE, "this system's leaders need no majority", "this system's leaders need no majority")   \
+    X(WINNERS, "no line tells both of a win and of its term",                                      \
+      "no log line names both the winner of an election and its term")                             \
+    X(UNPROVEN, "two may have led at once, but the logs do not prove it",                          \
+      "two nodes may have led at once, but the logs do not prove it")                              \
+    X(LOGS, "logs do not tell enough", "logs do not show enough")                                  \
+    X(UNSTARTED, "the cluster has not started", "the cluster has not started")                     \
+    X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works",   \
+      "reading back needs a single leader, an acknowledged write and a `read` that works")
 
 enum unjudged_reason {
     UNJUDGED_NOT, /* it was judged, or does not apply */
-#define X(symbol, reason) UNJUDGED_##symbol,
+#define X(symbol, ...) UNJUDGED_##symbol,
     UNJUDGED_REASONS(X)
 #undef X
     UNJUDGED_COUNT
@@ -45,9 +50,15 @@ struct unjudged {
 
 /* Returns the words for a reason.  Requires why != UNJUDGED_NOT. */
 const char *unjudged_reason(enum unjudged_reason why);
+/* Returns the words that stand for a reason in JSON.  Requires why != UNJUDGED_NOT. */
+const char *unjudged_in_data(enum unjudged_reason why);
 /* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted);
-/* "S1, S3 (no node tells a term), L1 (give --recover)"; nothing if all were judged. */
+/* "S2 (single leader): no node reports a lease; L1 (recovery): give --recover"; nothing if all were
+ * judged. */
 void unjudged_describe(const struct unjudged *self, struct text *out);
+/* Writes the part of that for one reason; nothing if no property has it. */
+void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason why,
+                              struct text *out);
 /* Keeps only what neither of two runs could judge. */
 void unjudged_add(struct unjudged *self, const struct unjudged *other);

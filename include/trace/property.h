@@ -37,26 +37,26 @@ enum {
       "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM | FOR_CHECK)     \
     X(S5, "S5", "lease within votes", "lease is too long",                                         \
       "a lease expires before the votes that it rests on", FOR_QUORUM | FOR_CHECK)                 \
-    X(S6, "S6", "known leader", "wrong one followed",                                              \
+    X(S6, "S6", "known leader", "follows non-leader",                                              \
       "a node only follows a leader that has sent it a heartbeat",                                 \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
     X(S7, "S7", "channel", "impossible message",                                                   \
       "what arrives was sent, in order, and not across a partition or at a node that is down",     \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS)                                                    \
-    X(S8, "S8", "fencing", "stale write taken",                                                    \
+    X(S8, "S8", "fencing", "fencing failed",                                                       \
       "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
       FOR_BUILTIN | FOR_CHECK)                                                                     \
     X(L1, "L1", "recovery", "no leader in time",                                                   \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       FOR_QUORUM | FOR_PROGRAMS | FOR_SYSTEMS)                                                     \
-    X(L2, "L2", "first election", "start is too slow",                                             \
+    X(L2, "L2", "first election", "first leader late",                                             \
       "all start at once: a leader after two rounds of the ring", FOR_QUORUM)                      \
     X(L3, "L3", "stability", "leader disturbed",                                                   \
       "a rejoining node or a killed follower does not disturb a leader", FOR_QUORUM)               \
     X(N1, "N1", "node protocol", "a program fails",                                                \
       "a node's program keeps to the protocol and does not exit", FOR_PROGRAMS | FOR_SYSTEMS)      \
     X(O1, "O1", "outage limit", "outage is too long",                                              \
-      "with `max-outage`: a leader can act again within that time", 0)                             \
+      "with `max-outage`: no outage is longer than that", 0)                                       \
     X(W1, "W1", "durability", "writes are lost",                                                   \
       "no write that a real system has acknowledged is lost", FOR_SYSTEMS)
 

@@ -88,7 +88,7 @@ void writes_tell(const struct writes *self, int64_t until_us,
 void writes_tell_past(const struct writes *self, int64_t until_us,
                       const struct write_listener *listener);
 
-/* "6,665 confirmed, 1,616 of them gone, written to A from 16.0 s to 51.2 s" */
+/* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s" */
 void writes_describe(const struct writes *self, struct text *out);
 /* Returns a number with a comma between thousands: "6,665". */
 struct short_text short_count(uint64_t count);

@@ -1,7 +1,7 @@
-/* `compare`: plays a scenario in several worlds and prints their figures side by side.  A world
- * is one choice of settings, given by --with; by default there is one for each quorum policy.
- * Each world is played once for each seed.  A run "holds" if it meets the scenario's
- * expectations and violates no property.
+/* `compare`: plays a scenario in several configurations and prints their four numbers side by side.
+ * A configuration (`world` in the code, and in CSV and JSON) is one choice of settings, given by
+ * --with; by default there is one for each quorum policy.  Each is played once for each seed.  A
+ * run "holds" if it meets the scenario's expectations and violates no property.
  *
  * A session is one run: session_next() waits for its next event, and its monitor judges the
  * events and sums them up in a state.  setup_header() lays settings over those of a scenario and
@@ -32,6 +32,7 @@
 #include "io/version.h"
 #include "io/writer.h"
 #include "judge/monitor.h"
+#include "judge/verdict.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "run/systems.h"
@@ -42,22 +43,31 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/summary.h"
 #include "trace/writes.h"
 
 static const struct option_row compare_options[] = {
-    { "with", "SETTINGS", "settings to compare (repeatable; default: the three policies)",
+    { "with", "SETTINGS", "a configuration (repeatable; default: the three quorum policies)",
       .type = TAKES_TEXTS },
     { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     FORMAT_OPTION("text", "json", "csv"),
-    { "strict", "", .help = "exit 1 when a world does not hold" },
+    { "strict", "", .help = "exit 1 if a run does not pass" },
+    { "verbose", "", "also elections, messages and other figures", .letter = 'v' },
     { 0 },
 };
 
-enum { SEEDS_MAX = 10000 };
+enum {
+    SEEDS_MAX = 10000,
+    MEDIAN = 50,
+    P99 = 99,
+    P99_RUNS_MIN = 100, /* of fewer runs, the p99 would only be the worst */
+};
 
-/* What is measured in a run.  The order is that of the CSV, where the verdict comes before
- * UNABLE. */
+#define LABEL_HEADING "configuration"
+
+/* What is measured in a run besides the four numbers.  The order is that of the CSV, where the
+ * verdict comes before UNABLE. */
 enum figure {
     LEADER,
     LEADERLESS,
@@ -73,32 +83,36 @@ enum figure {
     FIGURE_COUNT
 };
 
-/* Which figures exist depends on whether the nodes are a real system with clients. */
-enum shown { ALWAYS, ONLY_WITH_CLIENTS, IN_TABLE_WITHOUT_CLIENTS, NOT_IN_TABLE };
+/* Where a figure is shown: also in the table of -v; only in CSV and JSON; there only if a real
+ * system has clients. */
+enum shown { ALWAYS, NOT_IN_TABLE, ONLY_WITH_CLIENTS };
 
 static const struct {
     const char *key;        /* in CSV and JSON */
-    const char *heading[2]; /* the two lines above its column */
+    const char *heading[2]; /* the two lines above its column in the table of -v */
     int width;
     enum shown shown;
 } figures[FIGURE_COUNT] = {
-    [LEADER] = { "first_leader_us", { "first", "leader" }, 9, IN_TABLE_WITHOUT_CLIENTS },
+    [LEADER] = { "first_leader_us", { "first", "leader" }, 9, ALWAYS },
     [LEADERLESS] = { "leaderless_us", .shown = NOT_IN_TABLE },
-    [SPLIT] = { "two_leaders_us", { "two", "leaders" }, 9, ALWAYS },
-    [ELECTIONS] = { "elections", { "", "elected" }, 9, IN_TABLE_WITHOUT_CLIENTS },
-    [MESSAGES] = { "messages", { "", "messages" }, 10, IN_TABLE_WITHOUT_CLIENTS },
-    [REFUSED] = { "writes_refused", { "writes", "refused" }, 9, IN_TABLE_WITHOUT_CLIENTS },
-    [OUTAGE] = { "outage_us", { "longest", "outage" }, 9, ALWAYS },
-    [NO_WRITES] = { "write_outage_us", { "no", "writes" }, 9, ONLY_WITH_CLIENTS },
-    [LOST_WRITES] = { "writes_lost", { "writes", "gone" }, 8, ONLY_WITH_CLIENTS },
-    [UNABLE] = { "unable_us", { "nobody", "could act" }, 11, ALWAYS },
-    [HARM] = { "harm_us", { "two did", "harm" }, 9, ALWAYS },
+    [SPLIT] = { "two_leaders_us", { "two claim", "to lead" }, 11, ALWAYS },
+    [ELECTIONS] = { "elections", { "", "elections" }, 11, ALWAYS },
+    [MESSAGES] = { "messages", { "", "messages" }, 10, ALWAYS },
+    [REFUSED] = { "writes_refused", { "writes", "refused" }, 9, ALWAYS },
+    [OUTAGE] = { "outage_us", .shown = NOT_IN_TABLE },
+    [NO_WRITES] = { "write_outage_us", .shown = ONLY_WITH_CLIENTS },
+    [LOST_WRITES] = { "writes_lost", .shown = ONLY_WITH_CLIENTS },
+    [UNABLE] = { "unable_us", .shown = NOT_IN_TABLE },
+    [HARM] = { "harm_us", .shown = NOT_IN_TABLE },
 };
 
 /* One world with one seed. */
 struct trial_result {
     uint64_t seed;
     int64_t figure[FIGURE_COUNT]; /* LEADER is TIME_NEVER if no node ever led */
+    struct summary summary;
+    int exit; /* of its verdict, like `reason` */
+    char reason[VERDICT_REASON_BYTES];
     bool holds;
     char wrong[16]; /* what failed first: a property, or "line 11" */
 };
@@ -181,66 +195,147 @@ static int play(const struct options *options, const struct scenario *scenario,
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
     figure[LOST_WRITES] = (int64_t)state->writes.lost;
 
+    const struct verdict told = verdict_of(&session.monitor, session.now_us, NULL, 0);
+    run->summary = told.summary;
+    run->exit = told.exit;
+    memcpy(run->reason, told.reason, sizeof run->reason);
+
     /* Unless the clients have read their writes back, nobody knows whether any was lost. */
     const bool unread = state->has_clients && !writes_read_back(&state->writes);
     if (unread && run->wrong[0] == '\0')
         text_copy(run->wrong, sizeof run->wrong, "reading back");
-    run->holds = verdict->exit == EXIT_HOLDS && !unread;
+    run->holds = told.exit == EXIT_HOLDS;
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }
 
-/* ---- for people: a row per world ------------------------------------------------------------- */
+/* ---- for people: a row per configuration
+ * ------------------------------------------------------------- */
 
-/* Orders two int64_t for qsort(), the smaller first. */
+/* A run, and the value by which it is sorted. */
+struct ranked {
+    int64_t value;
+    const struct trial_result *run;
+};
+
+/* Orders two struct ranked for qsort(), the smaller first. */
 static int by_value(const void *a, const void *b) {
-    const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
+    const int64_t x = ((const struct ranked *)a)->value, y = ((const struct ranked *)b)->value;
     return (x > y) - (x < y);
 }
 
-/* Returns whether the table has a column for this figure.  There is not space for all, so the
- * figures of the clients' writes displace others if any world has clients. */
-static bool is_in_table(const struct comparison *self, enum figure figure) {
-    const enum shown shown = figures[figure].shown;
-    return shown == ALWAYS ||
-           shown == (self->clients ? ONLY_WITH_CLIENTS : IN_TABLE_WITHOUT_CLIENTS);
+/* Sorts `count` runs, which must be at least one, and returns the one at this percentile.  It is
+ * always a run that took place: of two in the middle, the median is the lower. */
+static struct ranked percentile(struct ranked *runs, int count, int percent) {
+    qsort(runs, (size_t)count, sizeof runs[0], by_value);
+    return runs[(count * percent + 99) / 100 - 1];
 }
 
-/* Prints the rest of a world's row: the median of each figure over its runs, and the verdict. */
-static void print_medians(const struct comparison *self, const struct variant *world) {
-    static int64_t values[SEEDS_MAX];
-    const int count = self->run_count;
-    int holding = 0;
-
-    for (enum figure figure = 0; figure < FIGURE_COUNT; figure++) {
-        if (!is_in_table(self, figure))
-            continue;
-
-        for (int i = 0; i < count; i++)
-            values[i] = world->runs[i].figure[figure];
-        qsort(values, (size_t)count, sizeof values[0], by_value);
-        /* Of an even number of runs the lower median is taken, so that it is a measured value. */
-        const int64_t median = values[(count - 1) / 2];
-        /* A figure is a duration if its key says so. */
-        if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
-            print(stdout, "%*s", figures[figure].width, short_time(median).data);
-        else
-            print(stdout, "%*" PRId64, figures[figure].width, median);
+/* Returns a percentile of one of the four numbers, over the runs in which it was measured.  A
+ * failover that never came counts as the longest, and one that was not needed as the shortest. */
+static struct short_text number_cell(const struct comparison *self, const struct variant *world,
+                                     enum summary_number number, int percent) {
+    static struct ranked ranked[SEEDS_MAX];
+    int count = 0;
+    for (const struct trial_result *run = world->runs; run < world->runs + self->run_count; run++) {
+        const int64_t value = summary_value(&run->summary, number);
+        if (value != SUMMARY_UNMEASURED)
+            ranked[count++] = (struct ranked){ value, run };
+        else if (number == SUMMARY_FAILOVER && run->summary.leadership == LEADERSHIP_VACANT)
+            ranked[count++] = (struct ranked){ TIME_NEVER, run };
+        else if (number == SUMMARY_FAILOVER && run->summary.leadership == LEADERSHIP_STAYED)
+            ranked[count++] = (struct ranked){ TIME_PAST, run };
     }
 
-    for (int i = 0; i < count; i++)
-        holding += world->runs[i].holds;
-    if (count > 1)
-        print(stdout, "  %d of %d hold\n", holding, count);
-    else if (holding > 0)
-        puts("  holds");
-    else
-        print(stdout, "  %s fails\n", world->runs[0].wrong);
+    if (count == 0)
+        return summary_cell(&world->runs[0].summary, number);
+    if (percent > MEDIAN && count < P99_RUNS_MIN)
+        return short_format("-");
+    return summary_cell(&percentile(ranked, count, percent).run->summary, number);
 }
 
-/* Prints the table for people: a title, two lines of headings, and a row for each world. */
-static void print_table(const struct comparison *self) {
+/* Prints a percentile of each of the four numbers, right-aligned below their names. */
+static void print_number_cells(const struct comparison *self, const struct variant *world,
+                               int percent) {
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        print(stdout, "  %*s", text_columns(summary_info[number].name),
+              number_cell(self, world, number, percent).data);
+    }
+}
+
+/* Prints the last cell of a row: the verdict of its run, or how many of its runs pass. */
+static void print_verdict_cell(const struct comparison *self, const struct variant *world) {
+    int passing = 0;
+    for (int i = 0; i < self->run_count; i++)
+        passing += world->runs[i].holds;
+
+    if (self->run_count > 1)
+        print(stdout, "  %d of %d pass\n", passing, self->run_count);
+    else
+        print(stdout, "  %s\n", verdict_word(world->runs[0].exit));
+}
+
+/* Prints why the first run that does not pass did not, for each configuration that has one. */
+static void print_reasons(const struct comparison *self) {
+    const char *before = "\n";
+    for (const struct variant *world = self->world; world < self->world + self->world_count;
+         world++) {
+        const struct trial_result *run = world->runs, *end = run + self->run_count;
+        while (run < end && run->holds)
+            run++;
+        if (run == end)
+            continue;
+
+        fputs(before, stdout);
+        before = "";
+        print_verdict_line(stdout, verdict_word(run->exit),
+                           text_temp("%s, seed %" PRIu64, world->label, run->seed), run->reason);
+    }
+}
+
+/* Prints the median of a figure of -v over the runs of a configuration. */
+static void print_figure_cell(const struct comparison *self, const struct variant *world,
+                              enum figure figure) {
+    static struct ranked ranked[SEEDS_MAX];
+    for (int i = 0; i < self->run_count; i++)
+        ranked[i] = (struct ranked){ world->runs[i].figure[figure], &world->runs[i] };
+
+    const int64_t median = percentile(ranked, self->run_count, MEDIAN).value;
+    struct short_text cell = short_format("%" PRId64, median);
+    /* A figure is a duration if its key says so. */
+    if (median == TIME_NEVER)
+        cell = short_format("never");
+    else if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
+        cell = summary_time(median);
+    print(stdout, "%*s", figures[figure].width, cell.data);
+}
+
+/* Prints the table of -v, with the other figures. */
+static void print_details(const struct comparison *self, int label_width) {
+    for (int row = 0; row < 2; row++) {
+        print(stdout, "\n%-*s", label_width, row == 1 ? LABEL_HEADING : "");
+        for (enum figure i = 0; i < FIGURE_COUNT; i++) {
+            if (figures[i].shown == ALWAYS)
+                print(stdout, "%*s", figures[i].width, figures[i].heading[row]);
+        }
+    }
+
+    for (const struct variant *world = self->world; world < self->world + self->world_count;
+         world++) {
+        print(stdout, "\n%-*s", label_width, world->label);
+        for (enum figure i = 0; i < FIGURE_COUNT; i++) {
+            if (figures[i].shown == ALWAYS)
+                print_figure_cell(self, world, i);
+        }
+    }
+
+    putchar('\n');
+}
+
+/* Prints the table for people: a title, the four numbers and the verdict of each configuration,
+ * a legend, and why runs have failed. */
+static void print_table(const struct comparison *self, bool is_verbose) {
     const struct variant *first = self->world, *end = first + self->world_count;
-    int label_width = 0;
+    int label_width = text_columns(LABEL_HEADING);
     for (const struct variant *world = first; world < end; world++) {
         if (text_columns(world->label) > label_width)
             label_width = text_columns(world->label);
@@ -248,23 +343,31 @@ static void print_table(const struct comparison *self) {
 
     print(stdout, "%s", first->header.scenario);
     if (self->run_count > 1)
-        print(stdout, ", %d seeds: %" PRIu64 " to %" PRIu64 "; each figure is the median",
+        print(stdout, ", %d seeds: %" PRIu64 " to %" PRIu64 "; each number is the median",
               self->run_count, first->runs[0].seed, first->runs[self->run_count - 1].seed);
-    putchar('\n');
 
-    for (int row = 0; row < 2; row++) {
-        print(stdout, "\n%*s", label_width, "");
-        for (enum figure i = 0; i < FIGURE_COUNT; i++) {
-            if (is_in_table(self, i))
-                print(stdout, "%*s", figures[i].width, figures[i].heading[row]);
-        }
-    }
-
+    print(stdout, "\n\n%-*s", label_width, LABEL_HEADING);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        print(stdout, "  %s", summary_info[number].name);
     puts("  verdict");
+
     for (const struct variant *world = first; world < end; world++) {
         print(stdout, "%-*s", label_width, world->label);
-        print_medians(self, world);
+        print_number_cells(self, world, MEDIAN);
+        print_verdict_cell(self, world);
+        if (self->run_count < P99_RUNS_MIN)
+            continue;
+
+        print(stdout, "%-*s", label_width, "  p99");
+        print_number_cells(self, world, P99);
+        putchar('\n');
     }
+
+    if (is_verbose)
+        print_details(self, label_width);
+    print_reasons(self);
+    puts("\n-: not measured; none: the leader stayed; never: nobody took over.\n"
+         "`ringleader help results` defines the numbers.");
 }
 
 /* ---- for programs: a row per run.  The writer's text is the CSV. ----------------------------- */
@@ -310,6 +413,14 @@ static void put_run(struct writer *out, const struct comparison *self, const str
             writer_show(out, figures[i].key, run->figure[i], "%s");
     }
 
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        const int64_t value = summary_value(&run->summary, number);
+        writer_text(out, ",%s",
+                    value == SUMMARY_UNMEASURED ? "" : short_format("%" PRId64, value).data);
+    }
+
+    writer_put(out, "reason", run->reason);
+    writer_summary(out, "summary", &run->summary);
     writer_text(out, "\n");
     writer_end(out);
 }
@@ -324,6 +435,9 @@ static void put_runs(struct writer *out, const struct comparison *self) {
         if (figures[i].shown != ONLY_WITH_CLIENTS || self->clients)
             writer_text(out, ",%s", figures[i].key);
     }
+
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        writer_text(out, ",%s", summary_info[number].key);
 
     writer_text(out, "\n");
     writer_begin(out, NULL, '{');
@@ -360,8 +474,8 @@ static int read_worlds(struct comparison *self, const struct options *options) {
         return setup_refuse("compare: --seeds: `%.60s`; at most %d seeds",
                             options_text(options, "seeds"), SEEDS_MAX);
     if (options->repeated_count == 0 && settings_have(&options->settings, SETTING_QUORUM))
-        return setup_refuse("compare: --quorum with nothing to compare: the worlds are the three "
-                            "policies; say --with SETTINGS");
+        return setup_refuse("compare: --quorum leaves nothing to compare, because the default "
+                            "configurations are the three quorum policies; give --with SETTINGS");
 
     self->run_count = (int)span + 1;
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
@@ -452,7 +566,7 @@ static int compare_main(const struct options *options) {
     if (code == EXIT_HOLDS) {
         /* Format 0 is "text". */
         if (options_word_index(options, "format", 0) == 0)
-            print_table(&self);
+            print_table(&self, options_has(options, "verbose"));
         else
             put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
         if (!all_hold && options_has(options, "strict"))
@@ -467,7 +581,7 @@ static int compare_main(const struct options *options) {
 const struct subcommand cmd_compare = {
     .name = "compare",
     .operands = "SCENARIO",
-    .summary = "a scenario in several worlds, side by side",
+    .summary = "play a scenario in several configurations, side by side",
     .options = { compare_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,

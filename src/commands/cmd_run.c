@@ -33,7 +33,7 @@ static const struct option_row run_options[] = {
     TRACE_OPTION,
     LOGS_OPTION,
     FORCE_OPTION,
-    { "verbose", "", "every event, including messages", .letter = 'v' },
+    { "verbose", "", "the details of the verdict; -vv also prints every message", .letter = 'v' },
     { 0 },
 };
 
@@ -83,7 +83,8 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     struct narrator narrator;
     /* Only a single job can have its trace on stdout, so the first one tells. */
     FILE *out = text_equal(jobs[0].trace, "-") ? stderr : stdout;
-    enum narration level = options_has(options, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
+    enum narration level =
+        options_number(options, "verbose", 0) > 1 ? NARRATE_VERBOSE : NARRATE_NORMAL;
     if (options_has(options, "quiet"))
         level = NARRATE_SILENT;
 
@@ -162,7 +163,7 @@ static int run_main(const struct options *options) {
 const struct subcommand cmd_run = {
     .name = "run",
     .operands = "SCENARIO...",
-    .summary = "play scenarios headless, judge them; - is stdin",
+    .summary = "play scenarios headless and check them; - is stdin",
     .options = { run_options, report_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,

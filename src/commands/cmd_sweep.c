@@ -314,33 +314,74 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "\n");
 }
 
-/* Writes the sum as JUnit XML, with a test case for each run.  Seeds that passed were only
- * counted, so they are enumerated again, in step with the failures, which are in the same order. */
-static void put_junit(struct writer *out, const struct sweep_totals *sum) {
+/* Adds the test case of a seed that failed. */
+static void put_junit_failure(struct junit *junit, const struct sweep_totals *sum,
+                              const struct sweep_failure *failure) {
+    struct text again = text_local(sizeof failure->replay + 100);
+    text_addf(&again, "%s" VERSION_COMMENT, failure->replay, sum->version);
+    junit_case(junit, text_temp("seed %" PRIu64, failure->seed), (int64_t)failure->t_us,
+               JUNIT_FAILED, failure->detail);
+    junit_line(junit, failure->detail);
+    junit_line(junit, again.data);
+}
+
+/* Adds a test case for each seed.  Seeds that passed were only counted, so they are enumerated
+ * again, in step with the failures, which are in the same order. */
+static void put_junit_seeds(struct junit *junit, const struct sweep_totals *sum) {
     size_t next = 0;
-    /* JUNIT_HEAD takes the number of cases, and JUNIT_CASE ends inside the quotes of a case's
-     * name.  junit_print() writes its markup as it is, and then its text escaped. */
-    writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
     for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
         const uint64_t seed = sweep_nth_seed(&sum->request, nth);
-        const bool failed = next < sum->described && sum->failures[next].seed == seed;
-        writer_text(out, JUNIT_CASE "seed %" PRIu64 "\" time=\"0.000000\"%s>\n", seed,
-                    failed ? "" : "/");
-        if (!failed)
-            continue;
-
-        const struct sweep_failure *failure = &sum->failures[next++];
-        junit_print(out->out, "    <failure message=\"", failure->detail);
-        junit_print(out->out, "\">", failure->detail);
-        junit_print(out->out, "\n", failure->replay);
-        junit_print(out->out, "", text_temp(VERSION_COMMENT, sum->version));
-        writer_text(out, "\n</failure>\n  </testcase>\n");
+        if (next < sum->described && sum->failures[next].seed == seed)
+            put_junit_failure(junit, sum, &sum->failures[next++]);
+        else
+            junit_case(junit, text_temp("seed %" PRIu64, seed), JUNIT_UNTIMED, JUNIT_PASSED, NULL);
     }
+}
 
-    writer_text(out, "  <system-out>");
-    put_figures(out, sum);
-    writer_unjudged(out, NULL, &sum->counts.unjudged);
-    writer_text(out, "</system-out>\n</testsuite>\n");
+/* Adds a test case for each failure that is described, and one each for the other seeds that
+ * failed, those that passed and those that did not run. */
+static void put_junit_groups(struct junit *junit, const struct sweep_totals *sum) {
+    const struct sweep_counts *counts = &sum->counts;
+    const uint64_t more = counts->failed - sum->described, passed = counts->runs - counts->failed;
+    const uint64_t asked = sweep_seed_count(&sum->request);
+    for (size_t i = 0; i < sum->described; i++)
+        put_junit_failure(junit, sum, &sum->failures[i]);
+
+    if (more > 0)
+        junit_case(junit, "further seeds that failed", JUNIT_UNTIMED, JUNIT_FAILED,
+                   text_temp("%" PRIu64 " more seed%s failed", more, plural(more)));
+    if (passed > 0)
+        junit_case(junit, text_temp("%" PRIu64 " seed%s that passed", passed, plural(passed)),
+                   JUNIT_UNTIMED, JUNIT_PASSED, NULL);
+    if (asked > counts->runs)
+        junit_case(
+            junit, "seeds that did not run", JUNIT_UNTIMED, JUNIT_SKIPPED,
+            text_temp("%" PRIu64 " of %" PRIu64 " seeds did not run", asked - counts->runs, asked));
+}
+
+/* Writes the sum as JUnit XML, whose times are cluster time.  A seed that passed gets a test case
+ * of its own only if it is known which ones did, and they are not too many for a CI server. */
+static void put_junit(FILE *out, const struct sweep_totals *sum) {
+    enum { CASES_MAX = 10000 };
+    const struct sweep_counts *counts = &sum->counts;
+    struct junit junit;
+    junit_begin(&junit, out, "ringleader");
+    if (counts->failed == sum->described && counts->runs == sweep_seed_count(&sum->request) &&
+        counts->runs <= CASES_MAX)
+        put_junit_seeds(&junit, sum);
+    else
+        put_junit_groups(&junit, sum);
+
+    /* The figures are our own text, without any character that XML would need escaped. */
+    struct writer figures = { .out = junit.cases };
+    junit_end_case(&junit);
+    writer_text(&figures, "  <system-out>");
+    put_figures(&figures, sum);
+    writer_unjudged(&figures, NULL, &counts->unjudged);
+    writer_text(&figures, "</system-out>\n");
+
+    junit.time_us = (int64_t)counts->cluster_us;
+    junit_end(&junit);
 }
 
 /* Prints the sum to stdout in the format of --format.  read_sum() reads the JSON back. */
@@ -349,7 +390,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     const struct sweep_request *request = &sum->request;
     struct writer writer = { .out = stdout, .json = options_json(options) }, *out = &writer;
     if (options_has(options, "format") && text_equal(options_text(options, "format"), "junit")) {
-        put_junit(out, sum);
+        put_junit(stdout, sum);
         return;
     }
 
@@ -553,7 +594,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
         const enum property property = property_by_name(name);
         /* Find the reason by its words; UNJUDGED_NOT, which means "judged", is none. */
         enum unjudged_reason why = UNJUDGED_NOT + 1;
-        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
+        while (why < UNJUDGED_COUNT && !text_equal(unjudged_in_data(why), words))
             why++;
         if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
             out->unjudged.why[property] = why;

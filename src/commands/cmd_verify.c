@@ -36,6 +36,12 @@
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "why/words.h"
+
+static const struct option_row verify_options[] = {
+    { "verbose", "", "the details of the verdict", .letter = 'v' },
+    { 0 },
+};
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */
@@ -76,13 +82,20 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->source.lines.path, self->line_no);
         if (violated)
-            text_addf(&text, "violated at %" PRId64 " us", event->t_us);
+            text_addf(&text, "violated at %s", words_moment(event->t_us).data);
         else
             text_add(&text, "failed in the run");
     }
 
     text_add(&text, ": ");
-    text_add(&text, violated ? event->detail : event->statement);
+    if (violated)
+        text_add(&text, event->detail);
+    else
+        event_add_statement(event->statement, &self->source.header.elect.timers, &text);
+
+    if (self->outcome.failure_count < OUTCOME_FAILURES_MAX)
+        self->outcome.failure[self->outcome.failure_count].is_loss =
+            violated && event->property == PROPERTY_W1 && monitor_fails(&self->monitor, event);
     /* Expected violations do not fail the run, nor, without --strict-liveness, missed liveness
      * of the built-in election on threads, which depends on the machine's load. */
     if (!violated || monitor_fails(&self->monitor, event))
@@ -285,8 +298,8 @@ static int verify_main(const struct options *options) {
 const struct subcommand cmd_verify = {
     .name = "verify",
     .operands = "TRACE|LOG...",
-    .summary = "judge recorded traces, or logs, offline",
-    .options = { report_options, log_options },
+    .summary = "check recorded traces or log files",
+    .options = { verify_options, report_options, log_options },
     .has_verdict = true,
     .main = verify_main,
 };

@@ -11,7 +11,7 @@
 #include "io/print.h"
 
 /* Prints `markup` as it is, and then `text` with XML's special characters escaped. */
-void junit_print(FILE *out, const char *markup, const char *text) {
+static void junit_print(FILE *out, const char *markup, const char *text) {
     static const char special[] = "<>&\"";
     static const char *const entities[] = { "lt", "gt", "amp", "quot" };
     print_lines(out, markup);
@@ -67,8 +67,7 @@ static void close_element(struct junit *self) {
     self->element = NULL;
 }
 
-/* Closes the last case, if there is one. */
-static void close_case(struct junit *self) {
+void junit_end_case(struct junit *self) {
     close_element(self);
     if (self->is_in_case)
         fputs("  </testcase>\n", self->cases);
@@ -78,14 +77,15 @@ static void close_case(struct junit *self) {
 void junit_case(struct junit *self, const char *name, int64_t time_us, enum junit_result result,
                 const char *message) {
     static const char *const elements[JUNIT_RESULTS] = { NULL, "failure", "error", "skipped" };
-    close_case(self);
+    junit_end_case(self);
     self->count[result]++;
-    self->time_us += time_us;
+    self->time_us += time_max(time_us, 0);
     self->is_in_case = true;
 
     junit_print(self->cases, "  <testcase classname=\"ringleader\" name=\"", name);
     fputc('"', self->cases);
-    print_time(self->cases, time_us);
+    if (time_us != JUNIT_UNTIMED)
+        print_time(self->cases, time_us);
     fputs(">\n", self->cases);
     self->element = elements[result];
     if (self->element == NULL)
@@ -112,7 +112,7 @@ void junit_output(struct junit *self, const char *line) {
 }
 
 void junit_end(struct junit *self) {
-    close_case(self);
+    junit_end_case(self);
     if (self->cases != self->out) {
         fclose(self->cases);
         print_head(self, true);

@@ -16,6 +16,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#define JUNIT_UNTIMED INT64_C(-1)
+
 enum junit_result {
     JUNIT_PASSED,
     JUNIT_FAILED,  /* what is under test is at fault */
@@ -31,29 +33,22 @@ struct junit {
     char *buffer;
     size_t bytes;
     uint64_t count[JUNIT_RESULTS];
-    int64_t time_us;
+    int64_t time_us; /* the sum of the cases; the caller may set it before junit_end() */
     bool is_in_case;
     const char *element; /* the open element within the case, or NULL */
 };
 
 /* Begins a report with one suite.  *self must stay where it is until junit_end(). */
 void junit_begin(struct junit *self, FILE *out, const char *suite);
-/* Adds a case that took time_us.  `message` says in one line why it did not pass; it is ignored if
- * it passed. */
+/* Adds a case that took time_us, or JUNIT_UNTIMED.  `message` says in one line why it did not pass;
+ * it is ignored if it passed. */
 void junit_case(struct junit *self, const char *name, int64_t time_us, enum junit_result result,
                 const char *message);
 /* Adds a line to the explanation of the last case, or to its output if it passed or has some. */
 void junit_line(struct junit *self, const char *line);
 /* Adds a line to the output of the last case. */
 void junit_output(struct junit *self, const char *line);
+/* Ends the last case, so that what is written to self->cases next is about the whole suite. */
+void junit_end_case(struct junit *self);
 /* Writes the report, and frees what was collected. */
 void junit_end(struct junit *self);
-
-/* A format; its argument is the number of cases. */
-#define JUNIT_HEAD                                                                                 \
-    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"ringleader\" tests=\"%d\">\n"
-/* The beginning of a case, up to its name. */
-#define JUNIT_CASE "  <testcase classname=\"ringleader\" name=\""
-
-/* Prints the markup as it is, and then the text escaped. */
-void junit_print(FILE *out, const char *markup, const char *text);

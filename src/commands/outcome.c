@@ -2,16 +2,16 @@
  * report. */
 #include "commands/outcome.h"
 
+#include <string.h>
+
 #include "base/error.h"
 #include "base/text.h"
 #include "commands/options.h"
 #include "judge/monitor.h"
-#include "judge/unjudged.h"
+#include "judge/verdict.h"
 #include "run/setup.h"
-#include "trace/property.h"
 #include "trace/state.h"
 #include "trace/summary.h"
-#include "trace/writes.h"
 #include "view/story.h"
 
 /* Counts a failure.  The first few are kept, with their text and the story of the incident in
@@ -30,6 +30,9 @@ void outcome_fail(struct outcome *self, const char *text, const struct story *in
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return;
+    if (!self->has_results)
+        self->summary = summary_unmeasured();
+
     /* setup_fail() prints the error and returns its exit code.  An earlier violation outranks
      * it. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
@@ -41,22 +44,47 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
  * or W1 (no acknowledged write is lost) where clients write. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options) {
+    /* The bits are those of enum property, and the bit PROPERTY_COUNT for `--require all`. */
+    const struct verdict verdict =
+        verdict_of(monitor, now_us, self->scenario_file, options_word_bits(options, "require", 0));
     struct text hint = text_in(self->hint, sizeof self->hint);
     self->verdict = monitor->verdict;
+    self->has_results = true;
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
-    self->summary = summary_of(&monitor->state, now_us);
-    self->unjudged = monitor_unjudged(monitor, now_us);
     self->logs = monitor->state.logs;
     self->writes = monitor->state.writes;
     /* Why no program seems to lead, or a real system's last warning; else it stays empty. */
     (void)monitor_hint(monitor, &hint);
 
-    /* A bit for each enum property, and the bit PROPERTY_COUNT for `--require all`.  Writes are
-     * not ready if a real system never finished starting. */
-    uint64_t required = options_word_bits(options, "require", 0);
-    if (self->header.has_clients || !writes_ready(&self->writes))
-        required |= 1u << PROPERTY_W1; /* the verdict depends on it */
-    if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)
-        self->verdict.exit = EXIT_INCONCLUSIVE;
+    self->verdict.exit = verdict.exit;
+    self->summary = verdict.summary;
+    self->unjudged = verdict.unjudged;
+    self->caveat = verdict.caveat;
+    memcpy(self->reason, verdict.reason, sizeof self->reason);
+}
+
+const char *outcome_word(const struct outcome *self) {
+    const bool is_cut = self->cut_short && self->verdict.exit == EXIT_INCONCLUSIVE;
+    return is_cut ? "CUT" : verdict_word(self->verdict.exit);
+}
+
+/* An error may have changed the exit code since outcome_end(). */
+const char *outcome_reason(const struct outcome *self) {
+    static char text[64];
+    const int exit = self->verdict.exit;
+    if (exit == EXIT_INCONCLUSIVE && self->cut_short)
+        return "the trace is incomplete; no violation up to its end";
+    if (exit == EXIT_HOLDS || exit == EXIT_VIOLATED || exit == EXIT_INCONCLUSIVE) {
+        if (self->reason[0] != '\0')
+            return self->reason;
+    }
+
+    if (self->failure_count > 0)
+        return self->failure[0].text;
+    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
+    if (exit <= EXIT_SIGNAL_BASE)
+        return "failed";
+
+    return text_format(text, sizeof text, "ended by signal %d", exit - EXIT_SIGNAL_BASE);
 }

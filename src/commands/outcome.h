@@ -8,6 +8,7 @@
 #include "commands/options.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
+#include "judge/verdict.h"
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/state.h"
@@ -19,18 +20,25 @@ enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
 
 struct outcome {
     const char *name, *source; /* borrowed: of the scenario or trace, and of its file */
+    const char *scenario_file; /* borrowed: the file with the expectations, or NULL if unknown */
     struct trace_header header;
     struct trace_verdict verdict;
+    bool has_results;  /* outcome_end() was called; else the run could not begin */
     int64_t t_us;      /* cluster time at its end */
     bool cut_short;    /* a trace that ends before its verdict */
     int failure_count; /* all of them; only the first OUTCOME_FAILURES_MAX are kept */
     struct {
         char text[OUTCOME_LINE_BYTES];
         struct story incident; /* in which it happened; may be empty */
+        bool is_loss;          /* it says no more than that writes are lost */
     } failure[OUTCOME_FAILURES_MAX];
     bool violated_first; /* the first failure is a violation, not an expectation */
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */
+    char again[OUTCOME_LINE_BYTES];        /* a command that repeats the run, or "" */
+    bool look_repeats;                     /* `look` repeats it, too */
+    char reason[VERDICT_REASON_BYTES];     /* see outcome_reason() */
+    const char *caveat;                    /* as in struct verdict */
     char hint[OUTCOME_LINE_BYTES];         /* that --leader-sends is missing or wrong, or "" */
     struct summary summary;                /* the four numbers */
     struct availability availability;
@@ -43,6 +51,11 @@ struct outcome {
 static inline int outcome_failures_kept(const struct outcome *self) {
     return self->failure_count < OUTCOME_FAILURES_MAX ? self->failure_count : OUTCOME_FAILURES_MAX;
 }
+/* Returns the first word of the verdict: PASS, FAIL, OPEN, CUT (a trace is incomplete) or ERROR. */
+const char *outcome_word(const struct outcome *self);
+/* Returns in a few words why the run did not pass, or what held.  It is valid until the next call.
+ */
+const char *outcome_reason(const struct outcome *self);
 /* Adds a failure.  `incident` may be NULL. */
 void outcome_fail(struct outcome *self, const char *text, const struct story *incident);
 /* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */

@@ -214,6 +214,10 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     if (!read_value(row, &value))
         return refuse_value(row, text, info);
 
+    /* A flag counts how often it is given, as in -vv. */
+    if (row->argument[0] == '\0')
+        value.number = options_number(self, row->name, 0) + 1;
+
     options_set(self, value);
     return ERR_NONE;
 }

@@ -1,5 +1,5 @@
-/* Reports the outcomes of runs or traces as text, JSON, TAP or JUnit XML.  Text and JSON share
- * their code: writer_text() writes only text, writer_put() only JSON, and writer_show() both.
+/* Reports the outcomes of runs or traces as text, JSON, TAP or JUnit XML.  The text says why
+ * a run failed, then its numbers, with -v the details, and then the failures.
  *
  * An outcome has the verdict of one run, with its exit code and counts, and its first failures.
  * An incident is a disturbance and what follows until the cluster has settled; its story lists
@@ -11,7 +11,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -29,111 +28,218 @@
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/property.h"
+#include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
 #include "why/words.h"
 
 const struct option_row report_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),
-    { "strict-liveness", "", .help = "L1-L3 fail a threaded run, too" },
+    { "strict-liveness", "", .help = "late elections also fail a run on real threads" },
     JUDGE_OPTION,
     QUIET_OPTION,
     { 0 },
 };
 
-/* Returns in one line why a run did not pass.  The text is valid until the next call. */
-static const char *main_reason(const struct outcome *self) {
-    static char text[64];
-    if (self->failure_count > 0)
-        return self->failure[0].text;
-    if (self->verdict.exit == EXIT_INCONCLUSIVE)
-        return "not everything could be judged";
-    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
-    if (self->verdict.exit <= EXIT_SIGNAL_BASE)
-        return "failed";
-
-    return text_format(text, sizeof text, "ended by signal %d",
-                       self->verdict.exit - EXIT_SIGNAL_BASE);
-}
-
 /* ---- parts of several formats ---------------------------------------------------------------- */
 
-/* Prints a line about a failure: escaped for JUnit, and otherwise indented. */
-static void put_line(const struct report *self, const char *line) {
+/* Prints a line below the verdict: into the test case of JUnit, and otherwise indented. */
+static void put_line(struct report *self, const char *line) {
     if (self->format == REPORT_JUNIT)
-        junit_print(self->out.out, "", line);
+        junit_line(&self->junit, line);
     else
-        print(self->out.out, "      %s", line);
-    fputc('\n', self->out.out);
+        print(self->out.out, VERDICT_INDENT "%s\n", line);
 }
 
-/* Prints the failures of a run, for text and JUnit, and the command to look at them.  The story
- * of an incident is told once, after the last failure that happened in it. */
-static void put_failures(const struct report *self, const struct outcome *outcome) {
+/* Prints the steps of an incident.  Lost writes are a step already, so the violation that they are
+ * is left out. */
+static void put_story(struct report *self, const struct story *story) {
+    for (int k = 0; k < story->count; k++) {
+        const struct story_step *step = &story->step[k];
+        if (step->kind == STORY_VIOLATION && step->property == PROPERTY_W1)
+            continue;
+
+        struct text line = text_local(160);
+        text_addf(&line, "%10s  ", words_moment(step->t_us).data);
+        /* `false` asks for the step's full sentence, not the brief one. */
+        story_step_describe(step, false, &line);
+        put_line(self, line.data);
+    }
+}
+
+/* Prints the failures of a run, for text and JUnit, and the commands to repeat it and to look at
+ * it. The story of an incident is told once, after the last failure that happened in it. */
+static void put_failures(struct report *self, const struct outcome *outcome) {
     const int count = outcome_failures_kept(outcome);
     for (int i = 0; i < count; i++) {
         const struct story *story = &outcome->failure[i].incident;
-        put_line(self, outcome->failure[i].text);
+        /* The text has told of lost writes above. */
+        if (!outcome->failure[i].is_loss || self->format == REPORT_JUNIT || self->is_verbose)
+            put_line(self, outcome->failure[i].text);
+
         /* The next failure is in the same incident.  A story without steps is no incident. */
         if (i + 1 < count && outcome->failure[i + 1].incident.count > 0 &&
             outcome->failure[i + 1].incident.began_us == story->began_us)
             continue;
-
-        for (int k = 0; k < story->count; k++) {
-            struct text line = text_local(100);
-            text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).data);
-            /* `false` asks for the step's full sentence, not the brief one. */
-            story_step_describe(&story->step[k], false, &line);
-            put_line(self, line.data);
-        }
+        put_story(self, story);
     }
 
     if (outcome->failure_count > count)
         put_line(self, text_temp("... and %d more", outcome->failure_count - count));
+
+    /* Whatever else is missing, the seed of a run that we played is always told. */
+    if (outcome->again[0] != '\0' && !outcome->look_repeats)
+        put_line(self, text_temp("again: %s", outcome->again));
+    else if (outcome->scenario_file != NULL && outcome->has_results && !outcome->look_repeats)
+        put_line(self,
+                 text_temp("again: the same command with --seed %" PRIu64, outcome->header.seed));
     if (outcome->look[0] != '\0')
         put_line(self, outcome->look);
 }
 
-/* Writes the longest outage that logs show.  They give only a range for its length, and may not
- * show every outage. */
-static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
-    struct text range = text_local(64);
-    duration_range_describe(logs->longest, &range);
-    /* least_us and most_us bound the length; `assumed`: only if the members' clocks agree. */
-    if (logs->longest.most_us == 0)
-        writer_text(out, "no outage is logged");
-    else
-        writer_text(out, "longest outage %s%s", range.data,
-                    logs->longest.assumed ? " if the clocks agree" : "");
+/* Returns the line with the numbers of a run.  It is valid until the next call. */
+static const char *numbers_line(const struct outcome *outcome) {
+    static char line[128];
+    if (!subject_info[outcome->header.subject].has_log_events)
+        return print_numbers(&outcome->summary, 0);
 
-    /* most_us is TIME_NEVER if the outage goes beyond an end of the logs. */
-    writer_put(out, "outage_least_us", logs->longest.least_us);
-    if (logs->longest.most_us != TIME_NEVER)
-        writer_put(out, "outage_most_us", logs->longest.most_us);
+    /* Logs give only a range for the length of an outage, and may not show every one. */
+    const struct duration_range longest = outcome->logs.longest;
+    struct text range = text_local(64);
+    duration_range_describe(longest, &range);
+    if (longest.most_us == 0)
+        return "no outage is logged";
+
+    return text_format(line, sizeof line, "longest outage %s%s", range.data,
+                       longest.assumed ? " if the clocks agree" : "");
 }
 
-/* Writes what became of the writes of a real system's clients, if there were any.  on_terminal
- * gives them lines of their own; scripts get everything in one line. */
-static void put_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
-    /* pause_us is the longest time without a durable write, and two_us the time in which two
-     * leaders acknowledged writes. */
-    const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
-    if (outcome->writes.acknowledged > 0) {
-        struct text writes = text_local(600);
-        writes_describe(&outcome->writes, &writes);
-        writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ",
-                    writes.data);
-        if (cost.pause_us == 0)
-            writer_text(out, "longest outage 0");
-        else
-            writer_text(out, "longest outage %s (no durable write)",
-                        short_seconds(cost.pause_us).data);
+/* ---- text ------------------------------------------------------------------------------------ */
+
+/* Prints the counts of a run: "3 of 3 expectations met, 0 violations, 2 elections, ...". */
+static void put_counts(struct report *self, const struct outcome *outcome) {
+    const struct trace_verdict *verdict = &outcome->verdict;
+    const bool logs = outcome->header.subject == SUBJECT_LOGS;
+    struct text line = text_local(OUTCOME_LINE_BYTES);
+    if (logs)
+        text_addf(&line, "logs of %s", outcome->header.logs.system);
+    else
+        text_addf(&line, "%" PRIu64 " of %" PRIu64 " expectations met", verdict->expectations_met,
+                  verdict->expectations_met + verdict->expectations_failed);
+
+    text_addf(&line, ", %" PRIu64 " violation%s", verdict->violations, plural(verdict->violations));
+    text_addf(&line, ", %" PRIu64 " election%s", verdict->elections, plural(verdict->elections));
+    text_addf(&line, ", %" PRIu64 " event%s", verdict->events, plural(verdict->events));
+    if (!logs)
+        text_addf(&line, ", seed %" PRIu64, outcome->header.seed);
+    put_line(self, line.data);
+}
+
+/* Prints what -v tells about the four numbers. */
+static void put_number_details(struct report *self, const struct outcome *outcome) {
+    const struct summary *summary = &outcome->summary;
+    if (summary->failovers > 1)
+        put_line(self, text_temp("%" PRIu64 " failovers, of which the longest is shown",
+                                 summary->failovers));
+
+    if (summary->longest.length_us > 0) {
+        struct text line = text_local(OUTCOME_LINE_BYTES);
+        text_addf(&line, "longest outage %s", summary_time(summary->longest.length_us).data);
+        outage_describe(&summary->longest, &line);
+        put_line(self, line.data);
     }
 
+    if (summary->claimed_us > 0)
+        put_line(self, text_temp("two nodes claimed to lead for %s",
+                                 summary_time(summary->claimed_us).data));
+
+    if (outcome->writes.acknowledged > 0) {
+        struct text line = text_local(600);
+        text_add(&line, "writes: ");
+        writes_describe(&outcome->writes, &line);
+        put_line(self, line.data);
+    }
+}
+
+/* Prints a line for each reason why properties were not checked. */
+static void put_unjudged(struct report *self, const struct unjudged *unjudged) {
+    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+        struct text group = text_local(400);
+        unjudged_describe_reason(unjudged, why, &group);
+        if (group.length > 0)
+            put_line(self, text_temp("not checked: %s", group.data));
+    }
+}
+
+/* Prints what follows the numbers: the details if they are wanted, and what must be said anyway. */
+static void put_remarks(struct report *self, const struct outcome *outcome, bool with_details) {
+    const int exit = outcome->verdict.exit;
+    if (with_details) {
+        put_counts(self, outcome);
+        put_number_details(self, outcome);
+    }
+
+    if (with_details || (exit == EXIT_INCONCLUSIVE && !outcome->cut_short))
+        put_unjudged(self, &outcome->unjudged);
+    else if (exit == EXIT_HOLDS && outcome->caveat != NULL)
+        put_line(self, outcome->caveat);
+
+    /* A hint says why no program seems to lead, or repeats a real system's last warning. */
+    if (outcome->hint[0] != '\0')
+        put_line(self, outcome->hint);
+}
+
+/* Prints the fourth number, the lost writes, unless the reason of the verdict has told it. */
+static void put_writes(struct report *self, const struct outcome *outcome) {
+    struct text writes = text_local(VERDICT_REASON_BYTES);
+    summary_describe_writes(&outcome->summary, &writes);
+    if (strstr(outcome_reason(outcome), writes.data) == NULL)
+        put_line(self, writes.data);
+}
+
+/* Did an error or a signal end the run, so that it has no verdict? */
+static bool is_broken_off(const struct outcome *outcome) {
+    return text_equal(outcome_word(outcome), "ERROR");
+}
+
+/* Prints one outcome for people. */
+static void put_text(struct report *self, const struct outcome *outcome) {
+    print_verdict_line(self->out.out, outcome_word(outcome), outcome->name,
+                       outcome_reason(outcome));
+    if (is_broken_off(outcome))
+        return;
+
+    put_line(self, numbers_line(outcome));
+    put_writes(self, outcome);
+    put_remarks(self, outcome, self->is_verbose);
+    if (outcome->verdict.exit != EXIT_HOLDS)
+        put_failures(self, outcome);
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+/* Writes the figures that are older than `summary`.  Unlike it they count every node that claims to
+ * lead, and the first election as an outage. */
+static void put_json_outages(struct writer *out, const struct outcome *outcome) {
+    if (subject_info[outcome->header.subject].has_log_events) {
+        /* most_us is TIME_NEVER if the outage goes beyond an end of the logs. */
+        writer_put(out, "outage_least_us", outcome->logs.longest.least_us);
+        if (outcome->logs.longest.most_us != TIME_NEVER)
+            writer_put(out, "outage_most_us", outcome->logs.longest.most_us);
+        return;
+    }
+
+    writer_put(out, "outage_us", outcome->availability.longest.length_us);
+    writer_put(out, "outage_from_us", outcome->availability.longest.from_us);
+    writer_put(out, "two_leaders_us", outcome->availability.split_us);
     if (!outcome->header.has_clients)
         return;
 
+    /* pause_us is the longest time without a durable write, and two_us the time in which two
+     * leaders acknowledged writes. */
+    const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", outcome->writes.acknowledged);
     writer_put(out, "lost", outcome->writes.lost);
@@ -143,70 +249,13 @@ static void put_writes(struct writer *out, const struct outcome *outcome, bool o
     writer_end(out);
 }
 
-/* Writes the figures of availability and what could not be judged, as in "longest outage 155 ms,
- * two leaders 0; not judged: L1 (give --recover)".  on_terminal allows line breaks. */
-static void put_outages(struct writer *out, const struct outcome *outcome, bool on_terminal) {
-    if (subject_info[outcome->header.subject].has_log_events) {
-        put_logged_outage(out, &outcome->logs);
-    } else {
-        /* split_us is the time with two leaders, and `longest` the longest time with none.  With
-         * clients, "outage" is kept for the time without writes. */
-        const int64_t split_us = outcome->availability.split_us;
-        writer_text(out, "%s %s", outcome->header.has_clients ? "no leader for" : "longest outage",
-                    short_time(outcome->availability.longest.length_us).data);
-        writer_put(out, "outage_us", outcome->availability.longest.length_us);
-        writer_put(out, "outage_from_us", outcome->availability.longest.from_us);
-        writer_put(out, "two_leaders_us", split_us);
-        writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).data : "0");
-        put_writes(out, outcome, on_terminal);
-    }
-
-    writer_unjudged(out, "not_judged", &outcome->unjudged);
-}
-
-/* ---- the formats ----------------------------------------------------------------------------- */
-
-/* Returns the word that begins a run's summary: CUT is for a trace that was cut short, OPEN for
- * any other inconclusive one.  Returns NULL if an error or a signal ended the run. */
-static const char *verdict_word(const struct outcome *outcome) {
-    switch (outcome->verdict.exit) {
-    case EXIT_HOLDS:
-        return "PASS";
-    case EXIT_VIOLATED:
-        return "FAIL";
-    case EXIT_INCONCLUSIVE:
-        return outcome->cut_short ? "CUT" : "OPEN";
-    default:
-        return NULL;
-    }
-}
-
-/* Writes one outcome: as text a summary and then the failures, as JSON one object. */
-static void put_text_or_json(struct report *self, const struct outcome *outcome) {
-    const struct trace_header *header = &outcome->header;
-    const struct trace_verdict *verdict = &outcome->verdict;
+/* Writes what ran. */
+static void put_json_subject(struct writer *out, const struct trace_header *header) {
     const bool logs = header->subject == SUBJECT_LOGS;
-    struct writer *out = &self->out;
-    /* After an error or a signal the text has only this line; the JSON keeps its usual form. */
-    if (verdict_word(outcome) == NULL && !out->json) {
-        writer_text(out, "ERROR %s: %s\n", outcome->name, main_reason(outcome));
-        return;
-    }
-
-    writer_new_line(out);
-    writer_begin(out, NULL, '{');
-    writer_text(out, "%-5s ", verdict_word(outcome));
-    writer_show(out, "name", outcome->name, "%s: ");
-    writer_put(out, "file", outcome->source);
-    writer_put(out, "exit", verdict->exit);
-    if (outcome->cut_short)
-        /* With NULL for its format this is written only to the JSON. */
-        writer_bool(out, "complete", false, NULL);
-
     writer_put(out, "engine", logs ? "logs" : engine_name(header->engine));
     writer_put(out, "nodes", header->elect.nodes);
     if (logs)
-        writer_show(out, "system", header->logs.system, "logs of %s");
+        writer_put(out, "system", header->logs.system);
     else
         writer_put(out, "quorum", quorum_table[header->elect.policy].name);
     if (subject_info[header->subject].runs_command)
@@ -216,40 +265,46 @@ static void put_text_or_json(struct report *self, const struct outcome *outcome)
         writer_put(out, "system", header->programs.system);
         writer_put(out, "timeouts", header->programs.timeouts);
     }
+}
 
+/* Writes one outcome as an object. */
+static void put_json(struct writer *out, const struct outcome *outcome) {
+    const struct trace_verdict *verdict = &outcome->verdict;
+    writer_new_line(out);
+    writer_begin(out, NULL, '{');
+    writer_put(out, "name", outcome->name);
+    writer_put(out, "file", outcome->source);
+    writer_put(out, "exit", verdict->exit);
+    if (outcome->cut_short)
+        writer_bool(out, "complete", false, NULL);
+
+    put_json_subject(out, &outcome->header);
     writer_put(out, "t_us", outcome->t_us);
     writer_begin(out, "expectations", '{');
     writer_put(out, "met", verdict->expectations_met);
     writer_put(out, "failed", verdict->expectations_failed);
     writer_end(out);
-    if (!logs)
-        writer_text(out, "%" PRIu64 " of %" PRIu64 " expectations met", verdict->expectations_met,
-                    verdict->expectations_met + verdict->expectations_failed);
+    writer_put(out, "violations", verdict->violations);
+    writer_put(out, "elections", verdict->elections);
+    writer_put(out, "events", verdict->events);
+    if (outcome->header.subject != SUBJECT_LOGS)
+        writer_seed(out, "seed", outcome->header.seed, NULL);
 
-    /* In these formats the first %s is the number, and the second the "s" of a plural. */
-    writer_show(out, "violations", verdict->violations, ", %s violation%s");
-    writer_show(out, "elections", verdict->elections, ", %s election%s");
-    writer_show(out, "events", verdict->events, ", %s event%s");
-    if (!logs)
-        writer_seed(out, "seed", header->seed, ", seed %s");
-
-    const bool on_terminal = isatty(fileno(out->out)) != 0; /* scripts get one line */
-    writer_text(out, on_terminal ? "\n      " : "; ");
-    put_outages(out, outcome, on_terminal);
-    writer_text(out, "\n");
-    /* A hint says why no program seems to lead, or repeats a real system's last warning. */
+    put_json_outages(out, outcome);
+    writer_unjudged(out, "not_judged", &outcome->unjudged);
     if (outcome->hint[0] != '\0')
-        writer_show(out, "hint", outcome->hint, "      %s\n");
+        writer_put(out, "hint", outcome->hint);
 
     writer_begin(out, "failures", '[');
     for (int i = 0; i < outcome_failures_kept(outcome); i++)
         writer_put(out, NULL, outcome->failure[i].text);
     writer_end(out);
+    writer_put(out, "reason", outcome_reason(outcome));
     writer_summary(out, "summary", &outcome->summary);
     writer_end(out);
-    if (!out->json && verdict->exit != EXIT_HOLDS)
-        put_failures(self, outcome);
 }
+
+/* ---- TAP and JUnit --------------------------------------------------------------------------- */
 
 /* Prints a line of the YAML block in TAP.  `string` is quoted as in JSON, which is valid YAML,
  * too. */
@@ -259,55 +314,62 @@ static void put_yaml(FILE *out, const char *key, const char *string) {
     fputc('\n', out);
 }
 
-/* Writes one outcome as a test of TAP version 13: "ok" or "not ok", a YAML block about any
- * failure, and the outages as a comment. */
+/* Prints the four numbers as a part of the YAML block. */
+static void put_yaml_summary(FILE *out, const struct summary *summary) {
+    fputs("  summary:\n", out);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        const int64_t value = summary_value(summary, number);
+        print(out, "    %s: %s\n", summary_info[number].key,
+              value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
+    }
+}
+
+/* Writes one outcome as a test of TAP version 13: "ok" or "not ok", a YAML block with any failure
+ * and the four numbers, and these again as a comment for people. */
 static void put_tap(struct report *self, const struct outcome *outcome) {
     FILE *out = self->out.out;
     const bool holds = outcome->verdict.exit == EXIT_HOLDS;
     print(out, "%s %d - ", holds ? "ok" : "not ok", self->passed + self->failed + 1);
     print_escaped(out, outcome->name, "#\\"); /* "x # TODO" would be a directive */
-    fputc('\n', out);
+    fputs("\n  ---\n", out);
 
     if (!holds) {
-        fputs("  ---\n", out);
         put_yaml(out, "file:", outcome->source);
         /* Only what we ran ourselves has a seed; logs have none. */
         if (subject_info[outcome->header.subject].takes_faults)
             print(out, "  seed: \"%" PRIu64 "\"\n", outcome->header.seed);
 
-        put_yaml(out, "message:", main_reason(outcome));
+        put_yaml(out, "message:", outcome_reason(outcome));
         if (outcome->failure_count > 0)
             fputs("  failures:\n", out);
         for (int i = 0; i < outcome_failures_kept(outcome); i++)
             put_yaml(out, "  -", outcome->failure[i].text);
-
-        fputs("  ...\n", out);
     }
 
-    fputs("# ", out);
-    put_outages(&self->out, outcome, false);
-    fputc('\n', out);
+    put_yaml_summary(out, &outcome->summary);
+    fputs("  ...\n", out);
+    if (!is_broken_off(outcome))
+        print(out, "# %s\n", numbers_line(outcome));
 }
 
 /* Writes one outcome as a JUnit test case, whose time is cluster time.  A violation is a
  * "failure", and anything else that did not pass is an "error". */
 static void put_junit(struct report *self, const struct outcome *outcome) {
-    FILE *out = self->out.out;
-    const char *kind = outcome->verdict.exit == EXIT_VIOLATED ? "failure" : "error";
-    junit_print(out, JUNIT_CASE, outcome->name);
-    print(out, "\" time=\"%" PRId64 ".%06" PRId64 "\">\n", outcome->t_us / US_PER_S,
-          outcome->t_us % US_PER_S);
-    if (outcome->verdict.exit != EXIT_HOLDS) {
-        junit_print(out, text_temp("    <%s message=\"", kind), main_reason(outcome));
-        fputs("\">", out);
-        put_failures(self, outcome);
-        print(out, "</%s>\n", kind);
-    }
+    enum junit_result result = outcome->verdict.exit == EXIT_VIOLATED ? JUNIT_FAILED : JUNIT_ERROR;
+    if (outcome->verdict.exit == EXIT_HOLDS)
+        result = JUNIT_PASSED;
 
-    fputs("    <system-out>", out);
-    put_outages(&self->out, outcome, false);
-    fputs("</system-out>\n  </testcase>\n", out);
+    junit_case(&self->junit, outcome->name, outcome->t_us, result, outcome_reason(outcome));
+    if (result != JUNIT_PASSED)
+        put_failures(self, outcome);
+    if (is_broken_off(outcome))
+        return;
+
+    junit_output(&self->junit, numbers_line(outcome));
+    put_remarks(self, outcome, true);
 }
+
+/* ---- the report ------------------------------------------------------------------------------ */
 
 /* Starts a report on `total` runs in the format of --format, and writes its head. */
 void report_begin(struct report *self, FILE *out, const struct options *options, int total) {
@@ -315,11 +377,12 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
     *self = (struct report){ .out = { .out = out, .json = options_json(options) },
                              .format = (enum report_format)options_word_index(options, "format",
                                                                               REPORT_TEXT),
+                             .is_verbose = options_has(options, "verbose"),
                              .total = total };
     if (self->format == REPORT_TAP)
         print(out, "TAP version 13\n1..%d\n", total);
     if (self->format == REPORT_JUNIT)
-        print(out, JUNIT_HEAD, total);
+        junit_begin(&self->junit, out, "ringleader");
 
     /* These write nothing unless the format is JSON. */
     writer_begin(&self->out, NULL, '{');
@@ -333,18 +396,15 @@ void report_outcome(struct report *self, const struct outcome *outcome) {
         put_tap(self, outcome);
     else if (self->format == REPORT_JUNIT)
         put_junit(self, outcome);
+    else if (self->format == REPORT_JSON)
+        put_json(&self->out, outcome);
     else
-        put_text_or_json(self, outcome);
+        put_text(self, outcome);
+
     if (outcome->verdict.exit == EXIT_HOLDS)
         self->passed++;
     else
         self->failed++;
-
-    /* The summary names each property that any run left unjudged, with the latest reason. */
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (outcome->unjudged.why[i] != UNJUDGED_NOT)
-            self->unjudged.why[i] = outcome->unjudged.why[i];
-    }
 
     fflush(self->out.out);
     /* Remember why a write failed, if one did, for the message at exit. */
@@ -357,10 +417,13 @@ void report_end(struct report *self) {
     struct writer *out = &self->out;
     const int count = self->passed + self->failed;
     if (self->format == REPORT_JUNIT) {
-        writer_text(out, "</testsuite>\n");
+        for (int i = count; i < self->total; i++)
+            junit_case(&self->junit, text_temp("run %d of %d", i + 1, self->total), 0,
+                       JUNIT_SKIPPED, "ringleader was stopped before this run");
+        junit_end(&self->junit);
     } else if (self->format == REPORT_TAP) {
         if (count < self->total)
-            writer_text(out, "Bail out! ended before all were played\n");
+            writer_text(out, "Bail out! ringleader was stopped before all scenarios were played\n");
     } else if (out->json || count > 1) {
         if (out->json)
             fputc('\n', out->out);
@@ -369,9 +432,6 @@ void report_end(struct report *self) {
         writer_end(out);
         writer_show(out, "passed", self->passed, "%s passed, ");
         writer_show(out, "failed", self->failed, "%s failed");
-        if (!out->json)
-            writer_unjudged(out, NULL, &self->unjudged);
-
         writer_text(out, "\n");
         writer_end(out);
     }

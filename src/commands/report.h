@@ -1,13 +1,14 @@
 /* The report of `run` and `verify`: one outcome after the other, as text, JSON, TAP or JUnit. */
 #pragma once
 
+#include <stdbool.h>
 #include <stdio.h>
 
+#include "commands/junit.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/outcome.h"
 #include "io/writer.h"
-#include "judge/unjudged.h"
 
 enum report_format { REPORT_TEXT, REPORT_JSON, REPORT_TAP, REPORT_JUNIT }; /* as in --format */
 
@@ -17,9 +18,10 @@ extern const struct option_row report_options[];
 struct report {
     struct writer out;
     enum report_format format;
+    struct junit junit;
+    bool is_verbose;
     int total; /* outcomes that will come */
     int passed, failed;
-    struct unjudged unjudged; /* in any of them */
 };
 
 /* Prints what comes before the first of `total` outcomes, in the format that --format names. */

@@ -38,6 +38,7 @@
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "view/story.h"
+#include "why/words.h"
 
 /* Collects the failures of a run, each with the incident in which it happened. */
 struct collector {
@@ -69,17 +70,18 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         int i = 0;
         while (i < scenario->count && scenario->line[i].line != event->scenario_line)
             i++;
-        text_format(failure, sizeof failure,
-                    "%.100s:%" PRIu32 ":%" PRIu32 ": failed at %" PRId64 " ms: %.200s",
+
+        struct text statement = text_local(EVENT_TEXT_BYTES);
+        event_add_statement(event->statement, &self->job->header.elect.timers, &statement);
+        text_format(failure, sizeof failure, "%.100s:%" PRIu32 ":%" PRIu32 ": failed at %s: %s",
                     self->job->shown, event->scenario_line,
-                    i < scenario->count ? scenario->line[i].column : 1, event->t_us / US_PER_MS,
-                    event->statement);
+                    i < scenario->count ? scenario->line[i].column : 1,
+                    words_moment(event->t_us).data, statement.data);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
         /* The event that caused it has the number `cause_seq`.  Event N is on line N + 1 of the
          * trace, after the header. */
-        text_format(failure, sizeof failure,
-                    "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
-                    event->t_us / US_PER_MS, event->detail, event->cause_seq + 1);
+        text_format(failure, sizeof failure, "violated at %s: %.240s (trace line %" PRIu32 ")",
+                    words_moment(event->t_us).data, event->detail, event->cause_seq + 1);
         /* These two are for `grade`, which reports a violation of N1 in preference to others,
          * and tells a failed expectation from a violation. */
         outcome->violated_first |= outcome->failure_count == 0;
@@ -89,17 +91,60 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         return;
     }
 
+    if (outcome->failure_count < OUTCOME_FAILURES_MAX)
+        outcome->failure[outcome->failure_count].is_loss =
+            event->kind == EVENT_VIOLATION && event->property == PROPERTY_W1;
     outcome_fail(outcome, failure, &self->story);
     /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
     if (self->failed_us == 0)
         self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
+/* Adds what follows `ringleader run` in a command that repeats the job with its seed. */
+static void add_arguments(const struct options *options, const struct scenario_job *job,
+                          struct text *out) {
+    /* `given` has a bit for each setting that is printed as an option. */
+    struct settings settings = options->settings;
+    settings.given |= SETTING_BIT(SEED);
+    settings.seed = job->header.seed;
+    if (job->header.engine == ENGINE_SIM) {
+        settings.given |= SETTING_BIT(ENGINE);
+        settings.engine = ENGINE_SIM;
+    }
+
+    settings_print_options(&settings, out);
+    if (options_has(options, "for"))
+        text_addf(out, " --for %s", options_text(options, "for"));
+    if (options_has(options, "step"))
+        text_addf(out, " --step %s", options_text(options, "step"));
+
+    text_add_char(out, ' ');
+    if (text_equal(job->source, "-"))
+        text_add_char(out, '-');
+    else
+        text_add_shell_word(out, job->source);
+    settings_print_program(&settings, out);
+}
+
+/* Writes the command that repeats the run.  One that does not fit is left out entirely. */
+static void write_again(const struct options *options, const struct scenario_job *job,
+                        struct outcome *outcome) {
+    struct text out = text_in(outcome->again, sizeof outcome->again);
+    text_add(&out, "ringleader run");
+    if (options_has(options, "strict-liveness"))
+        text_add(&out, " --strict-liveness");
+
+    add_arguments(options, job, &out);
+    if (out.cut)
+        outcome->again[0] = '\0';
+}
+
 /* Writes the command with which the user can see the moment at_us.  It replays the trace if one
  * was written; otherwise a simulated run is first repeated with its seed, and for other runs
  * there is only advice.  A command that does not fit is left out entirely. */
 static void write_look(const struct options *options, const struct scenario_job *job, int64_t at_us,
-                       struct text *out) {
+                       struct outcome *outcome) {
+    struct text look = text_in(outcome->look, sizeof outcome->look), *out = &look;
     const char *trace = job->trace;
     if (trace[0] != '\0' && !text_equal(trace, "-")) {
         text_add(out, "look: ");
@@ -107,31 +152,21 @@ static void write_look(const struct options *options, const struct scenario_job 
         text_add(out, "to look: run it with --trace FILE, then ");
         trace = "FILE";
     } else {
-        /* `given` has a bit for each setting that is printed as an option. */
-        struct settings settings = options->settings;
-        settings.given |= SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
-        settings.seed = job->header.seed;
-        settings.engine = ENGINE_SIM;
         trace = "look.jsonl";
         text_addf(out, "look: ringleader run -q --trace %s", trace);
-        settings_print_options(&settings, out);
-        if (options_has(options, "for"))
-            text_addf(out, " --for %s", options_text(options, "for"));
-        if (options_has(options, "step"))
-            text_addf(out, " --step %s", options_text(options, "step"));
-
-        text_add_char(out, ' ');
-        text_add_shell_word(out, job->source);
-        settings_print_program(&settings, out);
+        add_arguments(options, job, out);
         text_add(out, "; ");
+        outcome->look_repeats = true;
     }
 
     text_add(out, "ringleader replay ");
     text_add_shell_word(out, trace);
     text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
     /* `cut` says that the text did not fit into its buffer. */
-    if (out->cut)
+    if (out->cut) {
         out->data[0] = '\0';
+        outcome->look_repeats = false;
+    }
 }
 
 /* Runs the session to its end, and prints its events and the scenario's own text as far as the
@@ -176,6 +211,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     struct collector collector = { { on_event }, job, &session.monitor, .outcome = outcome };
     *outcome = (struct outcome){ .name = job->header.scenario,
                                  .source = job->shown,
+                                 .scenario_file = job->shown,
                                  .header = job->header };
     story_init(&collector.story);
 
@@ -211,9 +247,9 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
         job->scenario->suits[0] != '\0')
         outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
-    struct text look = text_in(outcome->look, sizeof outcome->look);
+    write_again(options, job, outcome);
     if (collector.failed_us > 0)
-        write_look(options, job, collector.failed_us, &look);
+        write_look(options, job, collector.failed_us, outcome);
 
     outcome_error(outcome, session.err, &session.info);
 }

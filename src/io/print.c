@@ -5,11 +5,17 @@
  * if something did not fit. */
 #include "io/print.h"
 
+#include <langinfo.h>
+#include <locale.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/text.h"
+#include "threads/sys.h"
+#include "trace/summary.h"
 #include "election/rules.h"
 
 /* Enough for the longest path, even if all its characters are escaped. */
@@ -87,4 +93,40 @@ void print_broken_rules(FILE *out, struct rule_set broken) {
             print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
                   rule_table[rule].change);
     }
+}
+
+/* Returns whether the user's locale uses UTF-8.  If that locale is not installed, its name
+ * decides. */
+bool print_is_unicode(void) {
+    if (IN_BROWSER)
+        return true;
+
+    const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    if (locale != (locale_t)0) {
+        const bool utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
+        freelocale(locale);
+        return utf8;
+    }
+
+    /* The first of these that is set names the locale, as in POSIX. */
+    const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
+        const char *name = getenv(variables[i]);
+        if (name == NULL || name[0] == '\0')
+            continue;
+        return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;
+    }
+
+    return false;
+}
+
+const char *print_numbers(const struct summary *summary, unsigned style) {
+    static char line[200];
+    struct text text = text_in(line, sizeof line);
+    summary_describe(summary, print_is_unicode() ? style : style | SUMMARY_ASCII, &text);
+    return line;
+}
+
+void print_verdict_line(FILE *out, const char *word, const char *name, const char *reason) {
+    print(out, "%-5s %s: %s\n", word, name, reason);
 }

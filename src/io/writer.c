@@ -149,11 +149,11 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
 /* States which properties could not be judged, and why: a list in JSON, a remark in the text.
  * UNJUDGED_NOT marks a property that was judged. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
-    /* unjudged_describe() writes "S1, S3 (reason), L1 (reason)", or nothing if all were judged. */
-    struct text all = text_local(400);
+    /* unjudged_describe() writes nothing if all were judged. */
+    struct text all = text_local(600);
     unjudged_describe(unjudged, &all);
     if (all.length > 0)
-        writer_text(self, "; not judged: %s", all.data);
+        writer_text(self, "; not checked: %s", all.data);
     writer_begin(self, key, '[');
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
@@ -161,7 +161,7 @@ void writer_unjudged(struct writer *self, const char *key, const struct unjudged
             continue;
         writer_begin(self, NULL, '{');
         writer_put(self, "property", property_name(property));
-        writer_put(self, "why", unjudged_reason(unjudged->why[property]));
+        writer_put(self, "why", unjudged_in_data(unjudged->why[property]));
         writer_end(self);
     }
 

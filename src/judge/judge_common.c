@@ -6,7 +6,7 @@
  * row.  For example, in judge_common_before():
  *
  *     if (event->kind == EVENT_SEND && monitor->state.node[event->from].frozen)
- *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while stalled",
+ *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while paused",
  *                        node_name(event->from));
  *
  * See trace/event.h for events and trace/state.h for the state.  A node's term changes with
@@ -37,7 +37,8 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
-/* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a dead node ----
+/* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a node that is
+ * down ----
  *
  * The messages in flight are kept in the array `flying`, sorted by id.  The slot of a message that
  * has arrived is only marked as ended, so that the array need not be shifted each time.
@@ -79,7 +80,7 @@ static void judge_send(struct monitor *monitor, const struct event *event) {
     if (self->flying_count + self->ended_count == FLYING_MAX)
         free_ended_slots(self);
     if (self->flying_count == FLYING_MAX) {
-        report_message(monitor, event, "is one more in flight than can be judged");
+        report_message(monitor, event, "is one more in flight than can be checked");
         return;
     }
 
@@ -125,9 +126,9 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
     } else if (delivered) {
         uint64_t *last = &self->last_delivered[from][to];
         if (!monitor->state.node[to].live)
-            report_message(monitor, event, "was delivered to a dead node");
+            report_message(monitor, event, "was delivered to a node that is down");
         if (!cuts_reach(&monitor->state.cuts, from, to))
-            report_message(monitor, event, "was delivered across a cut");
+            report_message(monitor, event, "was delivered across a partition");
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
                            "was delivered although its link was cut since it was sent");
@@ -153,14 +154,17 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
 
 /* ---- O1 (outage limit): no outage is longer than `max-outage` ---- */
 
-/* Returns when the current outage will exceed `max-outage`.  Returns TIME_NEVER if no limit is
- * set, if a leader can act, or if this outage has been reported. */
+/* Returns when the current outage will exceed `max-outage`, or when the first leader is due.
+ * Returns TIME_NEVER if no limit is set, if a leader can act and commit, or if this has been
+ * reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
-    /* While no leader can act, since_us is when the outage began, which identifies it. */
-    const bool open = set_is_empty(now->leaders) && now->since_us != monitor->reported_outage_us;
-    if (!open || monitor->header.max_outage_us <= 0)
+    /* An outage is identified by when it began.  The wait for the first leader began at 0. */
+    const int64_t limit_us = monitor->header.max_outage_us, from_us = now->last_down.from_us;
+    if (limit_us <= 0 || !set_is_empty(now->able) || from_us == monitor->reported_outage_us)
         return TIME_NEVER;
-    return time_plus(now->since_us, monitor->header.max_outage_us);
+    if (!availability_is_down(now))
+        return state_first_leader_due_us(&monitor->state, limit_us);
+    return time_plus(from_us, limit_us);
 }
 
 /* Reports O1 (outage limit) once for an outage that has exceeded `max-outage` by now_us.  With
@@ -170,7 +174,7 @@ static int64_t outage_deadline_us(const struct monitor *monitor, const struct av
 __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_outage_us;
     const struct availability now = state_availability(&monitor->state, now_us);
-    struct outage outage = now.last;
+    struct outage outage = now.last_down;
     if (monitor->state.has_clients) { /* they know better than a node that says it leads */
         /* This is the longest pause in their writes since time 0, the whole run.  It is reported
          * only if it is too long and began after the last one reported. */
@@ -181,11 +185,17 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
         return;
     }
 
+    monitor->reported_outage_us = outage.from_us;
+    if (now.failovers.leader == NODE_NONE && !monitor->state.has_clients) {
+        violations_add(&monitor->found, PROPERTY_O1, "no first leader was elected within %s",
+                       short_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
+        return;
+    }
+
     struct text text =
-        violations_add(&monitor->found, PROPERTY_O1, "nobody could act for more than %s",
+        violations_add(&monitor->found, PROPERTY_O1, "the cluster was down for more than %s",
                        short_time(limit_us).data);
     outage_describe(&outage, &text);
-    monitor->reported_outage_us = outage.from_us;
 }
 
 /* A run that was to end at asked_us goes on until an outage that had begun by then has reached
@@ -195,7 +205,7 @@ int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct availability now =
         state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
-    const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
+    const bool open = outage_us != TIME_NEVER && now.last_down.from_us <= asked_us;
     /* judge_writes_open_us() is until when to wait for the clients to read back, or TIME_PAST. */
     return time_max(judge_writes_open_us(&monitor->state), open ? outage_us : TIME_PAST);
 }

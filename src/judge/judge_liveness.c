@@ -177,7 +177,7 @@ static void report_unsteady(struct monitor *monitor, uint8_t node, const char *w
     violations_add(&monitor->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s",
                    node_name(node), what,
                    half ? "nothing disturbed the ring and a quorum is connected both ways"
-                        : "nothing but revivals and crashes of followers disturbed the ring");
+                        : "nothing but revivals and kills of followers disturbed the ring");
     monitor->liveness.steady = NODE_NONE;
 }
 
@@ -212,7 +212,7 @@ void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
     }
 
     if (self->steady != NODE_NONE && now_us > monitor->state.node[self->steady].lease_us)
-        report_unsteady(monitor, self->steady, "'s lease lapsed");
+        report_unsteady(monitor, self->steady, "'s lease expired");
 }
 
 /* Takes note of a scenario's command.  Any command but a note ends the undisturbed start that L2

@@ -145,13 +145,13 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
     struct judged_program *node = &monitor->programs.node[event->node];
     if (event->term != TERM_NONE && !subject_info[monitor->state.subject].is_polled) {
         if (term_is_newer(node->term, event->term)) {
-            const char *why = node->stored ? ", and made too little of what it had stored"
+            const char *why = node->stored ? " and did not restore the term from what it had stored"
                                            : " and had stored nothing";
             struct text text = violations_add(
                 &monitor->found, PROPERTY_S3, "%s fell from term %s to %s", node_name(event->node),
                 short_term(node->term).data, short_term(event->term).data);
             if (node->restarted)
-                text_addf(&text, ": it was restarted%s", why);
+                text_addf(&text, ": it was revived%s", why);
         }
 
         monitor->programs.reports_term = true;
@@ -265,7 +265,7 @@ static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
             const bool terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
             const int64_t limit_us = terms ? monitor->header.programs.recover_us : self->overlap_us;
             violations_add(&monitor->found, terms ? PROPERTY_L1 : PROPERTY_S2,
-                           "%s %s lead at once for more than %s%s", node_name(b), node_name(a),
+                           "%s and %s lead at once for more than %s%s", node_name(b), node_name(a),
                            short_time(limit_us).data, terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
         }

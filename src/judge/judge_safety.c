@@ -159,9 +159,10 @@ static void judge_certificate(const struct judge_safety *self, const struct even
     }
 
     if (self->policy == QUORUM_ACTIVE && event->membership_version != self->version) {
-        violations_add(out, PROPERTY_S4,
-                       "%s's lease was counted by list version %u, but the list is at version %u",
-                       holder, event->membership_version, self->version);
+        violations_add(
+            out, PROPERTY_S4,
+            "%s's lease was counted by membership version %u, but the membership is at version %u",
+            holder, event->membership_version, self->version);
     }
 
     if (quorum_holds(self->policy, self->nodes, self->members, event->votes))
@@ -197,7 +198,7 @@ static void judge_promises(struct judge_safety *self, struct violations *out) {
 
         leader->uncovered = true;
         violations_add(out, PROPERTY_S5,
-                       "%s's lease runs for another %s, but only the promises of %s last as long",
+                       "%s's lease runs for another %s, but only the votes of %s last as long",
                        node_name(holder), short_time(leader->lease_us - out->t_us).data,
                        short_set(promised).data);
     }
@@ -285,11 +286,11 @@ static void judge_leader_write(struct judged_node *node, const struct event *eve
                                struct violations *out) {
     term_set_add(&node->worked, event->term);
     if (node->lease_us <= event->t_us) {
-        violations_add(out, PROPERTY_S8, "%s works under fencing token %u without a lease",
+        violations_add(out, PROPERTY_S8, "%s writes with fencing token %u without a lease",
                        node_name(event->node), event->term);
     } else if (node->lease_term != event->term) {
         violations_add(out, PROPERTY_S8,
-                       "%s works under fencing token %u, but its lease is of term %u",
+                       "%s writes with fencing token %u, but its lease is of term %u",
                        node_name(event->node), event->term, node->lease_term);
     }
 }
@@ -300,7 +301,7 @@ static void judge_write(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     if (!term_set_may_have(&self->node[event->node].worked, event->term)) {
         violations_add(out, PROPERTY_S8,
-                       "%s's write shows fencing token %u, under which it never worked",
+                       "%s's write shows fencing token %u, with which it never wrote",
                        node_name(event->node), event->term);
     }
 

@@ -19,7 +19,7 @@ void judge_writes_check(struct monitor *monitor) {
         return;
 
     /* The violation's text has only its heading; writes_describe() adds how many writes were
-     * confirmed and how many of them are gone. */
+     * acknowledged and how many of them are lost. */
     struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
     writes_describe(&monitor->state.writes, &text);
     monitor->may_lose = monitor->state.writes.lost;

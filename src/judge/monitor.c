@@ -178,7 +178,8 @@ static bool program_hint(const struct monitor *self, struct text *out) {
     if (given)
         text_addf(out, "nobody sends `%s`, but ", type);
     else
-        text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
+        text_add(out, "no node reports its role. If the program was written for Maelstrom, give "
+                      "--leader-sends with one of: ");
 
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
         text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
@@ -277,6 +278,39 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
     return !violation->expected && (!depends_on_load || self->strict_liveness);
 }
 
+/* Returns how much a failed expectation or a violation says about a run.  A program that has failed
+ * explains whatever follows.  Lost writes are the worst that can happen, and a violation of safety
+ * weighs more than something that came late. */
+static int main_failure_rank(const struct event *event) {
+    if (event->kind != EVENT_VIOLATION)
+        return 1;
+    if (event->property == PROPERTY_N1)
+        return 4;
+    if (event->property == PROPERTY_W1)
+        return 3;
+
+    const bool is_late =
+        event->property == PROPERTY_O1 || property_is_liveness((enum property)event->property);
+    return is_late ? 1 : 2;
+}
+
+/* Fails the run for this event, and keeps it if it says more than the failures before it. */
+static void fail(struct monitor *self, const struct event *event) {
+    const bool is_violation = event->kind == EVENT_VIOLATION;
+    self->verdict.exit = EXIT_VIOLATED;
+    if (main_failure_rank(event) <= self->main_failure.rank)
+        return;
+
+    self->main_failure = (struct main_failure){
+        .rank = main_failure_rank(event),
+        .is_violation = is_violation,
+        .property = event->property,
+        .line = is_violation ? 0 : event->scenario_line,
+        .node = self->has_error ? self->error_node : NODE_NONE,
+        .has_ended = self->error_ended,
+    };
+}
+
 /* Adds an event to the verdict: messages by type, expectations and violations.  A failed
  * expectation or a violation sets the exit status.  It also keeps the last warning. */
 static void count(struct monitor *self, const struct event *event) {
@@ -300,13 +334,19 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->expectations_met++;
     } else if (event->kind == EVENT_EXPECT) {
         verdict->expectations_failed++;
-        verdict->exit = EXIT_VIOLATED;
+        fail(self, event);
     } else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_NOTE &&
                text_starts(event->command.note, NOTE_WARNING)) {
         memcpy(self->warning, event->command.note, sizeof self->warning);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
         verdict->violations++;
-        verdict->exit = EXIT_VIOLATED;
+        fail(self, event);
+    } else if (event->kind == EVENT_VIOLATION) {
+        self->has_expected_violation |= event->expected;
+    } else if (event->kind == EVENT_ERROR) {
+        self->has_error = true;
+        self->error_node = event->node;
+        self->error_ended = event->ended;
     }
 }
 

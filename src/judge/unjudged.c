@@ -6,14 +6,22 @@
 #include "base/text.h"
 #include "trace/property.h"
 
-/* Returns the words for a reason, such as "no node tells a term". */
-const char *unjudged_reason(enum unjudged_reason why) {
-/* UNJUDGED_REASONS calls X with the symbol and the words of each reason. */
-#define X(symbol, reason) [UNJUDGED_##symbol] = reason,
-    static const char *const reasons[] = { UNJUDGED_REASONS(X) };
+static const struct {
+    const char *in_data, *for_people;
+} reasons[] = {
+#define X(symbol, in_data, for_people) [UNJUDGED_##symbol] = { in_data, for_people },
+    UNJUDGED_REASONS(X)
 #undef X
+};
+
+const char *unjudged_reason(enum unjudged_reason why) {
     REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
-    return reasons[why];
+    return reasons[why].for_people;
+}
+
+const char *unjudged_in_data(enum unjudged_reason why) {
+    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
+    return reasons[why].in_data;
 }
 
 /* Is one of the `wanted` properties unjudged?  Bit i stands for property i, and bit
@@ -27,22 +35,31 @@ bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     return false;
 }
 
-/* Writes the unjudged properties grouped by reason: "S1, S3 (no node tells a term), L1 (...)". */
+void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason why,
+                              struct text *out) {
+    bool any = false;
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (self->why[i] != why)
+            continue;
+        text_addf(out, "%s%s (%s)", any ? ", " : "", property_info[i].name, property_info[i].title);
+        any = true;
+    }
+
+    if (any)
+        text_addf(out, ": %s", unjudged_reason(why));
+}
+
+/* Writes the unjudged properties, grouped by reason. */
 void unjudged_describe(const struct unjudged *self, struct text *out) {
     const char *separator = "";
     for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
-        bool any = false;
+        struct text group = text_local(400);
+        unjudged_describe_reason(self, why, &group);
+        if (group.length == 0)
+            continue;
 
-        for (int i = 0; i < PROPERTY_COUNT; i++) {
-            if (self->why[i] != why)
-                continue;
-            text_addf(out, "%s%s", separator, property_info[i].name);
-            separator = ", ";
-            any = true;
-        }
-
-        if (any)
-            text_addf(out, " (%s)", unjudged_reason(why));
+        text_addf(out, "%s%s", separator, group.data);
+        separator = "; ";
     }
 }
 

@@ -308,7 +308,7 @@ bool session_expect(struct session *self, const struct statement *statement, str
     /* Asked by hand, it is about the whole run: outages count from time 0, and the longest so far
      * is taken over.  Then the monitor learns which violations and exits are asked for. */
     condition_forget_outages(&expect->watch, 0);
-    expect->watch.outage = self->monitor.state.availability.longest;
+    expect->watch.outage = self->monitor.state.availability.longest_down;
     self->monitor.expected |= condition_expected(&statement->condition);
     self->monitor.may_end = set_or(self->monitor.may_end, condition_may_end(&statement->condition));
     return true;

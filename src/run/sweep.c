@@ -565,7 +565,7 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         [SUMMARY_FAILOVER] = summary.failover_us,
         [SUMMARY_DOWNTIME] = summary.downtime_us,
         [SUMMARY_SPLIT_BRAIN] = summary.split_brain_us,
-        [SWEEP_FIGURE_OUTAGE] = availability.longest.length_us,
+        [SWEEP_FIGURE_OUTAGE] = summary.longest.length_us,
         [SWEEP_FIGURE_CLAIMS] = availability.split_us,
     };
     for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {

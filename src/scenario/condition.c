@@ -333,7 +333,7 @@ void condition_next(struct condition_watch *self) {
 /* Keeps the latest outage if it is the longest so far.  Only its part from self->outages_from_us
  * on counts. */
 void condition_event(struct condition_watch *self, const struct state *state) {
-    struct outage last = state->availability.last;
+    struct outage last = state->availability.last_down;
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
     last.from_us += too_early_us;
     last.length_us -= too_early_us;
@@ -391,11 +391,12 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 
     const struct availability availability = state_availability(state, now_us);
 
-    /* Somebody can act, so all outages have ended, and condition_event() has kept the longest. */
-    if (!set_is_empty(availability.leaders))
+    /* The cluster is not down, so all outages have ended, and condition_event() has kept the
+     * longest. */
+    if (!availability_is_down(&availability))
         return watch->outage;
 
-    struct outage open = availability.last;
+    struct outage open = availability.last_down;
     open.from_us = time_max(open.from_us, watch->outages_from_us);
     open.length_us = now_us - open.from_us;
     return open.length_us > watch->outage.length_us ? open : watch->outage;
@@ -482,11 +483,16 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         }
 
         const struct availability current = state_availability(state, now_us);
-        if (!set_is_empty(current.leaders))
+        if (!set_is_empty(current.able))
             return watch->outage.length_us < limit_us;
+        if (!availability_is_down(&current)) {
+            watch->again_us = state_first_leader_due_us(state, limit_us);
+            return false;
+        }
 
         /* The outage goes on, and may yet become too long. */
-        watch->again_us = time_plus(time_max(current.since_us, watch->outages_from_us), limit_us);
+        watch->again_us =
+            time_plus(time_max(current.last_down.from_us, watch->outages_from_us), limit_us);
         return false;
     }
     case CONDITION_NONE:
@@ -535,9 +541,12 @@ bool condition_is_lost(const struct condition_watch *self, const struct conditio
                        const struct state *state, int64_t now_us) {
     if (condition->kind == CONDITION_KEPT)
         return is_read_back(self, state) && state->writes.lost > 0;
-    return condition->kind == CONDITION_OUTAGE &&
-           longest_outage(self, state, now_us).length_us >=
-               timers_duration_us(&state->elect.timers, condition->limit);
+    if (condition->kind != CONDITION_OUTAGE)
+        return false;
+
+    const int64_t limit_us = timers_duration_us(&state->elect.timers, condition->limit);
+    return longest_outage(self, state, now_us).length_us >= limit_us ||
+           now_us >= state_first_leader_due_us(state, limit_us);
 }
 
 /* Returns the next time at which the answer may change without an event: the watch's own, if
@@ -613,9 +622,11 @@ void condition_explain(const struct condition *self, const struct condition_watc
         writes_describe(&state->writes, out);
     }
 
-    if (self->kind == CONDITION_OUTAGE) {
+    if (self->kind == CONDITION_OUTAGE && state->availability.failovers.leader == NODE_NONE) {
+        text_add(out, "; no first leader was elected");
+    } else if (self->kind == CONDITION_OUTAGE) {
         const struct outage longest = longest_outage(watch, state, now_us);
-        text_addf(out, "; nobody could act for %s", short_time(longest.length_us).data);
+        text_addf(out, "; the cluster was down for %s", short_time(longest.length_us).data);
         outage_describe(&longest, out);
     }
 

@@ -331,11 +331,11 @@ static void describe_span(struct write_span span, struct text *out) {
  * each node took those.  It says that none is lost only once they have been read back. */
 void writes_describe(const struct writes *self, struct text *out) {
     const char *before = ", written";
-    text_addf(out, "%s confirmed", short_count(self->acknowledged).data);
+    text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
     if (self->lost > 0)
-        text_addf(out, ", %s of them gone", short_count(self->lost).data);
+        text_addf(out, ", %s of them lost", short_count(self->lost).data);
     else if (writes_read_back(self))
-        text_add(out, ", none of them gone");
+        text_add(out, ", none of them lost");
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (self->node[i].lost == 0)
@@ -349,8 +349,8 @@ void writes_describe(const struct writes *self, struct text *out) {
 /* Writes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
 void writes_describe_event(const struct event *event, struct text *out) {
     const bool one = event->write_count == 1;
-    text_addf(out, "%s confirmed write%s", short_count(event->write_count).data, one ? "" : "s");
+    text_addf(out, "%s acknowledged write%s", short_count(event->write_count).data, one ? "" : "s");
     if (event->kind == EVENT_LOST)
-        text_addf(out, " %s GONE, written", one ? "is" : "are");
+        text_addf(out, " %s LOST, written", one ? "is" : "are");
     describe_span(span_of(event), out);
 }

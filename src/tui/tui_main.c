@@ -45,6 +45,7 @@
 #include "tui/model/past.h"
 #include "tui/model/progress.h"
 #include "tui/pages/screen.h"
+#include "tui/parting.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
 #include "tui/terminal/tty.h"
@@ -180,6 +181,10 @@ static int show_session(const char *warning) {
 
     /* loop_run() returns when the dashboard is over, with the terminal restored. */
     code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
+    /* A script without a terminal prints only the screens that it asks for. */
+    if (!IN_BROWSER && !options->no_terminal)
+        parting_note(&dashboard);
+
     loop_close(&dashboard);
     return code;
 }
@@ -261,6 +266,9 @@ int tui_main(const struct tui_options *options) {
     }
 
     free(next.scenario);
+    if (!IN_BROWSER)
+        parting_print(stdout);
+
     /* If the user has asked for a `:link`, print its command line now that the screen is
      * restored. */
     link_print(stdout);

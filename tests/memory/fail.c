@@ -128,8 +128,9 @@ static bool play(struct fault wanted, struct result *out) {
 static bool is_same(const char *a, const char *b) {
     while (*a != '\0' && *b != '\0') {
         const size_t length = strcspn(a, "\n"), other = strcspn(b, "\n");
-        const bool measured =
-            memmem(a, length, "/s,", 3) != NULL || memmem(a, length, "longest outage", 14) != NULL;
+        const bool measured = memmem(a, length, "/s,", 3) != NULL ||
+                              memmem(a, length, "longest outage", 14) != NULL ||
+                              memmem(a, length, "downtime", 8) != NULL;
         if (!measured && (length != other || memcmp(a, b, length) != 0))
             return false;
         a += length + (a[length] == '\n');

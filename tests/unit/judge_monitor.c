@@ -132,7 +132,7 @@ TEST(s3_the_term_of_a_program_never_falls_not_even_after_a_restart) {
                  "2 A stops\n"
                  "3 A starts\n"
                  "3 A is follower in term 0 => S3\n"
-                 "details => S3 vote and term: A fell from term 1 to 0: it was restarted and had "
+                 "details => S3 vote and term: A fell from term 1 to 0: it was revived and had "
                  "stored nothing\n"
                  "4 B is follower in term 7\n"
                  "5 B is follower in term 6 => S3\n"
@@ -156,7 +156,7 @@ TEST(s2_without_terms_two_may_lead_only_for_a_moment) {
                  "1000 C leads\n"
                  "1025\n"
                  "1025.001 => S2\n"
-                 "details => S2 single leader: A C lead at once for more than 25 ms\n"
+                 "details => S2 single leader: A and C lead at once for more than 25 ms\n"
                  "2000\n");
 }
 

@@ -216,7 +216,7 @@ TEST(s5_promises_last_at_least_as_long_as_the_lease) {
                  "10 A votes for A in term 1\n"
                  "20 A leases term 1 by AB until 101 => S5\n"
                  "details => S5 lease within votes: A's lease runs for another 81 ms, but "
-                 "only the promises of A last as long\n");
+                 "only the votes of A last as long\n");
 }
 
 TEST(s5_is_reported_once_when_too_few_promises_are_left) {
@@ -411,7 +411,7 @@ TEST(s7_nothing_arrives_at_a_node_that_does_not_run) {
                  "1 C gets #3 from A => S7\n"
                  "1 B stops\n"
                  "2 B gets #1 from A => S7\n"
-                 "details => S7 channel: message 1 from A to B was delivered to a dead node\n"
+                 "details => S7 channel: message 1 from A to B was delivered to a node that is down\n"
                  "3 B starts\n"
                  "4 B gets #2 from A\n");
 }
@@ -492,11 +492,11 @@ TEST(s8_a_leader_writes_under_the_term_of_its_lease_and_only_while_that_runs) {
                  "10 A is leader in term 4\n"
                  "20 A writes in term 1\n"
                  "30 A writes in term 4 => S8\n"
-                 "details => S8 fencing: A works under fencing token 4, but its lease is of term "
+                 "details => S8 fencing: A writes with fencing token 4, but its lease is of term "
                  "1\n"
                  "40 A wins term 4 by AB until 140\n"
                  "139 A writes in term 4\n"
                  "140 A writes in term 4 => S8\n"
-                 "details => S8 fencing: A works under fencing token 4 without a lease\n"
+                 "details => S8 fencing: A writes with fencing token 4 without a lease\n"
                  "140 B writes in term 0 => S8\n");
 }

@@ -148,8 +148,8 @@ TEST(so_are_the_events_of_programs_and_systems) {
     check("'store','node':'B','value':'[1]'", "B stores [1]");
     check("'error','node':'B','detail':'B ended','ended':true", "B ended");
     check("'ready'", "the cluster has started");
-    check("'acknowledged'," WRITES, "1,616 confirmed writes to B from 16.0 s to 51.2 s");
-    check("'lost'," WRITES, "1,616 confirmed writes are GONE, written to B from 16.0 s to 51.2 s");
+    check("'acknowledged'," WRITES, "1,616 acknowledged writes to B from 16.0 s to 51.2 s");
+    check("'lost'," WRITES, "1,616 acknowledged writes are LOST, written to B from 16.0 s to 51.2 s");
     check("'read','readers':['A','B'],'until_us':2000000",
           "the writes up to 2.0 s are read back, through A B");
     check("'log','node':'B','what':'leads','inferred':false,'earliest_us':1000000,'latest_us':"

@@ -202,18 +202,18 @@ TEST(a_stalled_leader_cannot_act_whatever_its_lease) {
     STORY(step, "10 A leads term 1 until 9000\n"
                 "10 longest outage => 10 from 0.000 s on: the run began\n"
                 "1000 A stalls\n"
-                "6000 longest outage => 5000 from 1.000 s on: A was stalled\n"
+                "6000 longest outage => 5000 from 1.000 s on: A was paused\n"
                 "6000 B leads term 1 until 9000\n"
                 "7000 in all => 5010 without a leader, 0 with two\n"
                 "7000 A wakes\n"
-                "7500 longest outage => 5000 from 1.000 s on: A was stalled\n"
+                "7500 longest outage => 5000 from 1.000 s on: A was paused\n"
                 "7500 in all => 5010 without a leader, 500 with two\n");
 }
 
 TEST(nor_can_one_whose_lease_is_over_or_that_is_down) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A leads term 1 until 100\n"
-                "400 longest outage => 300 from 0.100 s on: A's lease ran out\n"
+                "400 longest outage => 300 from 0.100 s on: A's lease expired\n"
                 "400 B leads term 1 until 500\n"
                 "400 C leads term 1 until 600\n"
                 "700 in all => 410 without a leader, 100 with two\n");

@@ -27,6 +27,7 @@
 #include "base/macros.h"
 #include "base/require.h"
 #include "base/time.h"
+#include "io/print.h"
 #include "threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
@@ -332,7 +333,7 @@ bool display_is_unicode(void) {
         return true;
 
     const bool curses_writes_utf8 = strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
-    return curses_writes_utf8 && tty_is_unicode();
+    return curses_writes_utf8 && print_is_unicode();
 }
 
 /* ---- waiting for keys and signals ---- */

@@ -3,8 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <langinfo.h>
-#include <locale.h>
 #include <poll.h>
 #include <signal.h>
 #include <stddef.h>
@@ -156,26 +154,4 @@ void tty_size(int *rows, int *cols) {
 
     *rows = size.ws_row;
     *cols = size.ws_col;
-}
-
-/* Returns whether the user's locale uses UTF-8.  If that locale is not installed, its name
- * decides. */
-bool tty_is_unicode(void) {
-    const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
-    if (locale != (locale_t)0) {
-        const bool utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
-        freelocale(locale);
-        return utf8;
-    }
-
-    /* The first of these that is set names the locale, as in POSIX. */
-    const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
-    for (size_t i = 0; i < COUNT_OF(variables); i++) {
-        const char *name = getenv(variables[i]);
-        if (name == NULL || name[0] == '\0')
-            continue;
-        return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;
-    }
-
-    return false;
 }

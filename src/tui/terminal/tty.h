@@ -21,7 +21,5 @@ bool tty_is_taken(void);
 int tty_output_fd(void);
 /* Sets `rows` and `cols`, or leaves them as they are if the terminal does not tell its size. */
 void tty_size(int *rows, int *cols);
-/* Does the terminal take UTF-8?  The user's locale decides; if that is not installed, its name. */
-bool tty_is_unicode(void);
 /* If stdin is not a terminal, replaces it by the terminal of stdout. */
 void tty_reopen_stdin(void);

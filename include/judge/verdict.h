@@ -1,0 +1,34 @@
+/* The verdict of a run in words: why it failed, or what held, and its four numbers.
+ *
+ * assets/manual/results.md describes it for users.
+ */
+#pragma once
+
+#include <stdint.h>
+
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "trace/property.h"
+#include "trace/summary.h"
+
+enum { VERDICT_REASON_BYTES = 240 };
+
+struct verdict {
+    int exit; /* the monitor's exit code, or EXIT_INCONCLUSIVE */
+    /* "134 of 551 acknowledged writes lost", "split brain of A and C", "3 expectations met, no
+     * violation"; "" if an error or a signal has ended the run. */
+    char reason[VERDICT_REASON_BYTES];
+    const char *caveat; /* a sentence without which a PASS could mislead, or NULL; static */
+    struct summary summary;
+    struct unjudged unjudged;
+};
+
+/* Returns the verdict of the monitor's run, if it ends at now_us.  `file` is the scenario's, to
+ * name an expectation by; it may be NULL.  `required` has a bit for each property that must have
+ * been checked, as for unjudged_any(); durability is always required of a system with clients. */
+struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const char *file,
+                          uint64_t required);
+/* Returns "PASS", "FAIL", "OPEN" for an inconclusive run, or else "ERROR". */
+const char *verdict_word(int exit);
+/* Returns what a violation of the property means, such as "two nodes led in the same term". */
+const char *verdict_breach(enum property property);

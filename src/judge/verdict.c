@@ -1,0 +1,200 @@
+/* Puts the verdict of a run into words.
+ *
+ * The monitor has counted expectations and violations (its trace_verdict), and has kept the failure
+ * that says most about the run (main_failure).  The summary has the four numbers.  state.broken[]
+ * counts all violations, also those that do not fail the run. */
+#include "judge/verdict.h"
+
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "trace/header.h"
+#include "trace/leaders.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/summary.h"
+#include "trace/writes.h"
+
+const char *verdict_word(int exit) {
+    switch (exit) {
+    case EXIT_HOLDS:
+        return "PASS";
+    case EXIT_VIOLATED:
+        return "FAIL";
+    case EXIT_INCONCLUSIVE:
+        return "OPEN";
+    default:
+        return "ERROR";
+    }
+}
+
+const char *verdict_breach(enum property property) {
+    static const char *const breaches[PROPERTY_COUNT] = {
+        [PROPERTY_S1] = "two nodes led in the same term",
+        [PROPERTY_S2] = "two nodes were leader at the same time",
+        [PROPERTY_S3] = "a node voted twice, or a term went backwards",
+        [PROPERTY_S4] = "a node led without the votes of a quorum",
+        [PROPERTY_S5] = "a lease outlasted the votes for it",
+        [PROPERTY_S6] = "a node followed one that was not the leader",
+        [PROPERTY_S7] = "a message did what the network does not allow",
+        [PROPERTY_S8] = "fencing did not stop a stale write",
+        [PROPERTY_L1] = "the cluster did not recover in time",
+        [PROPERTY_L2] = "the first election took too long",
+        [PROPERTY_L3] = "a healthy leader was disturbed",
+        [PROPERTY_N1] = "a node's program failed",
+        [PROPERTY_O1] = "an outage was longer than the limit",
+        [PROPERTY_W1] = "acknowledged writes were lost",
+    };
+    /* A property without a sentence of its own has the label of its row in PROPERTIES. */
+    return breaches[property] != NULL ? breaches[property] : property_info[property].breach;
+}
+
+/* ---- the reason ---- */
+
+/* Writes which expectation failed first, and how many others did. */
+static void describe_expectation(const struct monitor *monitor, const char *file,
+                                 struct text *out) {
+    const uint64_t others = monitor->verdict.expectations_failed - 1;
+    const unsigned line = monitor->main_failure.line;
+    if (line == 0)
+        text_add(out, "an expectation");
+    else if (file == NULL)
+        text_addf(out, "the expectation in line %u", line);
+    else
+        text_addf(out, "the expectation at %.100s:%u", file, line);
+
+    if (others > 0)
+        text_addf(out, " and %s more were not met", short_count(others).data);
+    else
+        text_add(out, " was not met");
+}
+
+/* Writes by how much the limit of --max-outage was exceeded. */
+static void describe_outage(const struct monitor *monitor, const struct summary *summary,
+                            struct text *out) {
+    const int64_t limit_us = monitor->header.max_outage_us;
+    if (summary->leadership == LEADERSHIP_NEVER)
+        text_add(out, "the cluster never elected its first leader");
+    else if (summary->longest.length_us > limit_us)
+        text_addf(out, "an outage of %s exceeded the limit of %s",
+                  summary_time(summary->longest.length_us).data, summary_time(limit_us).data);
+    else
+        text_add(out, "the cluster did not elect its first leader in time");
+}
+
+/* Writes why the run failed. */
+static void describe_failure(const struct monitor *monitor, const struct summary *summary,
+                             const char *file, struct text *out) {
+    const struct main_failure *failure = &monitor->main_failure;
+    const enum property property = (enum property)failure->property;
+
+    if (!failure->is_violation)
+        describe_expectation(monitor, file, out);
+    else if (property == PROPERTY_W1 && summary->lost_writes > 0)
+        summary_describe_writes(summary, out);
+    else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes))
+        text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
+        text_addf(out, "the program of node %s %s", node_name(failure->node),
+                  failure->has_ended ? "crashed or exited" : "broke the protocol");
+    else if (property == PROPERTY_O1)
+        describe_outage(monitor, summary, out);
+    else
+        text_add(out, verdict_breach(property));
+}
+
+/* Writes what held in a run that passes. */
+static void describe_success(const struct monitor *monitor, const struct summary *summary,
+                             struct text *out) {
+    const uint64_t met = monitor->verdict.expectations_met;
+    if (met > 0)
+        text_addf(out, "%s expectation%s met, ", short_count(met).data, plural(met));
+
+    if (summary->has_clients) {
+        summary_describe_writes(summary, out);
+        if (summary->lost_writes > 0)
+            text_add(out, ", as allowed");
+        return;
+    }
+
+    bool is_excused = false;
+    for (int i = 0; i < PROPERTY_COUNT; i++)
+        is_excused |= monitor->state.broken[i] > 0;
+
+    if (!is_excused)
+        text_add(out, "no violation");
+    else
+        text_add(out, monitor->has_expected_violation ? "no unexpected violation"
+                                                      : "no violation of safety");
+}
+
+/* Writes which of the required properties could not be checked. */
+static void describe_doubt(const struct unjudged *unjudged, uint64_t required, struct text *out) {
+    if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNSTARTED) {
+        text_add(out, "the cluster never became ready");
+        return;
+    }
+    if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNREAD) {
+        text_add(out, "the writes were not read back, so some may be lost");
+        return;
+    }
+
+    int count = 0;
+    enum property first = 0;
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        struct unjudged alone = { { UNJUDGED_NOT } };
+        alone.why[i] = unjudged->why[i];
+        if (unjudged_any(&alone, required) && count++ == 0)
+            first = i;
+    }
+
+    if (count > 1)
+        text_addf(out, "%d required properties could not be checked", count);
+    else
+        text_addf(out, "%s (%s) is required, but could not be checked", property_name(first),
+                  property_info[first].title);
+}
+
+/* Returns what a reader must know so as not to trust a PASS too far, or NULL. */
+static const char *find_caveat(const struct verdict *self) {
+    const enum unjudged_reason *why = self->unjudged.why;
+    if (why[PROPERTY_S2] == UNJUDGED_OVERLAP && self->summary.split_brain_us > 0)
+        return "Split brain does not fail this run. To limit it, give --overlap.";
+    if (why[PROPERTY_S2] == UNJUDGED_UNPROVEN)
+        return "Two nodes may have led at once, but the logs do not prove it.";
+    if (why[PROPERTY_W1] == UNJUDGED_CLIENT)
+        return "No client wrote, so lost writes were not checked. Give --client.";
+    if (why[PROPERTY_L1] == UNJUDGED_RECOVER && self->summary.leadership == LEADERSHIP_VACANT)
+        return "The run ends without a leader. To require one, give --recover.";
+    return NULL;
+}
+
+struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const char *file,
+                          uint64_t required) {
+    const struct state *state = &monitor->state;
+    struct verdict self = { .exit = monitor->verdict.exit,
+                            .summary = summary_of(state, now_us),
+                            .unjudged = monitor_unjudged(monitor, now_us) };
+    struct text reason = text_in(self.reason, sizeof self.reason);
+
+    /* Writes are not ready if a real system never finished starting. */
+    if (state->has_clients || !writes_ready(&state->writes))
+        required |= 1u << PROPERTY_W1;
+
+    if (self.exit == EXIT_VIOLATED) {
+        describe_failure(monitor, &self.summary, file, &reason);
+    } else if (self.exit == EXIT_HOLDS && unjudged_any(&self.unjudged, required)) {
+        self.exit = EXIT_INCONCLUSIVE;
+        describe_doubt(&self.unjudged, required, &reason);
+    } else if (self.exit == EXIT_HOLDS) {
+        describe_success(monitor, &self.summary, &reason);
+        self.caveat = find_caveat(&self);
+    }
+
+    return self;
+}

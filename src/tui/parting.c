@@ -1,0 +1,80 @@
+/* The verdict and the four numbers that the terminal shows after the dashboard is left.
+ *
+ * They are those of the branch that was on the screen, up to its present, even if the screen was
+ * looking at the past.  A session is one run, and its monitor has checked all its events so far.
+ * d->second is the cluster beside the first, if there is one. */
+#include "tui/parting.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "io/print.h"
+#include "judge/verdict.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "trace/subject.h"
+#include "trace/summary.h"
+#include "tui/model/dashboard.h"
+
+static struct parting_run {
+    char name[160];
+    struct verdict verdict;
+} runs[2];
+static int run_count;
+
+/* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
+ * the user may have left at any moment.  `label` tells it from another run, or is "". */
+static void note_session(const struct session *session, const char *label) {
+    struct parting_run *run = &runs[run_count++];
+    struct text name = text_in(run->name, sizeof run->name);
+    const struct trace_header *header = &session->header;
+    const int64_t now_us = time_max(session->now_us, session->monitor.state.now_us);
+
+    if (label[0] != '\0')
+        text_addf(&name, "%s, ", label);
+    else if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] != '\0')
+        text_addf(&name, "%s, ", header->programs.system);
+    text_addf(&name, "after %s", summary_time(now_us).data);
+    run->verdict = verdict_of(&session->monitor, now_us, NULL, 0);
+}
+
+void parting_note(const struct dashboard *d) {
+    struct text label = text_local(100);
+    run_count = 0;
+    /* The numbers of logs come from their analysis, which `outage` prints. */
+    if (subject_info[d->session->header.subject].has_log_events)
+        return;
+
+    if (d->second != NULL)
+        second_run_label(d->second, false, &label);
+    if (d->branches.count > 1)
+        text_addf(&label, "%sbranch %d", label.length > 0 ? ", " : "", d->branches.at + 1);
+    note_session(d->session, label.data);
+    if (d->second == NULL)
+        return;
+
+    label = text_in(label.data, label.bytes);
+    second_run_label(d->second, true, &label);
+    note_session(&d->second->session, label.data);
+}
+
+void parting_print(FILE *out) {
+    for (const struct parting_run *run = runs; run < runs + run_count; run++) {
+        const struct verdict *verdict = &run->verdict;
+        /* After an error there is no verdict, and the error has been printed. */
+        if (verdict->reason[0] == '\0')
+            continue;
+
+        /* A reason that is not about the writes leaves them to a line of their own. */
+        struct text writes = text_local(VERDICT_REASON_BYTES);
+        summary_describe_writes(&verdict->summary, &writes);
+        const bool tells_writes = strstr(verdict->reason, writes.data) != NULL;
+
+        print_verdict_line(out, verdict_word(verdict->exit), run->name, verdict->reason);
+        print(out, VERDICT_INDENT "%s\n", print_numbers(&verdict->summary, 0));
+        if (!tells_writes)
+            print(out, VERDICT_INDENT "%s\n", writes.data);
+    }
+}
