@@ -39,11 +39,11 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
  */
 enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
                            struct err_info *info);
-/* Reads the source's logs as far as self->analysis.  ERR_USAGE if it is a trace.  After an error
- * nothing stays open. */
-enum err trace_source_take_logs(struct trace_source *self,
-                                const struct trace_source_options *source, struct err_info *info);
-/* After trace_source_take_logs(): makes the header, and the events for trace_source_next().
+/* Does the same, but reads logs only as far as self->analysis, which stays NULL for a trace. */
+enum err trace_source_take_analysed(struct trace_source *self,
+                                    const struct trace_source_options *source,
+                                    struct err_info *info);
+/* After trace_source_take_analysed() of logs: makes the header, and the events for trace_source_next().
  * ERR_NO_MEMORY. */
 enum err trace_source_make_events(struct trace_source *self);
 

@@ -129,6 +129,7 @@ struct event {
     bool silent;               /* ROLE: the program has never reported a leader */
     bool routine;              /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
     bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+    bool unsure;    /* LOG: an unseen leader may fill this outage; or this lead began unseen */
 
     /* Terms and counts */
     uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND

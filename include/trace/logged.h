@@ -25,13 +25,13 @@ enum logged_weight {
     X(BEGIN, "begin", "·", DETAIL, "the logs begin", "")                                           \
     X(END, "end", "·", DETAIL, "the logs end", "")                                                 \
     X(WRITES, "writes", "·", NONE, "@ writes to its log", "")                                      \
-    X(WATCHES, "watches", "○", NONE, "@ only watches the others", "")                              \
+    X(WATCHES, "watches", "○", NONE, "@ is a Sentinel, which never leads", "")                     \
     X(LOG_ENDS, "log-ends", "?", DETAIL, "no log mentions @ from here on", "")                     \
     X(STARTS, "starts", "●", MARK, "@ starts", "")                                                 \
-    X(STOPPING, "stopping", "·", STORY, "@ is asked to stop", "")                                  \
-    X(STOPS, "stops", "✖", MARK, "@ stops", "")                                                    \
-    X(PAUSES, "pauses", "‖", MARK, "@ does not run, as it says later", "@ pauses")                 \
-    X(WOKE, "woke", "▸", STORY, "@ says that it was held up", "@ was held up")                     \
+    X(STOPPING, "stopping", "·", STORY, "@ begins a graceful shutdown", "")                        \
+    X(STOPS, "stops", "✖", MARK, "@ shuts down", "")                                               \
+    X(PAUSES, "pauses", "‖", MARK, "@ is paused, as it logs later", "@ is paused")                 \
+    X(WOKE, "woke", "▸", STORY, "@ logs that it was paused", "@ was paused")                       \
     X(WARNS, "warns", "!", STORY, "@ warns of #", "@ warns")                                       \
     X(LEADS, "leads", "★", MARK, "@ leads*", "@ leads")                                            \
     X(ELECTED, "elected", "★", MARK, "@ becomes the leader*", "@ takes over")                      \
@@ -44,34 +44,35 @@ enum logged_weight {
     X(STEPS_DOWN, "steps-down", "☆", MARK, "@ steps down", "")                                     \
     X(GIVES_UP, "gives-up", "☆", MARK, "@ steps down: it has lost contact", "@ steps down")        \
     X(DIES, "dies", "✖", MARK, "@ probably died", "")                                              \
-    X(FREEZES, "freezes", "‖", MARK, "@ probably froze", "")                                       \
-    X(CUT_OFF, "cut-off", "✂", MARK, "@ is probably cut off", "@ probably cut off")                \
-    X(SILENT, "silent", "?", MARK, "@ is probably dead, frozen or cut off", "@ probably gone")     \
-    X(REPLACED, "replaced", "☆", MARK, "@ probably no longer leads[: $ does]", "@ probably out")   \
-    X(VANISHES, "vanishes", "?", MARK, "no log says what became of @", "no more of @")             \
+    X(FREEZES, "freezes", "‖", MARK, "@ is probably paused", "")                                   \
+    X(CUT_OFF, "cut-off", "✂", MARK, "@ is probably partitioned", "@ partitioned?")                \
+    X(SILENT, "silent", "?", MARK, "@ is probably down, paused or partitioned", "@ falls silent")  \
+    X(REPLACED, "replaced", "☆", MARK, "@ probably no longer leads[: $ does]", "@ replaced?")      \
+    X(VANISHES, "vanishes", "?", MARK, "no log says what became of @", "@ is unknown")             \
     X(BACK, "back", "●", STORY, "@ appears again", "@ is back")                                    \
     X(FOLLOWER, "follower", "●", DETAIL, "@ is a follower*", "")                                   \
     X(FOLLOWS, "follows", "●", STORY, "@ follows $*", "@ follows $")                               \
     X(LOSES, "loses", "·", DETAIL, "@ has lost its leader[ $]", "")                                \
-    X(PROBES, "probes", "◇", DETAIL, "@ asks whether it could win*", "")                           \
+    X(PROBES, "probes", "◇", DETAIL, "@ starts a pre-vote*", "")                                   \
     X(CANDIDATE, "candidate", "◆", STORY, "@ is a candidate*", "@ is a candidate")                 \
     X(HANDED, "handed", "·", STORY, "@ is asked to take over", "")                                 \
     X(NAMES, "names", "·", DETAIL, "@ says that $ leads*", "")                                     \
-    X(COPIES, "copies", "·", DETAIL, "@ copies from $", "")                                        \
-    X(CHOOSES, "chooses", "◆", STORY, "@ may choose the next leader*", "@ chooses")                \
-    X(DEMOTES, "demotes", "·", STORY, "@ makes $ follow", "")                                      \
+    X(COPIES, "copies", "·", DETAIL, "@ replicates from $", "")                                    \
+    X(CHOOSES, "chooses", "◆", STORY, "@ is elected to run the failover*", "@ runs the failover")  \
+    X(DEMOTES, "demotes", "·", STORY, "@ demotes $", "")                                           \
     X(RIVAL, "rival", "!", STORY, "@ hears $ act as a leader", "@ has a rival")                    \
     X(MISSES, "misses", "·", DETAIL, "@ does not hear $", "")                                      \
     X(PARTED, "parted", "·", DETAIL, "@ has lost its connection[ to $]", "")                       \
     X(HEARS, "hears", "·", DETAIL, "@ hears $", "")                                                \
     X(SENDS, "sends", "•", DETAIL, "@ sends `#`[ to $]*", "")                                      \
     X(RECEIVES, "receives", "•", DETAIL, "@ gets `#`[ from $]*", "")                               \
-    X(OUTAGE, "outage", "✗", MARK, "nobody can act for %", "outage: %")                            \
+    X(OUTAGE, "outage", "✗", MARK, "there is no leader for %", "outage: %")                        \
     X(UNLED, "unled", "✗", MARK, "the others have no leader for %", "outage: %")                   \
     X(OUTAGE_OVER, "outage-over", "·", NONE, "the outage is over", "")                             \
-    X(TWO_ACT, "two-act", "!", MARK, "$ and @ lead for %: both can act", "two can act")            \
-    X(TWO_MAY, "two-may", "!", MARK, "$ and @ may both lead, for %", "two may lead")               \
-    X(TWO_SAY, "two-say", "☆", STORY, "$ says for % that it leads, too: it has no majority",       \
+    X(TWO_ACT, "two-act", "!", MARK, "split brain: $ and @ both lead for %", "split brain")        \
+    X(TWO_MAY, "two-may", "!", MARK, "possible split brain: $ and @ may both lead for %",          \
+      "split brain?")                                                                              \
+    X(TWO_SAY, "two-say", "☆", STORY, "$ still claims to lead for %, but has no majority",         \
       "$ has no majority")
 
 enum logged_kind {
@@ -90,7 +91,7 @@ extern const struct logged_info {
 /* symbol, JSON name, word on a panel (with ? if it is inferred), glyph */
 #define MEMBER_STATUSES(X)                                                                         \
     X(UNKNOWN, "unknown", "unknown", "?")                                                          \
-    X(WATCHER, "watcher", "watcher", "○")                                                          \
+    X(WATCHER, "watcher", "Sentinel", "○")                                                         \
     X(STARTED, "started", "started", "○") /* and has logged no role since */                       \
     X(FOLLOWER, "follower", "follower", "●")                                                       \
     X(CANDIDATE, "candidate", "candidate", "◆")                                                    \
@@ -98,11 +99,11 @@ extern const struct logged_info {
     X(LEADER, "leader", "leader", "★")                                                             \
     X(HEARSAY, "hearsay", "leader?", "★")        /* only others say so */                          \
     X(POWERLESS, "powerless", "ex-leader?", "☆") /* says that it leads, but can no longer act */   \
-    X(STOPPED, "stopped", "stopped", "✖")                                                          \
+    X(STOPPED, "stopped", "shut down", "✖")                                                        \
     X(PAUSED, "paused", "paused", "‖")                                                             \
-    X(DEAD, "dead", "dead?", "✖")                                                                  \
-    X(FROZEN, "frozen", "frozen?", "‖")                                                            \
-    X(SILENT, "silent", "gone?", "?")
+    X(DEAD, "dead", "down?", "✖")                                                                  \
+    X(FROZEN, "frozen", "paused?", "‖")                                                            \
+    X(SILENT, "silent", "silent?", "?")
 
 enum member_status {
 #define X(symbol, ...) MEMBER_##symbol,

@@ -27,7 +27,7 @@ void why_logs_situation(const struct view *view, const struct names *names, int6
 void why_logs_remark(const struct view *view, const struct names *names, uint8_t node,
                      struct text *out);
 
-#define LOGS_CUT_OFF "probably cut off"
+#define LOGS_CUT_OFF "probably partitioned"
 
 /* The member's term; TERM_NONE also if the last one that it logged is probably over. */
 uint32_t why_logs_term(const struct state *state, uint8_t node);

@@ -1,7 +1,8 @@
-/* `outage`: what log files tell, in words or as JSON.
+/* `outage`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
  *
- * Rules say what the lines of a system's log mean; --rules adds the user's own.  A trace source
- * reads the logs, keeps what they tell in `analysis`, and can hand that out as events.
+ * A trace source reads either.  Of logs it keeps what they tell in `analysis`, which is NULL for a
+ * trace, and can hand that out as events.  Rules say what the lines of a system's log mean; --rules
+ * adds the user's own.  Both kinds of input become a chronicle, and an account is that in words.
  * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <errno.h>
@@ -16,7 +17,11 @@
 #include "io/writer.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
+#include "logs/report/account.h"
+#include "logs/report/chronicle.h"
 #include "logs/report/explain.h"
+#include "logs/report/from_analysis.h"
+#include "logs/report/from_trace.h"
 #include "logs/report/outage_json.h"
 #include "run/setup.h"
 #include "run/trace_file.h"
@@ -66,27 +71,96 @@ static enum err write_trace(struct trace_source *source, const struct options *o
     return file == stdout ? ERR_NONE : output_close(file, path, info);
 }
 
-/* Reads the logs and reports who led when and what went wrong.  A trace on stdout takes the
- * place of the report.  Returns the exit code. */
+/* Reads the events of an open trace into *chronicle.  A trace that is cut short has one, too, and
+ * gives ERR_CUT_SHORT. */
+static enum err read_trace(struct trace_source *source, struct chronicle **chronicle,
+                           struct err_info *info) {
+    static struct event event;
+    enum err err = ERR_NONE;
+    struct from_trace *reader = from_trace_begin(&source->header);
+    if (reader == NULL)
+        return ERR_NO_MEMORY;
+
+    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
+        from_trace_event(reader, &event);
+
+    *chronicle = from_trace_end(reader, err == ERR_CUT_SHORT);
+    if (*chronicle != NULL)
+        return err;
+
+    info->text[0] = '\0';
+    return ERR_NO_MEMORY;
+}
+
+/* Returns ERR_USAGE if a trace is given with an option that is only about logs. */
+static enum err refuse_log_options(const struct options *options, const char *path,
+                                   struct err_info *info) {
+    const char *given = options_has(options, "trace") ? "trace" : NULL;
+    for (const struct option_row *row = log_options; row->name != NULL; row++) {
+        if (options_has(options, row->name))
+            given = row->name;
+    }
+
+    if (given == NULL)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "outage: --%s is for log files, and %.150s is a trace",
+                        given, path);
+}
+
+/* Makes the chronicle of an open source, and carries out --trace.  The caller frees *chronicle
+ * after an error, too. */
+static enum err make_chronicle(struct trace_source *source, const struct options *options,
+                               struct chronicle **chronicle, struct err_info *info) {
+    if (source->analysis == NULL) {
+        const enum err err = refuse_log_options(options, source->lines.path, info);
+        return err == ERR_NONE ? read_trace(source, chronicle, info) : err;
+    }
+
+    *chronicle = from_analysis(source->analysis);
+    if (*chronicle == NULL)
+        return ERR_NO_MEMORY;
+
+    return options_has(options, "trace") ? write_trace(source, options, info) : ERR_NONE;
+}
+
+/* Prints the account of a chronicle.  ERR_NO_MEMORY. */
+static enum err tell(const struct chronicle *chronicle, const struct options *options) {
+    struct writer out = { .out = stdout, .json = options_json(options) };
+    struct account account;
+    const enum err err = account_make(&account, chronicle, options_has(options, "all"));
+    /* Despite its name, outage_json_write() prints the text, too, if `out` is not for JSON. */
+    if (err == ERR_NONE)
+        outage_json_write(chronicle, &account, options_has(options, "verbose"), &out);
+
+    account_free(&account);
+    return err;
+}
+
+/* Reads the logs or the trace, and tells who led when and what went wrong.  A trace on stdout takes
+ * the place of that.  Returns the exit code. */
 static int outage_main(const struct options *options) {
     static struct trace_source source;
     const char *trace = options_text(options, "trace");
-    struct writer out = { .out = stdout, .json = options_json(options) };
+    struct chronicle *chronicle = NULL;
     struct err_info info = { "" };
     if (options_has(options, "explain"))
         return setup_fail(explain(options, &info), &info);
     if (options->operand_count == 0)
-        return setup_refuse(
-            "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
+        return setup_refuse("outage: expected log files, a folder or a trace, or one of them on "
+                            "stdin (ringleader help logs)");
 
     const struct trace_source_options source_options = options_trace_source(options);
-    enum err err = trace_source_take_logs(&source, &source_options, &info);
-    if (err == ERR_NONE && trace != NULL)
-        err = write_trace(&source, options, &info);
-    /* Despite its name, outage_json_write() prints the text, too, if `out` is not for JSON. */
-    if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        outage_json_write(source.analysis, options_has(options, "all"), &out);
+    enum err err = trace_source_take_analysed(&source, &source_options, &info);
+    if (err == ERR_NONE)
+        err = make_chronicle(&source, options, &chronicle, &info);
 
+    const bool is_read = err == ERR_NONE || err == ERR_CUT_SHORT;
+    const bool trace_is_output = trace != NULL && text_equal(trace, "-");
+    if (is_read && !trace_is_output && tell(chronicle, options) != ERR_NONE)
+        err = err_describe(&info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
+    chronicle_free(chronicle);
     trace_source_close(&source);
     return setup_fail(err, &info);
 }
@@ -95,15 +169,16 @@ static const struct option_row outage_options[] = {
     { "trace", "FILE", .help = "also write the logs as a trace (- = only that, to stdout)" },
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
-    { "all", "", .help = "list every leader, not only ten lines" },
+    { "all", "", .help = "list every row of a table, not only the ten main ones" },
+    { "verbose", "", "also say how many lines or events were read", .letter = 'v' },
     { "explain", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };
 
 const struct subcommand cmd_outage = {
     .name = "outage",
-    .operands = "[LOG...]",
-    .summary = "who led when, and what went wrong: from log files",
+    .operands = "[LOG...|TRACE]",
+    .summary = "who led when, and what went wrong: from logs or a trace",
     .options = { outage_options, log_options },
     .main = outage_main,
 };

@@ -266,22 +266,6 @@ static enum err find_trace_or_read_logs(struct trace_source *self,
     return analysis_new(&self->analysis, self->reader, &source->analysis, info);
 }
 
-/* Reads and analyses the paths as logs, and refuses a trace among them. */
-enum err trace_source_take_logs(struct trace_source *self,
-                                const struct trace_source_options *source, struct err_info *info) {
-    const char *trace;
-    enum err err = find_trace_or_read_logs(self, source, false, &trace, info);
-    if (err == ERR_NONE && trace != NULL)
-        err = err_describe(info, ERR_USAGE,
-                           "%.150s is a trace, not a log: `ringleader verify` checks it, and "
-                           "`ringleader replay` shows it",
-                           trace);
-
-    if (err != ERR_NONE)
-        trace_source_close(self);
-    return err;
-}
-
 /* ---- either of them ---- */
 
 /* Opens the source in the browser version, which reads one trace and no logs. */
@@ -295,19 +279,18 @@ static enum err take_in_browser(struct trace_source *self,
     return trace_source_open(self, source->paths[0], info);
 }
 
-/* Opens the paths as a trace or as logs, whichever they hold. */
-enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
-                           struct err_info *info) {
-    if (IN_BROWSER)
-        return take_in_browser(self, source, info);
-
+/* Opens the paths as a trace, or reads and analyses them as logs, whichever they hold.  With
+ * `empty_is_trace`, an input that is empty or missing gets the error of a trace. */
+static enum err take_either(struct trace_source *self, const struct trace_source_options *source,
+                            bool empty_is_trace, struct err_info *info) {
     const char *trace;
 
     /* Below, `several_traces` means that the command opens any further traces itself. */
-    enum err err = find_trace_or_read_logs(self, source, true, &trace, info);
-    if (err == ERR_NONE && trace == NULL) {
-        err = trace_source_make_events(self);
-    } else if (err == ERR_NONE && source->path_count > 1 && !source->several_traces) {
+    enum err err = find_trace_or_read_logs(self, source, empty_is_trace, &trace, info);
+    if (err == ERR_NONE && trace == NULL)
+        return ERR_NONE;
+
+    if (err == ERR_NONE && source->path_count > 1 && !source->several_traces) {
         err =
             err_describe(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
                          source->command, trace);
@@ -321,6 +304,28 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
         err = read_header(self, info); /* of a pipe that is open already */
     }
 
+    if (err != ERR_NONE)
+        trace_source_close(self);
+    return err;
+}
+
+enum err trace_source_take_analysed(struct trace_source *self,
+                                    const struct trace_source_options *source,
+                                    struct err_info *info) {
+    return take_either(self, source, false, info);
+}
+
+/* Opens the paths as a trace or as logs, whichever they hold, so that their events can be read. */
+enum err trace_source_take(struct trace_source *self, const struct trace_source_options *source,
+                           struct err_info *info) {
+    if (IN_BROWSER)
+        return take_in_browser(self, source, info);
+
+    enum err err = take_either(self, source, true, info);
+    if (err != ERR_NONE || self->analysis == NULL)
+        return err;
+
+    err = trace_source_make_events(self);
     if (err != ERR_NONE)
         trace_source_close(self);
     return err;

@@ -25,6 +25,7 @@ const struct json_field log_fields[] = {
     POSITIVE_TIME("least_us", least_us, SET),
     FIELD("most_us", NUMBER_OR_NULL, most_us, SET),
     FIELD("if_clocks_agree", BOOL, logged.assumed, SET),
+    FIELD("unsure", BOOL, unsure, SET),
     WORD("status", logged.status, member_status_info, .name, ALWAYS),
     FIELD("cut_off", BOOL, logged.cut_off, SET),
     FIELD("follows", NODE_OR_NULL, follows, ALWAYS),

@@ -307,10 +307,10 @@ void logged_describe(const struct trace_header *header, const struct names *name
             /* Skip the optional part.  Every "[" in the table has its "]". */
             at = strchr(at, ']');
         } else if (*at == '@') {
-            text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "somebody");
+            text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "some node");
             /* A line that a watcher wrote tells what the watcher did, not the member itself. */
             if (event->logged.watcher && !event->logged.inferred)
-                text_add(out, "'s watcher");
+                text_add(out, "'s Sentinel");
         } else if (*at == '$') {
             text_add(out, other);
         } else if (*at == '#') {

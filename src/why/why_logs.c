@@ -65,11 +65,11 @@ static enum tone describe_leader(const struct view *view, const struct names *na
 
     /* An outage although it can act: the others have probably lost it. */
     if (logs->outage_us != TIME_NEVER) {
-        text_add(&line[1], "probably out of reach");
+        text_add(&line[1], "probably partitioned");
         text_add(&line[2], "outage: ");
         duration_range_describe(logs->outage, &line[2]);
     } else if (other != NODE_NONE) {
-        text_addf(&line[1], "%s says so, too", names->of[other]);
+        text_addf(&line[1], "%s also claims to lead", names->of[other]);
         text_addf(&line[2], "%s %s", names->of[other],
                   logs->member[other].status == MEMBER_ELECTED ? "cannot act yet"
                   : view->header.logs.majority                 ? "has no majority"
@@ -99,7 +99,7 @@ void why_logs_situation(const struct view *view, const struct names *names, int6
     out->tone = TONE_WARN;
     if (actors > 1) {
         const bool proven = !set_is_empty(logs->two_act), two = actors == 2;
-        text_addf(&line[0], "%s LEADERS%s", two ? "TWO" : "SEVERAL", proven ? "" : "?");
+        text_addf(&line[0], "SPLIT BRAIN%s", proven ? "" : "?");
         names_add(&line[1], names, logs_actors(logs));
         text_addf(&line[2], "%s %s act", two ? "both" : "all", proven && two ? "can" : "may");
         if (proven)
@@ -183,15 +183,15 @@ void why_logs_remark(const struct view *view, const struct names *names, uint8_t
                      struct text *out) {
     static const char *const remarks[MEMBER_COUNT] = {
         [MEMBER_UNKNOWN] = "no role logged yet",
-        [MEMBER_WATCHER] = "only watches",
+        [MEMBER_WATCHER] = "monitors the nodes",
         [MEMBER_STARTED] = "no role logged yet",
         [MEMBER_ELECTED] = "cannot act yet",
         [MEMBER_LEADER] = "can act",
         [MEMBER_HEARSAY] = "as others say",
-        [MEMBER_POWERLESS] = "says that it leads",
-        [MEMBER_DEAD] = "probably dead",
-        [MEMBER_FROZEN] = "probably frozen",
-        [MEMBER_SILENT] = "nobody hears from it",
+        [MEMBER_POWERLESS] = "claims to lead",
+        [MEMBER_DEAD] = "probably down",
+        [MEMBER_FROZEN] = "probably paused",
+        [MEMBER_SILENT] = "no node hears from it",
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
@@ -243,7 +243,7 @@ void why_logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, b
 void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static const char *const is[MEMBER_COUNT] = {
         [MEMBER_UNKNOWN] = "has an unknown role",
-        [MEMBER_WATCHER] = "is a watcher",
+        [MEMBER_WATCHER] = "is a Sentinel",
         [MEMBER_STARTED] = "has started",
         [MEMBER_FOLLOWER] = "is a follower",
         [MEMBER_CANDIDATE] = "is a candidate",
@@ -251,11 +251,11 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         [MEMBER_LEADER] = "leads",
         [MEMBER_HEARSAY] = "probably leads",
         [MEMBER_POWERLESS] = "can probably no longer act",
-        [MEMBER_STOPPED] = "has stopped",
-        [MEMBER_PAUSED] = "does not run, as it says later",
+        [MEMBER_STOPPED] = "has shut down",
+        [MEMBER_PAUSED] = "is paused, as it logs later",
         [MEMBER_DEAD] = "has stopped writing",
         [MEMBER_FROZEN] = "has stopped writing",
-        [MEMBER_SILENT] = "is probably dead, frozen or cut off",
+        [MEMBER_SILENT] = "is probably down, paused or partitioned",
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint32_t term = why_logs_term(view->state, node);
@@ -283,23 +283,24 @@ static const char *how_known(const struct event *event) {
     static const char *const inferred[LOGGED_COUNT] = {
         [LOGGED_DIES] = "its log stops, and resumes with a restart or not at all",
         [LOGGED_FREEZES] = "its log stops, and resumes later without a restart",
-        [LOGGED_CUT_OFF] = "it runs, but has lost the others, or they have lost it",
+        [LOGGED_CUT_OFF] = "it keeps running, but has lost contact with the other nodes",
         [LOGGED_SILENT] = "the others no longer hear from it, and no log says why",
         [LOGGED_REPLACED] = "another leads, and no log says why",
         [LOGGED_VANISHES] = "no later line says whether it still leads",
         [LOGGED_HEARSAY] = "no line of its own says that it leads",
         [LOGGED_READY] = "this system's leaders can act some time after they are elected",
-        [LOGGED_BACK] = "it logs again, or another member hears from it",
+        [LOGGED_BACK] = "it logs again, or another node hears from it",
         [LOGGED_OUTAGE] = "one leader can no longer act, and the next cannot yet",
         [LOGGED_UNLED] = "the others have lost their leader, and the next cannot act yet",
         [LOGGED_TWO_MAY] = "one begins to lead before the other is known to have stopped",
-        [LOGGED_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
+        [LOGGED_TWO_SAY] =
+            "a majority has elected a new leader, and the old one has not heard of it yet",
     };
     /* These two kinds get their explanation whether or not they are marked as inferred. */
     if (event->logged.what == LOGGED_TWO_ACT)
         return "each says so in its own log, and no difference of their clocks explains it";
     if (event->logged.what == LOGGED_LOG_ENDS)
-        return "its log has ended, and no other member hears or follows it later";
+        return "its log has ended, and no other node hears or follows it later";
     if (!event->logged.inferred)
         return NULL;
 
@@ -320,7 +321,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     why_add_plain(out, WHY_IS_SAYS, "%s", text.data);
 
     if (event->kind != EVENT_LOG) {
-        why_so(out, "broken by event %u: ask about that one", event->cause_seq);
+        why_so(out, "event %u caused this violation: ask about that one", event->cause_seq);
         return;
     }
 
@@ -351,7 +352,9 @@ void why_logged(const struct trace_header *header, const struct event *event, st
         /* t_us is already moved back by it, so the sum is the line's own time (0: in whole
          * seconds). */
         logs_add_time(&header->logs, event->t_us + event->waited_ms * US_PER_MS, 0, &text);
-        why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
+        why_so(out,
+               "the line was written at %s, when a timeout expired, so the failure began one "
+               "timeout earlier",
                text.data);
         text = text_in(text.data, text.bytes);
     }

@@ -9,14 +9,20 @@
 #include <stdlib.h>
 
 #include "base/error.h"
+#include "base/text.h"
 #include "base/time.h"
 #include "logs/analyse/analysis.h"
 #include "logs/read/input.h"
 #include "logs/read/reader.h"
-#include "logs/report/outage_text.h"
+#include "logs/report/account.h"
+#include "logs/report/account_text.h"
+#include "logs/report/chronicle.h"
+#include "logs/report/from_analysis.h"
+#include "logs/report/from_trace.h"
 #include "logs/report/to_events.h"
 #include "trace/event.h"
 #include "trace/logged.h"
+#include "trace/summary.h"
 
 #include "fuzz/fuzz.h"
 
@@ -141,30 +147,46 @@ static void check_analysis(const struct analysis *analysis) {
     }
 }
 
-struct counter {
-    struct line_sink sink;
-    int lines;
-};
-static void count_line(struct line_sink *self, const char *line) {
-    must(line[0] != '\0', "an empty line");
-    ((struct counter *)self)->lines++;
+static void check_line(struct line_sink *self, const char *line) {
+    (void)self;
+    must(text_columns(line) <= ACCOUNT_TERMINAL_COLS, "a wide line");
+}
+
+/* Words a chronicle and lays it out, and frees it. */
+static void check_account(struct chronicle *chronicle) {
+    struct line_sink sink = { check_line };
+    must(chronicle != NULL, "no chronicle");
+
+    for (int all = 0; all < 2; all++) {
+        struct account account;
+        must(account_make(&account, chronicle, all) == ERR_NONE, "no account");
+        must(account.finding.count > 0, "no finding");
+        for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+            must(summary_value(&account.summary, number) != 0, "an all-clear");
+
+        account_text_story(&account, ACCOUNT_TERMINAL_COLS, &sink);
+        account_text_limits(&account, true, ACCOUNT_TERMINAL_COLS, &sink);
+        account_free(&account);
+    }
+
+    chronicle_free(chronicle);
 }
 
 static void check_telling(const struct analysis *analysis) {
-    struct counter counter = { { count_line }, 0 };
-    outage_text_story(analysis, false, &counter.sink);
-    must(counter.lines <= STORY_LINES_MAX, "a long story");
-    outage_text_story(analysis, true, &counter.sink);
-    outage_text_limits(analysis, &counter.sink);
+    check_account(from_analysis(analysis));
 
     struct log_events recording;
     struct event event;
     int64_t last_us = 0;
     must(to_events_open(&recording, analysis, false) == ERR_NONE, "no recording");
+    struct from_trace *reader = from_trace_begin(&recording.header);
+    must(reader != NULL, "no reader");
     while (to_events_next(&recording, &event)) {
         must(event.t_us >= last_us, "events out of order");
         last_us = event.t_us;
+        from_trace_event(reader, &event);
     }
+    check_account(from_trace_end(reader, false));
     to_events_close(&recording);
 }
 

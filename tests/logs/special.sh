@@ -1,4 +1,5 @@
-# Small logs for tests/transcripts/logs_special.txt, written as one table for all members.
+# Small logs for tests/transcripts/logs_special.txt, written as one table for all members, and
+# parts of what `outage` tells.
 
 # write_logs SYSTEM: each line of the input is "NAME MINUTES:SECONDS TEXT".  Appends the text to
 # NAME.log in a new current folder, as that system would at that time after 10 o'clock.
@@ -18,8 +19,11 @@ write_logs() {
     done
 }
 
-# story [ARGUMENT...]: the report without its list of what the logs cannot tell.
-story() { ringleader outage "$@" | sed '/^$/,$d'; }
+# story [ARGUMENT...]: the report without empty lines and its list of what the logs cannot tell.
+story() { ringleader outage "$@" | sed '/^These logs cannot tell/,$d; /^$/d'; }
+
+# tables [ARGUMENT...]: only its tables of leaders and of outages.
+tables() { ringleader outage "$@" | sed -n '/^\(Who led when\|Outages\)/,/^$/p' | sed '/^$/d'; }
 
 # story_of SYSTEM: writes the logs and tells their story.
 story_of() { write_logs "$1" && story ./*.log; }

@@ -90,6 +90,7 @@ check -n 2 --break vote-timeout --trace o.jsonl
 help nodes
 outage --rules own.logs night
 outage --explain hello
+outage t.jsonl
 list events
 compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election

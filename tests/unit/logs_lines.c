@@ -414,7 +414,7 @@ TEST(a_mistake_in_the_rules_is_reported_with_its_place) {
           "times  is {long}      => 1:8: `times` needs {count}[...]\n"
           "same  is {who}        => 1:7: `same` needs two names[...]\n"
           "= timeuot 1s          => 1:3: unknown word `timeuot`; did you mean `timeout`?[...]\n"
-          "= timeout 2T          => 1:11: expected a time-out[...]\n"
+          "= timeout 2T          => 1:11: expected a timeout[...]\n"
           "= leads alone always  => 1:15: unexpected `always`[...]\n"
           "= beat 10             => 1:8: `10` needs a unit[...]\n"
           "stop  \x1b[2J         => 1:7: a control character: \\u001b[...]\n");

@@ -1,11 +1,14 @@
-/* The report of `outage`. */
+/* The output of `outage`. */
 #pragma once
 
 #include <stdbool.h>
 
 #include "io/writer.h"
 
-struct analysis;
+struct account;
+struct chronicle;
 
-/* The report of `outage`.  all: every leader, not only ten lines. */
-void outage_json_write(const struct analysis *analysis, bool all, struct writer *out);
+/* Writes the account of a chronicle as text, or both of them as JSON, as `out` asks.  verbose: the
+ * text also says how much was read. */
+void outage_json_write(const struct chronicle *chronicle, const struct account *account,
+                       bool verbose, struct writer *out);

@@ -601,7 +601,7 @@ enum err members_find(struct analyzer *analyzer, struct err_info *info) {
     if (self.full)
         return err_describe(
             info, ERR_TRACE,
-            "these are the logs of more than %d members; name those of one cluster, "
+            "these are the logs of more than %d nodes; name those of one cluster, "
             "without its clients and agents",
             NODES_MAX);
 

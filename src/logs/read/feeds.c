@@ -401,7 +401,7 @@ void feeds_describe_end(const struct feed *self, struct text *out) {
     while (i < COUNT_OF(remedies) && strstr(words.data, remedies[i][0]) == NULL)
         i++;
     if (failed && i < COUNT_OF(remedies)) {
-        text_addf(out, "no prompts here, so %s", remedies[i][1]);
+        text_addf(out, "it cannot prompt you here, so %s", remedies[i][1]);
     } else if (failed) {
         text_add(out, "ended with ");
         process_describe_exit(&self->process, out);

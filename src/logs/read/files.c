@@ -29,6 +29,9 @@
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 
+/* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
+#define TRACE_START "{\"type\":\"header\",\"v\":"
+
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
 /* A descriptor that is being read, and perhaps decompressed. */
@@ -116,6 +119,9 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
             input->refusal = "is a tar archive: unpack it and name the folder";
         else if (odd > 2 + length / 128)
             input->refusal = "is not a log: it is not text";
+        else if (bytes.length > strlen(TRACE_START) &&
+                 memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
+            input->refusal = "is a trace: unpack it if it is compressed, and name it alone";
     }
 
     if (input->refusal != NULL)

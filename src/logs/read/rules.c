@@ -43,6 +43,35 @@ static const char *const meaning_words[] = {
 #undef X
 };
 
+/* Earlier spellings of meanings.  They are still read, but no message lists them.  They are not in
+ * base/spelling.c, since a word such as `down` has changed only in files of rules. */
+static const char *const old_meaning_words[MEANING_COUNT] = {
+    [MEANS_DOWN] = "down",       [MEANS_PROBES] = "probes", [MEANS_HANDED] = "handed",
+    [MEANS_COPIES] = "copies",   [MEANS_GONE] = "gone",     [MEANS_WOKE] = "woke",
+    [MEANS_WATCHER] = "watcher",
+};
+
+/* Consumes the earlier spelling of a word.  It is tried on a copy of the reader, which would
+ * otherwise name it among the words that it expected. */
+static bool read_old_word(struct reader *words, const char *word) {
+    struct reader trial = *words;
+    if (!reader_word(&trial, word))
+        return false;
+
+    *words = trial;
+    return true;
+}
+
+/* Consumes a meaning in its present or earlier spelling.  Returns its enum meaning, or -1. */
+static int read_meaning(struct reader *words) {
+    for (int i = 0; i < MEANING_COUNT; i++) {
+        if (old_meaning_words[i] != NULL && read_old_word(words, old_meaning_words[i]))
+            return i;
+    }
+
+    return reader_choice(words, meaning_words, MEANING_COUNT);
+}
+
 /* ---- durations and delays -------------------------------------------------------------------- */
 
 static bool parse_duration(struct slice text, int64_t *out_us) {
@@ -87,7 +116,7 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
     if (!parse_end(slice_between(from, dots != NULL ? dots : to), &out->least) ||
         !parse_end(slice_between(dots != NULL ? dots + 2 : from, to), &out->most) ||
         (fixed && (out->least.permille != 0 || out->most.permille != 0 || out->least.plus_us == 0)))
-        return reader_fail_with(words, fixed ? "expected a time-out such as 1s or 1s..5s"
+        return reader_fail_with(words, fixed ? "expected a timeout such as 1s or 1s..5s"
                                              : "expected a delay such as 2s, 0.9T..2T or T-2s..T");
     /* T is not known yet, so the order is surely wrong only if neither part of `least` is
      * smaller and one is greater. */
@@ -108,17 +137,20 @@ static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
     /* What a leader needs to act: a majority (the default), or nothing (`alone`).  An
-     * `unattended` one acts alone, and what it has set up outlives its process.  A `watched` one
-     * acts alone, and other processes choose it. */
+     * `unattended` one acts alone, and what it has set up outlives its process.  One `with
+     * sentinels` acts alone, and other processes choose it. */
     if (reader_word(words, "leads")) {
         if (reader_word(words, "alone"))
             out->leading = LEADS_ALONE;
         else if (reader_word(words, "unattended"))
             out->leading = LEADS_UNATTENDED;
-        else if (reader_word(words, "watched"))
+        else if (read_old_word(words, "watched"))
             out->leading = LEADS_WATCHED;
-        else if (reader_word(words, "with") && reader_word(words, "a") &&
-                 reader_word(words, "majority"))
+        else if (!reader_word(words, "with"))
+            return false;
+        else if (reader_word(words, "sentinels"))
+            out->leading = LEADS_WATCHED;
+        else if (reader_word(words, "a") && reader_word(words, "majority"))
             out->leading = LEADS_BY_MAJORITY;
         else
             return false;
@@ -143,7 +175,7 @@ static bool read_setting(struct reader *words, struct log_system *out) {
      * the system's word for a term, and `minor` a word that marks elections of less interest. */
     if (reader_word(words, "silence"))
         return read_delay(words, false, &out->silence);
-    if (reader_word(words, "beat"))
+    if (reader_word(words, "heartbeat") || read_old_word(words, "beat"))
         return reader_duration(words, &out->heartbeat_us);
     if (reader_word(words, "news"))
         return reader_duration(words, &out->news_us);
@@ -222,8 +254,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         } else if (has_meaning && rule->words[0] == '\0' && reader_starts(words, "\"")) {
             good = reader_quoted(words, rule->words, sizeof rule->words);
         } else {
-            /* reader_choice() consumes one of the words and returns its index, or else -1. */
-            const int meaning = reader_choice(words, meaning_words, MEANING_COUNT);
+            const int meaning = read_meaning(words);
             good = meaning >= 0;
             if (good)
                 rule->means |= UINT32_C(1) << meaning;

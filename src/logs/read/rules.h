@@ -21,31 +21,33 @@
     X(LEADER, "leader", false, "it has become the leader")                                         \
     X(LEADS, "leads", true, "it still leads")                                                      \
     X(READY, "ready", false, "as the leader it takes writes from now on")                          \
-    X(DOWN, "down", false, "it steps down because it has lost contact")                            \
+    X(DOWN, "steps-down", false, "it steps down because it has lost contact")                      \
     X(RESIGNS, "resigns", false, "it steps down for another reason")                               \
     X(FOLLOWER, "follower", true, "it does not lead")                                              \
     X(FOLLOWS, "follows", true, "it follows {who}, or a leader that it does not name")             \
     X(LOST, "lost", true, "it no longer follows {who}")                                            \
-    X(PROBES, "probes", true, "it asks whether it could win an election")                          \
+    X(PROBES, "pre-vote", true, "it starts a pre-vote, asking whether it could win an election")   \
     X(CANDIDATE, "candidate", false, "it starts an election")                                      \
-    X(HANDED, "handed", false, "the leader asks it to take over")                                  \
+    X(HANDED, "switchover", false, "the leader asks it to take over")                              \
     X(NAMES, "names", true, "it says that {who} leads, perhaps from hearsay")                      \
-    X(COPIES, "copies", false, "it copies from {who}, whose writes can now find a majority")       \
-    X(ELECTED, "elected", false, "as a watcher it is elected to choose the next leader")           \
+    X(COPIES, "replicates", false,                                                                 \
+      "it replicates from {who}, whose writes can now find a majority")                            \
+    X(ELECTED, "elected", false, "as a Sentinel it is elected to run the failover")                \
     X(DEMOTES, "demotes", false, "it finds that {who} is a second leader, and demotes it")         \
     X(RIVAL, "rival", true, "it hears {who} act as a leader")                                      \
     X(MISSED, "missed", true, "it has not heard from {who}, or its leader, for a while")           \
-    X(GONE, "gone", true, "its connection to {who}, or to its leader, is closed")                  \
+    X(GONE, "disconnected", true, "its connection to {who}, or to its leader, is closed")          \
     X(HEARS, "hears", true, "it hears {who}")                                                      \
     X(START, "start", false, "it starts")                                                          \
-    X(STOPPING, "stopping", false, "it is asked to stop, and may keep working for a while")        \
-    X(STOP, "stop", false, "it ends")                                                              \
-    X(WOKE, "woke", false, "it has not run for {long}")                                            \
+    X(STOPPING, "stopping", false,                                                                 \
+      "it begins a graceful shutdown, and may keep working for a while")                           \
+    X(STOP, "stop", false, "it shuts down")                                                        \
+    X(WOKE, "paused", false, "it was paused for {long}")                                           \
     X(TROUBLE, "trouble", true, "it warns of something that may cause a failover")                 \
-    X(WATCHER, "watcher", true, "it is a process that watches the members, not a member")          \
-    X(SAME, "same", true, "{who} and {as} are one member")                                         \
-    X(TIMEOUT, "timeout", true, "the time-out T is {long}")                                        \
-    X(TIMES, "times", true, "the time-out T is {count} times what `timeout` says")                 \
+    X(WATCHER, "sentinel", true, "it is a process that monitors the nodes, and never leads")       \
+    X(SAME, "same", true, "{who} and {as} are one node")                                           \
+    X(TIMEOUT, "timeout", true, "the timeout T is {long}")                                         \
+    X(TIMES, "times", true, "the timeout T is {count} times what `timeout` says")                  \
     X(FOREIGN, "foreign", true, "it is something else, which these rules would misread")           \
     X(NOTE, "note", true, "only what its fields say")
 
@@ -88,7 +90,7 @@ enum log_leading {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
     LEADS_ALONE,       /* `alone`: it acts until it learns that it should not */
     LEADS_UNATTENDED, /* `unattended`: alone, and what it has set up works on if its process dies */
-    LEADS_WATCHED,    /* `watched`: alone, and other processes choose it and tell the clients */
+    LEADS_WATCHED, /* `with sentinels`: alone, and other processes choose it and tell the clients */
 };
 
 struct log_system {
@@ -99,9 +101,9 @@ struct log_system {
     /* `= timeout 1s..5s NAME`: what T is where no line says; and what the system calls it */
     int64_t timeout_least_us, timeout_most_us;
     char timeout_name[LOG_WORDS_BYTES];
-    struct delay silence;       /* `= silence T..2T`: from a fault to the first candidacy */
-    int64_t heartbeat_us;       /* `= beat 10s`: a leader says `leads` at least that often; or 0 */
-    int64_t news_us;            /* `= news 2s`: all who can hear learn a term within that; or 0 */
+    struct delay silence; /* `= silence T..2T`: from a fault to the first candidacy */
+    int64_t heartbeat_us; /* `= heartbeat 10s`: a leader says `leads` at least that often; or 0 */
+    int64_t news_us;      /* `= news 2s`: all who can hear learn a term within that; or 0 */
     char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
     char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
     const struct log_rule *rules;

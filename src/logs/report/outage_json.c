@@ -1,4 +1,5 @@
-/* The report of `outage`: all of an analysis of logs as JSON, or only its story as text.
+/* The output of `outage`: all of an analysis of logs, or of the chronicle of a trace (periods.h),
+ * as JSON; or only the account of either as text.
  *
  * The writer decides which: in text mode it ignores keys and values.  A span is a range that
  * contains a time which is not known exactly.  A tenure is a period in which one member could
@@ -25,6 +26,7 @@
 #include "logs/report/outage_json.h"
 
 #include "base/calendar.h"
+#include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/writer.h"
@@ -33,8 +35,12 @@
 #include "logs/analyse/ending.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
-#include "logs/report/outage_text.h"
+#include "logs/report/account.h"
+#include "logs/report/account_text.h"
+#include "logs/report/periods.h"
+#include "trace/header.h"
 #include "trace/logged.h"
+#include "trace/term.h"
 
 /* Writes a time in UTC, to the millisecond: 2024-03-05T07:08:09.250Z. */
 static void put_time(struct writer *out, const char *key, int64_t t_us) {
@@ -204,21 +210,8 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_bool(out, "assumes_clocks_agree", analysis_assumes_clocks(analysis), NULL);
 }
 
-/* Takes the lines of the story. */
-struct line_writer {
-    struct line_sink sink; /* first, so that put_story_line() finds the rest */
-    struct writer *writer;
-};
-
-/* Writes one line of the story: a string in JSON, a line in text. */
-static void put_story_line(struct line_sink *sink, const char *line) {
-    writer_show(((struct line_writer *)sink)->writer, NULL, line, "%s\n");
-}
-
-/* Writes the whole report.  With `all`, the story tells every tenure, not only the main ones. */
-void outage_json_write(const struct analysis *analysis, bool all, struct writer *out) {
-    struct line_writer lines = { { put_story_line }, out };
-    writer_begin(out, NULL, '{');
+/* Writes the fields that need the analysis of the logs. */
+static void put_analysis(struct writer *out, const struct analysis *analysis) {
     writer_put(out, "system", analysis->system->name);
     writer_put(out, "group", analysis->group);
     put_time(out, "from", analysis->logs.from_us);
@@ -238,16 +231,152 @@ void outage_json_write(const struct analysis *analysis, bool all, struct writer 
     writer_put(out, "without_time", analysis->facts->unstamped);
     writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
+}
+
+/* ---- a trace --------------------------------------------------------------------------------- */
+
+/* Writes a time of a trace: of logs as put_span() does, and of a run as KEY_us. */
+static void put_moment(struct writer *out, const struct chronicle *chronicle, const char *key,
+                       struct span at) {
+    if (chronicle->of_logs)
+        put_span(out, key, at, best_guess_us(at));
+    else
+        writer_put(out, text_temp("%s_us", key), at.from_us);
+}
+
+/* Writes when a period of a trace began, and its length.  One of logs may have no upper bound. */
+static void put_period(struct writer *out, const struct chronicle *chronicle, struct span from,
+                       struct duration_range length) {
+    put_moment(out, chronicle, "from", from);
+    if (!chronicle->of_logs) {
+        writer_put(out, "length_us", length.most_us);
+    } else if (length.most_us < TRACE_TIME_MAX_US) {
+        put_length(out, length);
+    } else {
+        put_seconds(out, "least_s", length.least_us);
+        writer_literal(out, "most_s", "null", NULL);
+        writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
+    }
+}
+
+/* Writes the array "leaders" of a trace.  A lead that has not ended lacks "until". */
+static void put_leads(struct writer *out, const struct chronicle *chronicle) {
+    writer_begin(out, "leaders", '[');
+    for (size_t i = 0; i < chronicle->leads.count; i++) {
+        const struct lead *lead = &chronicle->leads.data[i];
+        const bool has_words = !chronicle->of_logs && lead->ending != ENDING_NONE;
+        writer_begin(out, NULL, '{');
+        writer_put(out, "node", chronicle->name[lead->node]);
+        if (lead->term != TERM_NONE)
+            writer_put(out, "term", term_number(lead->term));
+
+        put_moment(out, chronicle, "from", lead->from);
+        if (lead->ending != ENDING_NONE)
+            put_moment(out, chronicle, "until", lead->until);
+
+        writer_put(out, "ended", has_words ? lead->how : ending_table[lead->ending].name);
+        writer_bool(out, "went_on", lead->resumed, NULL);
+        writer_bool(out, "hearsay", lead->hearsay, NULL);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+/* Writes an array of outages or failovers of a trace. */
+static void put_vacancies(struct writer *out, const struct chronicle *chronicle, const char *key,
+                          const struct vacancy *vacancies, size_t count) {
+    writer_begin(out, key, '[');
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t before = vacancies[i].before, after = vacancies[i].after;
+        writer_begin(out, NULL, '{');
+        put_period(out, chronicle, vacancies[i].from, vacancies[i].length);
+        writer_put(out, "old_leader", before != NODE_NONE ? chronicle->name[before] : NULL);
+        writer_put(out, "new_leader", after != NODE_NONE ? chronicle->name[after] : NULL);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+/* Writes the array "two_leaders" of a trace. */
+static void put_rivalries(struct writer *out, const struct chronicle *chronicle) {
+    writer_begin(out, "two_leaders", '[');
+    for (size_t i = 0; i < chronicle->rivalries.count; i++) {
+        const struct rivalry *rivalry = &chronicle->rivalries.data[i];
+        writer_begin(out, NULL, '{');
+        writer_begin(out, "nodes", '[');
+        for (uint8_t node = 0; node < chronicle->nodes; node++) {
+            if (set_has(rivalry->nodes, node))
+                writer_put(out, NULL, chronicle->name[node]);
+        }
+        writer_end(out);
+
+        put_period(out, chronicle, rivalry->from, rivalry->length);
+        writer_bool(out, "can_have_acted", rivalry->both_acted, NULL);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+/* Writes the fields of a trace. */
+static void put_trace(struct writer *out, const struct chronicle *chronicle) {
+    writer_put(out, "trace_of", chronicle->of_logs ? "logs" : "run");
+    writer_bool(out, "cut_short", chronicle->cut_short, NULL);
+    put_leads(out, chronicle);
+    put_vacancies(out, chronicle, "outages", chronicle->vacancies.data, chronicle->vacancies.count);
+    put_rivalries(out, chronicle);
+    if (chronicle->of_logs)
+        return;
+
+    put_vacancies(out, chronicle, "failovers", chronicle->failovers.data,
+                  chronicle->failovers.count);
+    writer_begin(out, "faults", '[');
+    for (size_t i = 0; i < chronicle->faults.count; i++) {
+        writer_begin(out, NULL, '{');
+        writer_put(out, "t_us", chronicle->faults.data[i].t_us);
+        writer_put(out, "statement", chronicle->faults.data[i].statement);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+/* ---- the whole ------------------------------------------------------------------------------- */
+
+/* Takes the lines of the story. */
+struct line_writer {
+    struct line_sink sink; /* first, so that put_story_line() finds the rest */
+    struct writer *writer;
+};
+
+/* Writes one line of the story: a string in JSON, a line in text. */
+static void put_story_line(struct line_sink *sink, const char *line) {
+    writer_show(((struct line_writer *)sink)->writer, NULL, line, "%s\n");
+}
+
+void outage_json_write(const struct chronicle *chronicle, const struct account *account,
+                       bool verbose, struct writer *out) {
+    struct line_writer lines = { { put_story_line }, out };
+    writer_begin(out, NULL, '{');
+    if (chronicle->analysis != NULL)
+        put_analysis(out, chronicle->analysis);
+    else
+        put_trace(out, chronicle);
+    writer_summary(out, "summary", &account->summary);
 
     /* Only the story and the limits are shown in text mode, with the empty line that
      * writer_text() adds there.  Both calls hand their lines to put_story_line(). */
+    const int cols = out->json ? ACCOUNT_UNWRAPPED_COLS : ACCOUNT_TERMINAL_COLS;
     writer_begin(out, "story", '[');
-    outage_text_story(analysis, all, &lines.sink);
+    account_text_story(account, cols, &lines.sink);
     writer_end(out);
-    writer_text(out, "\n");
+    if (verbose || account->unknown.count > 0)
+        writer_text(out, "\n");
 
     writer_begin(out, "limits", '[');
-    outage_text_limits(analysis, &lines.sink);
+    account_text_limits(account, verbose || out->json, cols, &lines.sink);
     writer_end(out);
     writer_end(out);
 }

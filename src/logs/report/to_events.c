@@ -119,6 +119,7 @@ struct item {
     size_t order;          /* … and after that */
     uint8_t member, other; /* or NODE_NONE */
     bool inferred;
+    bool unsure;                  /* GAP: an unseen leader may fill it; FROM: it began unseen */
     bool is_line;                 /* it stands for `entry` itself, not for a conclusion from it */
     const struct entry *entry;    /* or NULL */
     const struct tenure *tenure;  /* UNTIL, CLAIMED, FROM, READY */
@@ -454,6 +455,7 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
     item->inferred =
         tenure->hearsay || tenure->began == NULL || own->from_us < self->analysis->logs.from_us;
     item->has_sequel = ready_later;
+    item->unsure = tenure->led_before;
     set_evidence(self, item, tenure->began);
 
     /* A leader whose tenure ends before it can act is never shown as ready. */
@@ -514,6 +516,7 @@ static void add_gap(struct log_player *self, const struct gap *gap) {
     struct item *item =
         add(self, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
+    item->unsure = gap->unsure;
     item->inferred = true;
     /* A gap that reaches beyond an end of the logs has no upper bound. */
     if (gap->before == NULL || gap->after == NULL)
@@ -900,6 +903,7 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->term_after = TERM_NONE;
     out->logged.what = (uint8_t)item->what;
     out->logged.inferred = item->inferred;
+    out->unsure = item->unsure;
     out->logged.assumed = item->length.assumed;
     if (item->entry != NULL)
         put_entry(self->analysis, item, out);

@@ -365,7 +365,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
 
     const struct rect words = { rect.row + rect.rows - words_rows, rect.col, 1, rect.cols };
     draw_text_cut(cells, words, 0, 1, rect.cols - 2, STYLE_FRAME,
-                  "█ can act  ░ only says so  ┃ candidate  · down  ┊ unknown  ? ~ inferred");
+                  "█ leads  ░ claims to lead  ┃ candidate  · down  ┊ unknown  ? ~ inferred");
 
     /* The log line that the picked event comes from. */
     if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0')
@@ -396,7 +396,7 @@ static void key_lanes_move(struct dashboard *d) {
     }
 
     if (at == from)
-        answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
+        answer_refuse(d, lines > 0 ? "there is no later event" : "there is no earlier event");
     shown.picked = at < count;
     d->picked_in_lanes = at;
 }
@@ -439,13 +439,13 @@ static void key_go_there(struct dashboard *d) {
 
 static const struct key keys[] = {
     { "Up Down", key_lanes_move, "pick", .help = "the event before or after" },
-    { "Enter", key_go_there, "go there", "look at the members as they were at the picked event",
+    { "Enter", key_go_there, "go there", "look at the nodes as they were at the picked event",
       .useful = is_picked },
     { "Z X", key_lanes_zoom, "more, less", "more lines of the logs, or fewer", .also = "x" },
     { "PgUp PgDn", key_lanes_move, "scroll", "earlier, later; Home: the beginning",
       .also = "WheelUp WheelDown Home" },
     { "End", key_follow, "follow", .help = "follow what happens; pick nothing" },
-    { "Left Right", key_select, .help = "select another member" },
+    { "Left Right", key_select, .help = "select another node" },
     { 0 },
 };
 

@@ -206,10 +206,10 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
         rect.cols -= TERM_COLS;
     }
 
-    /* With 15 columns or fewer the warning is shortened; a remark needs at least 4. */
+    /* The warning is shortened if it does not fit; a remark needs at least 4. */
     if (show->view->state->logs.member[node].cut_off)
         draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
-                      rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
+                      rect.cols >= text_columns(LOGS_CUT_OFF) ? LOGS_CUT_OFF : "partitioned?");
     else if (rect.cols > 3)
         draw_remark(show, node, rect, 0);
 
@@ -409,13 +409,13 @@ const struct page logs_main_page = {
 };
 
 static const struct key members_keys[] = {
-    { "arrows", key_select, "member", "select another member", .also = "Down Up Left Right" },
+    { "arrows", key_select, "node", "select another node", .also = "Down Up Left Right" },
     { 0 },
 };
 
 const struct page logs_members_page = {
     .name = "beliefs",
-    .title = "Members",
+    .title = "Nodes",
     .key = { .label = "b" },
     .keys = members_keys,
     .draw = logs_members_draw,
@@ -500,9 +500,9 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
 
         words = strip_begin(&strip, 8, STYLE_BAD);
         if (i == PROPERTY_S1)
-            text_addf(&words, "✗ one %s won twice at ", d->view->header.logs.term);
+            text_addf(&words, "✗ two leaders in one %s at ", d->view->header.logs.term);
         else
-            text_add(&words, "✗ two could act at ");
+            text_add(&words, "✗ split brain at ");
 
         /* In whole seconds: the 0 is the number of decimals. */
         logs_add_time(&d->view->header.logs, d->view->property[i].first_us, 0, &words);
@@ -562,7 +562,7 @@ void logs_status_draw(struct dashboard *d, const struct layout *layout, struct c
         struct strip title = { .separator = "   " };
         strip_add(&title, 5, STYLE_STATUS, "ringleader");
         strip_add(&title, 8, STYLE_STATUS, "logs%s%s", system[0] != '\0' ? " of " : "", system);
-        strip_add(&title, 4, STYLE_STATUS, "%u member%s", d->view->nodes, plural(d->view->nodes));
+        strip_add(&title, 4, STYLE_STATUS, "%u node%s", d->view->nodes, plural(d->view->nodes));
         add_clock_items(d, &title, STYLE_STATUS);
         strip_draw_bar(&title, cells, layout->title, STYLE_STATUS);
     }

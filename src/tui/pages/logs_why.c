@@ -114,7 +114,7 @@ static void move(struct dashboard *d) {
         if (found < history->count)
             ask(d, found, dashboard_event(d, found).node);
         else
-            answer_refuse(d, forward ? "nothing later" : "nothing earlier");
+            answer_refuse(d, forward ? "there is no later event" : "there is no earlier event");
     }
 }
 
@@ -135,7 +135,7 @@ static void other_member(struct dashboard *d) {
 }
 
 static const struct key keys[] = {
-    { "Enter", move, "go there", .help = "look at the ring as it was then" },
+    { "Enter", move, "go there", .help = "look at the cluster as it was then" },
     { "Left Right", move, "earlier, later",
       "the event before or after; , and . stop at each message, too", .also = ", ." },
     { "Tab 1-9", other_member, "node", "ask about another node", .also = "0 S-Tab" },

@@ -1,0 +1,828 @@
+/* Puts a chronicle into words: the finding, the tables, the notes, and what cannot be told.
+ *
+ * The same code speaks of logs and of runs.  Of logs, what is inferred has "probably" or "about"
+ * before it, a length that is not known exactly is a range, and the absence of a finding is never
+ * told as an all-clear.  periods.h describes the chronicle; evidence.c adds what only the log lines
+ * themselves say.  SAY() and wording_*() append to one text, which wording_file() then files. */
+#include "logs/report/account.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/analyse/ending.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/report/chronicle.h"
+#include "logs/report/evidence.h"
+#include "logs/report/periods.h"
+#include "logs/report/wording.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/summary.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+
+enum {
+    TEXT_BYTES = 2048,
+    /* Without --all a table has at most so many rows. */
+    ROWS_MAX = 10,
+    /* A wait for the first write is told from this length on.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
+    WORTH_TELLING_US = 1000000,
+    /* In choosing what to tell, the upper bound of a period counts up to this length.
+     * Case: etcd, tests/logs/series/etcd-prevote-five "B +37 s". */
+    WEIGHT_MAX_US = 60000000,
+    /* A jump of a clock is told from this size on.
+     * Case: ZooKeeper, tests/logs/series/zookeeper-clocks "C jumps +90 s". */
+    JUMP_TOLD_US = 100000,
+    /* The offset of a clock is told from this size on.
+     * Case: etcd, tests/transcripts/logs_special.txt "A clock that is 0.2 s fast". */
+    OFFSET_TOLD_US = 50000,
+    /* An offset that is within this of a multiple of half an hour looks like another zone.
+     * Case: Redis with Sentinel, tests/logs/series/redis-clocks "B -7200 s". */
+    ZONE_WITHIN_US = 60000000,
+};
+
+/* ---- leads ----------------------------------------------------------------------------------- */
+
+/* Appends how a lead ended, as the words after its node's name: "gave way to B", "was killed". */
+static void say_ending(struct wording *self, size_t index) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct lead *lead = &chronicle->leads.data[index];
+    const bool has_successor = lead->successor != NODE_NONE;
+    if (chronicle->analysis != NULL && evidence_ending(self, index))
+        return;
+
+    if (!chronicle->of_logs)
+        SAY(self, "%s", lead->how);
+    else if (lead->ending == ENDING_GAVE_WAY && has_successor)
+        SAY(self, "gave way to %s", wording_name(self, lead->successor));
+    else if (lead->ending == ENDING_GAVE_WAY && lead->hearsay)
+        SAY(self, "was demoted");
+    else if (lead->ending == ENDING_RESIGNED && has_successor)
+        SAY(self, "switched over to %s", wording_name(self, lead->successor));
+    else if (lead->ending == ENDING_STOPPED && has_successor)
+        SAY(self, "was shut down, with a switchover");
+    else
+        SAY(self, "%s", ending_table[lead->ending].words);
+}
+
+/* Returns the words for a leader that has lost the others but leads on. */
+static const char *partition_words(const struct chronicle *chronicle) {
+    return chronicle->of_logs ? ending_table[ENDING_CUT_OFF].words
+                              : "was partitioned from the majority";
+}
+
+/* ---- the finding ----------------------------------------------------------------------------- */
+
+/* Tells of acknowledged writes that are lost. */
+static void find_lost_writes(struct wording *self) {
+    if (self->chronicle->summary.lost_writes <= 0)
+        return;
+
+    SAY(self, "Data loss: ");
+    summary_describe_writes(&self->chronicle->summary, &self->text);
+    SAY(self, ".");
+    wording_file(self, &self->account->finding);
+}
+
+/* Tells of the longest split brain, if there was or may have been one. */
+static void find_split_brain(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct rivalry *worst = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < chronicle->rivalries.count; i++) {
+        const struct rivalry *rivalry = &chronicle->rivalries.data[i];
+        if (!rivalry->both_acted)
+            continue;
+
+        count++;
+        if (worst == NULL || rivalry->length.least_us > worst->length.least_us ||
+            (rivalry->length.least_us == worst->length.least_us &&
+             rivalry->length.most_us > worst->length.most_us))
+            worst = rivalry;
+    }
+
+    if (worst == NULL)
+        return;
+
+    /* If its least length is 0, it may not have happened. */
+    const bool sure = worst->length.least_us > 0;
+    const char *both = set_count(worst->nodes) > 2 ? "all" : "both";
+    SAY(self, sure ? "Split brain: " : "Possible split brain: ");
+    wording_names(self, worst->nodes);
+    if (chronicle->summary.has_clients)
+        SAY(self, " %s acknowledged writes", both);
+    else
+        SAY(self, sure ? " could %s act as the leader" : " may %s have acted as the leader", both);
+
+    wording_length(self, " for ", worst->length);
+    wording_time(self, " from ", worst->from);
+    if (count > 1)
+        SAY(self, ", the longest of %zu such periods", count);
+    SAY(self, ".");
+    wording_file(self, &self->account->finding);
+}
+
+/* Tells of an outage that is not over when the logs or the run end. */
+static void find_open_outage(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct vacancy *last = chronicle_open_vacancy(chronicle);
+    if (last == NULL)
+        return;
+
+    if (last->unsure) {
+        wording_time(self, "These logs name no leader after ", last->from);
+        SAY(self, ", but a node whose log is missing may have led.");
+    } else {
+        SAY(self, "The %s in an outage: ", chronicle->of_logs ? "logs end" : "run ends");
+        SAY(self, chronicle->summary.has_clients ? "no write was durable" : "there was no leader");
+        wording_length(self, " for ", last->length);
+        wording_time(self, " from ", last->from);
+        /* Without a leader before it, it may have begun before the first line. */
+        SAY(self, chronicle->of_logs && last->before == NODE_NONE ? " or earlier." : ".");
+    }
+
+    wording_file(self, &self->account->finding);
+}
+
+/* Returns when a lead probably ended, or TIME_NEVER. */
+static int64_t end_us(const struct lead *lead) {
+    return lead->ending == ENDING_NONE ? TIME_NEVER : span_middle(lead->until);
+}
+
+/* Returns how often the leader has changed.  Of logs, a leader that only resumes is no change. */
+static size_t count_changes(const struct chronicle *chronicle) {
+    if (!chronicle->of_logs)
+        return chronicle->failovers.count;
+
+    /* Of the leads so far, `last` is the one that ends last. */
+    size_t changes = 0;
+    const struct lead *last = NULL;
+    for (size_t i = 0; i < chronicle->leads.count; i++) {
+        const struct lead *lead = &chronicle->leads.data[i];
+        changes += last != NULL && lead->node != last->node && !lead->resumed;
+        if (last == NULL || end_us(lead) >= end_us(last))
+            last = lead;
+    }
+
+    return changes;
+}
+
+/* Appends a count with its noun: "no outage", "1 outage", "3 outages". */
+static void say_count(struct wording *self, size_t count, const char *noun) {
+    if (count == 0)
+        SAY(self, "no %s", noun);
+    else
+        SAY(self, "%zu %s%s", count, noun, plural(count));
+}
+
+/* Tells how many failovers and outages there were.  That there were none is told only if nothing
+ * else has been, since it would read as a contradiction. */
+static void find_counts(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    if (chronicle->leads.count == 0) {
+        SAY(self, chronicle->of_logs ? "No line says who leads." : "No leader was elected.");
+        wording_file(self, &self->account->finding);
+        return;
+    }
+
+    /* A period in which an unseen node may have led, and that never ends, is no known outage. */
+    size_t outages = 0, doubtful = 0;
+    for (size_t i = 0; i < chronicle->vacancies.count; i++) {
+        const struct vacancy *vacancy = &chronicle->vacancies.data[i];
+        if (chronicle_is_start_up(chronicle, vacancy) ||
+            (vacancy->unsure && vacancy->after == NODE_NONE))
+            continue;
+
+        outages++;
+        doubtful += vacancy->length.least_us <= 0;
+    }
+
+    const size_t changes = count_changes(chronicle);
+    const bool only_the_open_one = outages == 1 && chronicle_open_vacancy(chronicle) != NULL;
+    if (changes == 0 && (outages == 0 || only_the_open_one) && self->account->finding.count > 0)
+        return;
+
+    /* Logs that show a failover without an outage need not show all of it. */
+    SAY(self, chronicle->of_logs ? "These logs show " : "This run had ");
+    say_count(self, changes, "failover");
+    if (outages > 0 || (!chronicle->of_logs && chronicle->summary.downtime_us == 0)) {
+        SAY(self, " and ");
+        say_count(self, outages, outages > 0 && doubtful == outages ? "possible outage" : "outage");
+        if (doubtful > 0 && doubtful < outages)
+            SAY(self, ", of which %zu %s not certain", doubtful, doubtful > 1 ? "are" : "is");
+    }
+
+    if (chronicle->of_logs && changes == 0 && outages == 0)
+        SAY(self, ": %s is the only leader that they name",
+            wording_name(self, chronicle->leads.data[0].node));
+    SAY(self, ".");
+    wording_file(self, &self->account->finding);
+}
+
+/* Did this happen at the time of the first incident?  The trace of logs has some moment within the
+ * span as that time, and the analysis its middle. */
+static bool is_incident(const struct chronicle *chronicle, struct span at) {
+    if (chronicle->analysis != NULL)
+        return span_middle(at) == chronicle->incident_us;
+
+    return at.from_us <= chronicle->incident_us && chronicle->incident_us <= at.to_us;
+}
+
+/* Tells which leader failed first, when and how, if that is known. */
+static void find_incident(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct vacancy *first = chronicle->vacancies.data;
+    /* The logs begin in an outage, so what went wrong first is not in them. */
+    if (chronicle->of_logs && chronicle->vacancies.count > 0 && first->before == NODE_NONE)
+        return;
+
+    for (size_t i = 0; i < chronicle->leads.count; i++) {
+        const struct lead *lead = &chronicle->leads.data[i];
+        const bool partition = lead->partitioned && is_incident(chronicle, lead->since);
+        const bool ends = lead->ending != ENDING_NONE && lead->ending != ENDING_UNKNOWN;
+        if (!partition && !(ends && is_incident(chronicle, lead->until)))
+            continue;
+
+        wording_time(self, "First incident: at ", partition ? lead->since : lead->until);
+        SAY(self, " the leader, %s, ", wording_name(self, lead->node));
+        if (partition)
+            SAY(self, "%s", partition_words(chronicle));
+        else
+            say_ending(self, i);
+
+        if (chronicle->analysis != NULL)
+            evidence_cite(self, i, partition);
+        SAY(self, ".");
+        wording_file(self, &self->account->finding);
+
+        if (chronicle->analysis != NULL)
+            evidence_precursor(self, i);
+        return;
+    }
+}
+
+/* Says what was read: the system and whose logs, with their date and zone; or which run. */
+static void describe_source(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    if (!chronicle->of_logs) {
+        SAY(self, "Trace of %s: %u nodes", chronicle->title, chronicle->nodes);
+        wording_second(self, ", ", chronicle->covered.to_us);
+    } else {
+        SAY(self, "%s: %sthe log%s of ", chronicle->title,
+            chronicle->analysis == NULL ? "a trace of " : "",
+            plural((uint64_t)set_count(chronicle->with_log)));
+        wording_names(self, chronicle->with_log);
+        SAY(self, ", ");
+        calendar_add_date(&self->text, chronicle->covered.from_us + chronicle->zone_us,
+                          chronicle->dated);
+        SAY(self, chronicle->zoned ? ", times in " : ", no time zone");
+        if (chronicle->zoned)
+            calendar_add_zone(&self->text, (int32_t)(chronicle->zone_us / US_PER_S));
+    }
+
+    text_copy(self->account->source, sizeof self->account->source, self->text.data);
+    self->text = text_in(self->text.data, self->text.bytes);
+}
+
+/* ---- tables ---------------------------------------------------------------------------------- */
+
+/* How a table is made from the items of one list of the chronicle. */
+struct table_plan {
+    const char *title;
+    const char *heading[ACCOUNT_COLUMNS_MAX]; /* NULL after the last */
+    size_t items;
+    bool whole; /* no row is left out */
+    /* How important an item is; NO_ROW: it does not belong in this table. */
+    int64_t (*weigh)(const struct chronicle *chronicle, size_t item);
+    /* Files the cells of an item's row. */
+    void (*file_row)(struct wording *self, size_t item, struct account_texts *cells);
+};
+
+#define NO_ROW INT64_C(-1)
+
+/* The weight of a period is its length, in microseconds. */
+static int64_t weigh_length(struct duration_range length) {
+    return time_max(time_min(length.least_us, TRACE_TIME_MAX_US), 0) +
+           time_max(time_min(length.most_us, WEIGHT_MAX_US), 0);
+}
+
+/* Fills a table with the rows of a plan, in their order.  Unless it is `whole`, it keeps the
+ * ROWS_MAX heaviest, and of equal ones the earliest. */
+static void fill_table(struct wording *self, enum account_table_kind kind,
+                       const struct table_plan *plan) {
+    struct account_table *table = &self->account->table[kind];
+    table->title = plan->title;
+    for (; table->columns < ACCOUNT_COLUMNS_MAX && plan->heading[table->columns] != NULL;
+         table->columns++)
+        text_copy(table->heading[table->columns], sizeof table->heading[0],
+                  plan->heading[table->columns]);
+
+    struct {
+        size_t item;
+        int64_t weight;
+    } kept[ROWS_MAX + 1];
+    size_t count = 0;
+
+    for (size_t item = 0; item < plan->items; item++) {
+        const int64_t weight = plan->weigh(self->chronicle, item);
+        if (weight == NO_ROW)
+            continue;
+
+        if (plan->whole) {
+            plan->file_row(self, item, &table->cells);
+            continue;
+        }
+
+        kept[count].item = item;
+        kept[count++].weight = weight;
+        if (count <= ROWS_MAX)
+            continue;
+
+        size_t lightest = 0;
+        for (size_t k = 1; k < count; k++)
+            lightest = kept[k].weight <= kept[lightest].weight ? k : lightest;
+        count--;
+        memmove(&kept[lightest], &kept[lightest + 1], (count - lightest) * sizeof *kept);
+        table->left_out++;
+    }
+
+    for (size_t k = 0; k < count; k++)
+        plan->file_row(self, kept[k].item, &table->cells);
+}
+
+/* The first and the last leads matter most, then those that the longest outages follow.  One that
+ * only resumes matters least. */
+static int64_t weigh_lead(const struct chronicle *chronicle, size_t item) {
+    const struct lead *lead = &chronicle->leads.data[item];
+    if (item == 0 || item + 1 == chronicle->leads.count || lead->ending == ENDING_NONE)
+        return TIME_NEVER;
+
+    int64_t weight = lead->resumed ? 0 : 1;
+    size_t i = list_count_before(chronicle->vacancies.data, chronicle->vacancies.count,
+                                 sizeof(struct vacancy), offsetof(struct vacancy, from.to_us),
+                                 lead->from.from_us);
+    for (; i < chronicle->vacancies.count; i++) {
+        const struct vacancy *vacancy = &chronicle->vacancies.data[i];
+        if (vacancy->from.to_us > lead->until.to_us)
+            break;
+        if (vacancy->before != NODE_NONE && vacancy->lead == item)
+            weight = time_max(weight, weigh_length(vacancy->length));
+    }
+
+    return weight;
+}
+
+/* Begins the next remark of a cell, which may be its first. */
+static void next_remark(struct wording *self) {
+    if (self->text.length > 0)
+        SAY(self, "; ");
+}
+
+/* Appends what happened to a leader, in the order of time. */
+static void say_course(struct wording *self, size_t item) {
+    const struct lead *lead = &self->chronicle->leads.data[item];
+    if (lead->resumed)
+        SAY(self, "resumed");
+
+    if (lead->ready.from_us - lead->from.to_us >= WORTH_TELLING_US) {
+        next_remark(self);
+        wording_time(self, "took writes from ", lead->ready);
+    }
+
+    if (lead->partitioned) {
+        next_remark(self);
+        SAY(self, "%s", partition_words(self->chronicle));
+        wording_time(self, " at ", lead->since);
+    }
+
+    if (lead->ending == ENDING_NONE)
+        return;
+
+    next_remark(self);
+    if (lead->ending == ENDING_UNKNOWN)
+        wording_second(self, "no log says who led after ", lead->until.to_us - 1);
+    else
+        say_ending(self, item);
+}
+
+/* Files the node, its term, from when and until when it led, and what happened to it. */
+static void file_lead(struct wording *self, size_t item, struct account_texts *cells) {
+    const struct lead *lead = &self->chronicle->leads.data[item];
+    SAY(self, "%s%s", wording_name(self, lead->node), lead->hearsay ? "?" : "");
+    wording_file(self, cells);
+
+    if (lead->term != TERM_NONE && self->chronicle->of_logs)
+        SAY(self, "%u", lead->term);
+    else if (lead->term != TERM_NONE)
+        SAY(self, "%s", short_term(lead->term).data);
+    wording_file(self, cells);
+
+    if (lead->start_unknown)
+        SAY(self, "unknown");
+    else
+        wording_time(self, lead->led_before ? "before " : "", lead->from);
+    wording_file(self, cells);
+
+    if (lead->ending == ENDING_NONE)
+        SAY(self, "the end");
+    else if (lead->ending == ENDING_UNKNOWN)
+        SAY(self, "unknown");
+    else
+        wording_time(self, "", lead->until);
+    wording_file(self, cells);
+
+    say_course(self, item);
+    wording_file(self, cells);
+}
+
+/* Files when a period began, and its length. */
+static void file_period(struct wording *self, struct span from, struct duration_range length,
+                        struct account_texts *cells) {
+    wording_time(self, "", from);
+    wording_file(self, cells);
+
+    if (length.least_us <= 0 && length.most_us == TIME_NEVER)
+        SAY(self, "unknown");
+    else
+        wording_length(self, "", length);
+    wording_file(self, cells);
+}
+
+/* Files the leaders around a period: "A to B". */
+static void file_leaders(struct wording *self, const struct vacancy *vacancy,
+                         struct account_texts *cells) {
+    if (vacancy->before != NODE_NONE && vacancy->before == vacancy->after)
+        SAY(self, "%s again", wording_name(self, vacancy->after));
+    else if (vacancy->before != NODE_NONE && vacancy->after != NODE_NONE)
+        SAY(self, "%s to %s", wording_name(self, vacancy->before),
+            wording_name(self, vacancy->after));
+    else if (vacancy->before != NODE_NONE)
+        SAY(self, "after %s", wording_name(self, vacancy->before));
+    else if (vacancy->after != NODE_NONE)
+        SAY(self, "before %s", wording_name(self, vacancy->after));
+
+    wording_file(self, cells);
+}
+
+static int64_t weigh_outage(const struct chronicle *chronicle, size_t item) {
+    const struct vacancy *vacancy = &chronicle->vacancies.data[item];
+    return vacancy->after == NODE_NONE ? TIME_NEVER : weigh_length(vacancy->length);
+}
+
+/* Files an outage, with what is doubtful about it. */
+static void file_outage(struct wording *self, size_t item, struct account_texts *cells) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct vacancy *vacancy = &chronicle->vacancies.data[item];
+    file_period(self, vacancy->from, vacancy->length, cells);
+    file_leaders(self, vacancy, cells);
+
+    if (chronicle_is_start_up(chronicle, vacancy))
+        SAY(self, "start-up, which is no downtime");
+    else if (vacancy->one_side)
+        SAY(self, "perhaps only on one side");
+    else if (vacancy->unsure)
+        SAY(self, "another node may have led");
+    else if (vacancy->after == NODE_NONE)
+        SAY(self, "not over when the %s", chronicle->of_logs ? "logs end" : "run ends");
+    else if (vacancy->before == NODE_NONE && chronicle->of_logs)
+        SAY(self, "it began then or earlier");
+    wording_file(self, cells);
+}
+
+static int64_t weigh_failover(const struct chronicle *chronicle, size_t item) {
+    return weigh_length(chronicle->failovers.data[item].length);
+}
+
+static void file_failover(struct wording *self, size_t item, struct account_texts *cells) {
+    const struct vacancy *failover = &self->chronicle->failovers.data[item];
+    file_period(self, failover->from, failover->length, cells);
+    file_leaders(self, failover, cells);
+}
+
+static int64_t weigh_split_brain(const struct chronicle *chronicle, size_t item) {
+    return chronicle->rivalries.data[item].both_acted ? 0 : NO_ROW;
+}
+
+static int64_t weigh_stale_claim(const struct chronicle *chronicle, size_t item) {
+    const struct rivalry *rivalry = &chronicle->rivalries.data[item];
+    return rivalry->both_acted ? NO_ROW : weigh_length(rivalry->length);
+}
+
+/* Files a period with two leaders.  Of a stale claim, the older leader's is the stale one. */
+static void file_rivalry(struct wording *self, size_t item, struct account_texts *cells) {
+    const struct rivalry *rivalry = &self->chronicle->rivalries.data[item];
+    file_period(self, rivalry->from, rivalry->length, cells);
+
+    if (rivalry->both_acted)
+        wording_names(self, rivalry->nodes);
+    else
+        SAY(self, "%s, after %s was elected", wording_name(self, rivalry->older),
+            wording_name(self, rivalry->newer));
+    wording_file(self, cells);
+
+    if (rivalry->length.least_us <= 0)
+        SAY(self, "it may not have happened");
+    wording_file(self, cells);
+}
+
+/* All faults weigh the same, so the first ones are kept. */
+static int64_t weigh_fault(const struct chronicle *chronicle, size_t item) {
+    (void)chronicle;
+    (void)item;
+    return 0;
+}
+
+static void file_fault(struct wording *self, size_t item, struct account_texts *cells) {
+    const struct injected_fault *fault = &self->chronicle->faults.data[item];
+    wording_second(self, "", fault->t_us);
+    wording_file(self, cells);
+
+    SAY(self, "%s", fault->statement);
+    wording_file(self, cells);
+}
+
+static void fill_tables(struct wording *self, bool all) {
+    const struct chronicle *chronicle = self->chronicle;
+    const struct table_plan plans[ACCOUNT_TABLE_COUNT] = {
+        [ACCOUNT_LEADERS] = { "Who led when",
+                              { "node", chronicle->term, "from", "until", "what happened to it" },
+                              chronicle->leads.count,
+                              all,
+                              weigh_lead,
+                              file_lead },
+        [ACCOUNT_FAILOVERS] = { "Failovers",
+                                { "from", "for", "leader" },
+                                chronicle->failovers.count,
+                                all,
+                                weigh_failover,
+                                file_failover },
+        [ACCOUNT_OUTAGES] = { chronicle->summary.has_clients ? "Outages (no durable write)"
+                                                             : "Outages (no leader)",
+                              { "from", "for", "leader", "remark" },
+                              chronicle->vacancies.count,
+                              all,
+                              weigh_outage,
+                              file_outage },
+        [ACCOUNT_SPLIT_BRAIN] = { "Split brain",
+                                  { "from", "for", "nodes", "remark" },
+                                  chronicle->rivalries.count,
+                                  true,
+                                  weigh_split_brain,
+                                  file_rivalry },
+        [ACCOUNT_STALE_CLAIMS] = { "Old leaders that still claimed to lead, but could not act",
+                                   { "from", "for", "node", "remark" },
+                                   chronicle->rivalries.count,
+                                   all,
+                                   weigh_stale_claim,
+                                   file_rivalry },
+        [ACCOUNT_FAULTS] = { "Faults and repairs",
+                             { "at", "what was done" },
+                             chronicle->faults.count,
+                             all,
+                             weigh_fault,
+                             file_fault },
+    };
+
+    for (enum account_table_kind kind = 0; kind < ACCOUNT_TABLE_COUNT; kind++)
+        fill_table(self, kind, &plans[kind]);
+}
+
+/* ---- notes ----------------------------------------------------------------------------------- */
+
+/* Appends how far a node's clock is from the reference clock. */
+static void say_offset(struct wording *self, uint8_t node) {
+    const struct clock_offset *clock = &self->chronicle->clock[node];
+    const int64_t off_us = llabs(clock->ahead_us);
+    SAY(self, " %s's clock is ", wording_name(self, node));
+    wording_duration(self, clock->within_us == TIME_NEVER ? "at least " : "", off_us);
+    SAY(self, clock->ahead_us > 0 ? " fast" : " slow");
+
+    /* An offset near a multiple of half an hour, on either side, suggests a time zone. */
+    if (off_us > HOUR_US / 4 && (off_us + ZONE_WITHIN_US) % (HOUR_US / 2) < 2 * ZONE_WITHIN_US)
+        SAY(self, ", as in another zone");
+
+    /* Half the unit to which the duration is rounded is added, so that it is rounded up. */
+    if (clock->within_us != TIME_NEVER) {
+        const int64_t within_us = clock->within_us + duration_grain_us(clock->within_us) / 2;
+        wording_duration(self, " (to within ", time_max(within_us, US_PER_MS));
+        SAY(self, ")");
+    }
+
+    SAY(self, ".");
+}
+
+/* Notes the clocks that have jumped, or that differ from the reference clock. */
+static void note_clocks(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    SAY(self, "Times are by %s's clock.", wording_name(self, chronicle->reference));
+    const size_t opening_bytes = self->text.length;
+
+    for (uint8_t node = 0; node < chronicle->nodes; node++) {
+        const struct clock_offset *clock = &chronicle->clock[node];
+        if (llabs(clock->jump_us) >= JUMP_TOLD_US) {
+            SAY(self, " %s's clock jumped %s", wording_name(self, node),
+                clock->jump_us > 0 ? "ahead" : "back");
+            wording_duration(self, " by about ", llabs(clock->jump_us));
+            wording_second(self, " near ", clock->jumped_us);
+            SAY(self, ".");
+        }
+
+        if (llabs(clock->ahead_us) >= OFFSET_TOLD_US)
+            say_offset(self, node);
+    }
+
+    if (self->text.length > opening_bytes)
+        wording_file(self, &self->account->notes);
+    else
+        self->text = text_in(self->text.data, self->text.bytes);
+}
+
+/* Explains the question mark in the table of leaders, if there is one. */
+static void note_hearsay(struct wording *self) {
+    for (size_t i = 0; i < self->chronicle->leads.count; i++) {
+        if (!self->chronicle->leads.data[i].hearsay)
+            continue;
+
+        SAY(self, "A ? marks a leader that is known only from the logs of other nodes.");
+        wording_file(self, &self->account->notes);
+        return;
+    }
+}
+
+/* Notes what a run's tables do not show: claims to lead that were no split brain, and the writes.
+ * Clients tell the length of a split brain only to within WRITES_GAP_US. */
+static void note_run(struct wording *self) {
+    const struct summary *summary = &self->chronicle->summary;
+    const int64_t split_us = summary->split_brain_us;
+    const int64_t margin_us = summary->has_clients && split_us > 0 ? WRITES_GAP_US : 0;
+    if (summary->claimed_us > time_max(split_us, 0) + margin_us) {
+        wording_duration(self, "Two nodes claimed to lead for a total of ", summary->claimed_us);
+        if (split_us != SUMMARY_UNMEASURED)
+            SAY(self, ". That counts as a split brain only while both %s",
+                summary->has_clients ? "acknowledge writes" : "can commit");
+        SAY(self, ".");
+        wording_file(self, &self->account->notes);
+    }
+
+    if (summary->has_clients && summary->lost_writes <= 0) {
+        SAY(self, "Clients: ");
+        summary_describe_writes(summary, &self->text);
+        SAY(self, ".");
+        wording_file(self, &self->account->notes);
+    }
+}
+
+/* ---- what cannot be told --------------------------------------------------------------------- */
+
+/* Files one thing that cannot be told. */
+static void file_unknown(struct wording *self, const char *words) {
+    SAY(self, "%s", words);
+    wording_file(self, &self->account->unknown);
+}
+
+/* Files the questions that only other logs could answer, each with where to look.  Which they are
+ * depends on whose logs are missing and on how the leads ended. */
+static void list_unknowns_of_logs(struct wording *self) {
+    const struct chronicle *chronicle = self->chronicle;
+    /* For each kind of ending, of which REPLACED is the last, the nodes that had such a lead. */
+    struct node_set ended[ENDING_REPLACED + 1] = { { 0 } };
+    for (size_t i = 0; i < chronicle->leads.count; i++) {
+        const struct lead *lead = &chronicle->leads.data[i];
+        ended[lead->ending] = set_with(ended[lead->ending], lead->node);
+    }
+
+    bool unsure = !set_is_empty(ended[ENDING_UNKNOWN]);
+    for (size_t i = 0; i < chronicle->vacancies.count; i++) {
+        const struct vacancy *vacancy = &chronicle->vacancies.data[i];
+        unsure |= vacancy->unsure || vacancy->after == NODE_NONE;
+    }
+
+    wording_unknown(self, "what ", chronicle->unheard,
+                    set_count(chronicle->unheard) > 1 ? " did: see their own logs"
+                                                      : " did: see its own log");
+    wording_unknown(self, "whether ", set_or(ended[ENDING_SILENT], ended[ENDING_REPLACED]),
+                    chronicle->needs_majority
+                        ? " died, paused or lost the network: see the system journal"
+                        : " died, paused, or lost the network and kept leading: see the system "
+                          "journal");
+    wording_unknown(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
+                    " stopped running: see the system journal or the kernel log");
+    if (unsure)
+        file_unknown(self, "who led where they show no leader: get more of each node's log");
+
+    if (chronicle->summary.is_range[SUMMARY_SPLIT_BRAIN])
+        file_unknown(self, "whether clients used both leaders, and lost writes: see their logs");
+    else if (chronicle->needs_majority)
+        file_unknown(self, "whether there was a split brain: they show none, and a leader of this "
+                           "system needs a majority to act");
+    else
+        file_unknown(self, "whether there was a split brain: they show none, but a leader of this "
+                           "system can act without a majority");
+
+    if (!chronicle->summary.is_range[SUMMARY_SPLIT_BRAIN])
+        file_unknown(self, "how long clients could not write, and whether writes were lost: see "
+                           "their logs");
+    if (chronicle->assumes_clocks)
+        file_unknown(self, "whether the clocks agree, as is assumed (* marks lengths that depend "
+                           "on it): see the time service's logs");
+
+    if (chronicle->analysis != NULL)
+        evidence_unknowns(self);
+    else
+        file_unknown(self, "the reasons that nodes have logged, and which timeout was assumed, "
+                           "since a trace does not keep them: give `outage` the logs themselves");
+}
+
+/* Files why a run lacks one of the four numbers. */
+static void list_unknowns_of_run(struct wording *self) {
+    const struct summary *summary = &self->chronicle->summary;
+    if (summary->leadership == LEADERSHIP_NEVER)
+        return;
+
+    if (!summary->has_clients && summary->split_brain_us == SUMMARY_UNMEASURED)
+        file_unknown(self, "whether both leaders took writes: the run had no clients");
+
+    if (!summary->has_clients)
+        file_unknown(self, "whether writes were lost: only the clients of a real system measure "
+                           "that");
+    else if (summary->acknowledged_writes == 0)
+        file_unknown(self, "what the faults cost the clients: none of their writes was "
+                           "acknowledged");
+    else if (summary->lost_writes == SUMMARY_UNMEASURED)
+        file_unknown(self, "whether writes were lost: they were not read back (the statement "
+                           "`read` does that)");
+}
+
+/* ---- the account ----------------------------------------------------------------------------- */
+
+enum err account_make(struct account *self, const struct chronicle *chronicle, bool all) {
+    struct wording wording = { chronicle, self, text_local(TEXT_BYTES), false };
+    *self = (struct account){ .summary = chronicle->summary };
+
+    find_lost_writes(&wording);
+    find_split_brain(&wording);
+    find_open_outage(&wording);
+    find_counts(&wording);
+    find_incident(&wording);
+    if (chronicle->analysis != NULL)
+        evidence_last_attempt(&wording);
+
+    describe_source(&wording);
+    fill_tables(&wording, all);
+
+    if (chronicle->of_logs) {
+        note_hearsay(&wording);
+        note_clocks(&wording);
+        self->unknown_title = "These logs cannot tell";
+        list_unknowns_of_logs(&wording);
+    } else {
+        note_run(&wording);
+        self->unknown_title = "This trace cannot tell";
+        list_unknowns_of_run(&wording);
+    }
+
+    if (chronicle->cut_short)
+        file_unknown(&wording, "what happened later: the trace is cut short");
+
+    if (chronicle->analysis != NULL) {
+        evidence_notes(&wording);
+    } else {
+        SAY(&wording, "Events read: %llu.", (unsigned long long)chronicle->events);
+        wording_file(&wording, &self->details);
+    }
+
+    return wording.no_memory ? ERR_NO_MEMORY : ERR_NONE;
+}
+
+static void free_texts(struct account_texts *texts) {
+    for (size_t i = 0; i < texts->count; i++)
+        free(texts->data[i]);
+
+    free(texts->data);
+    *texts = (struct account_texts){ 0 };
+}
+
+void account_free(struct account *self) {
+    free_texts(&self->finding);
+    free_texts(&self->notes);
+    free_texts(&self->unknown);
+    free_texts(&self->details);
+    for (int i = 0; i < ACCOUNT_TABLE_COUNT; i++)
+        free_texts(&self->table[i].cells);
+}
+
+bool account_has_column(const struct account_table *table, int column) {
+    for (size_t row = 0; row < account_rows(table); row++) {
+        if (account_cell(table, row, column)[0] != '\0')
+            return true;
+    }
+
+    return false;
+}

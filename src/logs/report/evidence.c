@@ -1,0 +1,317 @@
+/* The parts of an account that come from single log lines and from the rules of their system:
+ * reasons, warnings, citations, and what had to be assumed.
+ *
+ * logs/analyse/findings.h describes the analysis, which calls a node a member.  Its tenures are the
+ * leads of the chronicle, in the same order.  An entry is a log line that matches a rule, and
+ * entry_means(entry, MEANS(X)) asks whether it has a meaning from logs/read/rules.h.  The `words`
+ * of a rule are its own text for the account, or "". */
+#include "logs/report/evidence.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/analyse/analysis.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/rules.h"
+#include "logs/report/account.h"
+#include "logs/report/wording.h"
+#include "trace/logged.h"
+
+enum {
+    /* A member has just come back if that is at most this long ago.
+     * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
+    JUST_RETURNED_US = 30000000,
+    /* A warning up to this long before an incident may be its cause.
+     * Case: Patroni, tests/logs/cases/patroni-1521. */
+    WARNING_BEFORE_US = 60000000,
+    /* No two time zones are closer than this.
+     * Case: Redis with Sentinel, tests/logs/cases/redis-4723. */
+    ZONES_APART_US = 900000000,
+};
+
+/* ---- how a lead ended ------------------------------------------------------------------------ */
+
+/* Was the member away until shortly before this line?  It was if one of its absences ended about
+ * then, or if it has just started, or if another member has just logged its names. */
+static bool has_just_returned(const struct analysis *analysis, uint8_t member,
+                              const struct entry *line) {
+    for (size_t i = 0; i < analysis->absences.count; i++) {
+        const struct absence *absence = &analysis->absences.data[i];
+        /* An absence that never ends has TIME_NEVER, which is halved against overflow. */
+        const int64_t apart_us = time_min(absence->until_us, TIME_NEVER / 2) - line->at.to_us;
+        if (absence->member == member && llabs(apart_us) < JUST_RETURNED_US)
+            return true;
+    }
+
+    for (const struct entry *entry = entries_from(analysis, line->at.to_us - JUST_RETURNED_US);
+         entry < line; entry++) {
+        if (entry_means(entry, MEANS(START))
+                ? entry->member == member
+                : entry_means(entry, MEANS(SAME)) && entry->who == member)
+            return true;
+    }
+
+    return false;
+}
+
+/* Did the leader itself log that it stepped down for want of contact? */
+static bool logged_down(const struct tenure *tenure) {
+    return tenure->ending == ENDING_CUT_OFF && tenure->quit != NULL &&
+           entry_means(tenure->quit, MEANS(DOWN));
+}
+
+bool evidence_ending(struct wording *self, size_t lead) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    const struct tenure *tenure = &analysis->tenures.data[lead];
+    const enum ending ending = tenure->ending;
+    const struct entry *reason = logged_down(tenure) ? tenure->quit : tenure->reason;
+    const char *words = reason != NULL ? reason->fact->rule->words : "";
+    const bool has_successor = tenure->other != NODE_NONE;
+
+    if (ending == ENDING_GAVE_WAY && has_successor && reason != NULL &&
+        entry_means(reason, MEANS(HEARS))) {
+        SAY(self, "gave way to a higher %s from %s", analysis->system->term,
+            wording_name(self, tenure->other));
+        if (has_just_returned(analysis, tenure->other, reason))
+            SAY(self, ", which had just come back");
+    } else if (ending == ENDING_RESIGNED && !has_successor && words[0] != '\0') {
+        SAY(self, "stepped down (%s)", words);
+    } else if (ending == ENDING_REPLACED && analysis->system->leading == LEADS_WATCHED &&
+               tenure->ended->watcher) {
+        /* A Sentinel's line has ended it, with no sign of a failure. */
+        SAY(self, "was replaced, probably in a switchover");
+    } else if (logged_down(tenure)) {
+        SAY(self, "lost contact with %s", words[0] != '\0' ? words : "the majority");
+    } else if (ending == ENDING_PAUSED && reason != NULL) {
+        wording_duration(self, "was paused for ", reason->fact->long_us);
+    } else {
+        return false;
+    }
+
+    return true;
+}
+
+void evidence_cite(struct wording *self, size_t lead, bool partition) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    const struct tenure *tenure = &analysis->tenures.data[lead];
+    const struct entry *line = tenure->reason != NULL ? tenure->reason : tenure->ended;
+    if (logged_down(tenure))
+        line = tenure->quit;
+
+    /* The tenure of a partitioned leader ended only later, so cite the line that shows the
+     * partition. */
+    for (size_t i = analysis->absences.count; partition && i-- > 0;) {
+        const struct absence *absence = &analysis->absences.data[i];
+        if (absence->member == tenure->member &&
+            span_middle(absence->from) == span_middle(tenure->isolated))
+            line = absence->evidence;
+    }
+
+    if (line == NULL)
+        return;
+
+    /* The folders are left out if the file's own name tells it from the other logs. */
+    const char *slash = strrchr(line->log->path, '/');
+    const bool unique = slash != NULL && text_starts(slash + 1, line->log->stem);
+    SAY(self, " (see %s:%lu)", unique ? slash + 1 : line->log->path,
+        (unsigned long)line->fact->line_no);
+}
+
+/* ---- the finding ----------------------------------------------------------------------------- */
+
+/* The possible cause is a warning shortly before the incident, or else a recent failure of a node
+ * other than the leader. */
+void evidence_precursor(struct wording *self, size_t lead) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    const int64_t incident_us = self->chronicle->incident_us;
+    const struct entry *entry = entries_from(analysis, incident_us - WARNING_BEFORE_US);
+    for (; entry < entries_end(analysis) && entry->at.from_us <= incident_us; entry++) {
+        const char *words = entry->fact->rule->words;
+        if (!entry_means(entry, MEANS(TROUBLE)))
+            continue;
+
+        wording_time(self, "Before that, at ", entry->at);
+        SAY(self, ", %s warned of %s.", wording_name(self, entry->member),
+            words[0] != '\0' ? words : "trouble");
+        wording_file(self, &self->account->finding);
+        return;
+    }
+
+    for (size_t i = 0; i < analysis->absences.count; i++) {
+        const struct absence *absence = &analysis->absences.data[i];
+        /* It must have begun by the incident, and have lasted until shortly before it at least. */
+        if (absence->member == analysis->tenures.data[lead].member ||
+            span_middle(absence->from) > incident_us ||
+            absence->until_us < incident_us - JUST_RETURNED_US)
+            continue;
+
+        wording_time(self, "Before that, at ", absence->from);
+        SAY(self, ", %s %s.", wording_name(self, absence->member),
+            ending_table[absence->kind].words);
+        wording_file(self, &self->account->finding);
+        return;
+    }
+}
+
+/* The last attempt to elect a leader if the logs end without one, or NULL. */
+static const struct entry *last_attempt(const struct analysis *analysis) {
+    const struct gap *gap =
+        analysis->gaps.count > 0 ? &analysis->gaps.data[analysis->gaps.count - 1] : NULL;
+    const struct entry *found = NULL;
+    if (gap == NULL || gap->after != NULL)
+        return NULL;
+
+    for (const struct entry *entry = entries_from(analysis, gap->from.from_us);
+         entry < entries_end(analysis); entry++) {
+        /* Once a Sentinel is elected to choose the leader, mere campaigns no longer count. */
+        const bool elected = found != NULL && entry_means(found, MEANS(ELECTED));
+        if (entry_means(entry, MEANS(ELECTED) | (elected ? 0 : MEANS_CAMPAIGN)))
+            found = entry;
+    }
+
+    return found;
+}
+
+void evidence_last_attempt(struct wording *self) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    const struct entry *attempt = last_attempt(analysis);
+    if (attempt == NULL)
+        return;
+
+    /* If the line has no term, the last one that its writer logged is used. */
+    uint32_t term = attempt->term;
+    for (const struct entry *entry = attempt;
+         term == FACT_NO_TERM && entry > analysis->entries.data;) {
+        entry--;
+        if (entry->member == attempt->member)
+            term = entry->term;
+    }
+
+    wording_second(self, "At ", attempt->last_us);
+    SAY(self, ", %s %s", wording_name(self, attempt->member),
+        entry_means(attempt, MEANS(ELECTED)) ? "was elected to run the failover"
+                                             : "started an election");
+    if (term != FACT_NO_TERM)
+        SAY(self, " in %s %u", analysis->system->term, term);
+
+    SAY(self, ". The outcome is not in these logs.");
+    wording_file(self, &self->account->finding);
+}
+
+/* ---- what the logs cannot tell --------------------------------------------------------------- */
+
+/* Returns the members whose logs may be in another time zone: the stamps have no zone, the
+ * member's clock is unknown, and its log lies far from all others while some of those lie
+ * together. */
+static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
+    struct node_set apart = SET_EMPTY;
+    bool some_agree = false;
+    /* The members that have logs come first, so both loops stop at the first without one. */
+    for (uint8_t i = 0; i < analysis->members && analysis->member[i].has_log; i++) {
+        const struct span own = analysis->member[i].logs;
+        int near = 0; /* logs near this one, including itself */
+
+        for (uint8_t k = 0; k < analysis->members && analysis->member[k].has_log; k++) {
+            const struct span other = analysis->member[k].logs;
+            near += other.from_us - own.to_us < ZONES_APART_US &&
+                    own.from_us - other.to_us < ZONES_APART_US;
+        }
+
+        if (near > 1)
+            some_agree = true;
+        else if (clocks_error_us(&analysis->member[i]) == TIME_NEVER)
+            apart = set_with(apart, i);
+    }
+
+    return some_agree && !analysis->zoned ? apart : SET_EMPTY;
+}
+
+void evidence_unknowns(struct wording *self) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    struct node_set partitioned = SET_EMPTY, stopped = SET_EMPTY;
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const struct tenure *tenure = &analysis->tenures.data[i];
+        if (tenure->ending == ENDING_CUT_OFF)
+            partitioned = set_with(partitioned, tenure->member);
+        if (tenure->ending == ENDING_DIED || tenure->ending == ENDING_PAUSED)
+            stopped = set_with(stopped, tenure->member);
+    }
+
+    /* A leader that checks its lock only at an interval takes writes until the next check.
+     * Case: Patroni, tests/logs/cases/patroni-1521. */
+    if (analysis->system->heartbeat_us > 0)
+        wording_unknown(self, "whether the last writes to ", partitioned,
+                        ", made during a partition, were lost: see the clients' logs");
+
+    /* What such a leader has set up outlives its process.
+     * Case: keepalived, tests/logs/cases/keepalived-1955. */
+    if (analysis->system->leading == LEADS_UNATTENDED)
+        wording_unknown(
+            self, "whether what ", stopped,
+            " had set up kept working alongside the next leader: see the clients' logs");
+
+    wording_unknown(self, "whether the log of ", maybe_in_other_zone(analysis),
+                    " is in another time zone, as its times suggest: see its machine's settings");
+
+    /* The election timeout is the system's default, and some duration depends on it.  One that
+     * cannot be configured has no name. */
+    const char *timeout = analysis->system->timeout_name;
+    if (analysis->timeout_from == TIMEOUT_ASSUMED && analysis->timeout_matters &&
+        timeout[0] != '\0') {
+        const struct duration_range range = { analysis->timeout.from_us, analysis->timeout.to_us,
+                                              false };
+        SAY(self, "the value of %s", timeout);
+        wording_length(self, ", which is assumed to be ", range);
+        SAY(self, ": see the configuration, and give it as --timeout");
+        wording_file(self, &self->account->unknown);
+    }
+}
+
+/* ---- what else was read ---------------------------------------------------------------------- */
+
+void evidence_notes(struct wording *self) {
+    const struct analysis *analysis = self->chronicle->analysis;
+    const struct facts *facts = analysis->facts;
+    struct account *account = self->account;
+
+    /* A group is one of several elections in the logs. */
+    if (analysis->other_groups > 0) {
+        SAY(self, "The logs also contain %.80s", analysis->other_group);
+        if (analysis->other_groups > 1)
+            SAY(self, " and %d more", analysis->other_groups - 1);
+        SAY(self, ": choose with --group.");
+        wording_file(self, &account->notes);
+    }
+
+    if (analysis->also != NULL) {
+        SAY(self, "The logs also contain %s: choose it with --system %s.", analysis->also->title,
+            analysis->also->name);
+        wording_file(self, &account->notes);
+    }
+
+    if (facts->damaged > 0) {
+        SAY(self, "Warning: %lu damaged line%s could not be read.", (unsigned long)facts->damaged,
+            plural(facts->damaged));
+        wording_file(self, &account->notes);
+    }
+
+    if (facts->skipped_count > 0) {
+        SAY(self, "Left out as not a log: %.80s", facts->skipped[0]);
+        if (facts->skipped_count > 1)
+            SAY(self, " and %zu more", facts->skipped_count - 1);
+        SAY(self, ".");
+        wording_file(self, &account->notes);
+    }
+
+    SAY(self, "Lines read: %lu. About this election: %lu. Without a time stamp: %lu.",
+        (unsigned long)facts->lines, (unsigned long)analysis_lines(analysis),
+        (unsigned long)facts->unstamped);
+    wording_file(self, &account->details);
+}

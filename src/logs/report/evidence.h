@@ -1,0 +1,22 @@
+/* The parts of an account that need the log lines themselves, and so are not in that of a trace.
+ * Each function requires that the chronicle has its analysis. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct wording;
+
+/* Appends how a lead ended, if a line says more than its kind of ending does: "lost contact with
+ * the majority".  Returns false, and appends nothing, if none does. */
+bool evidence_ending(struct wording *self, size_t lead);
+/* Appends " (see FILE:LINE)" for the end of a lead, or for the beginning of its partition. */
+void evidence_cite(struct wording *self, size_t lead, bool partition);
+/* Files a sentence of the finding on a possible cause of the first incident, if there is one. */
+void evidence_precursor(struct wording *self, size_t lead);
+/* Files a sentence of the finding on the last election, if the logs end without its outcome. */
+void evidence_last_attempt(struct wording *self);
+/* Files what the logs of this system in particular cannot tell, and which settings were assumed. */
+void evidence_unknowns(struct wording *self);
+/* Files what else the logs contain, what could not be read, and how much was. */
+void evidence_notes(struct wording *self);

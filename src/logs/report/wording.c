@@ -1,0 +1,64 @@
+/* Writes and files the sentences and cells of an account. */
+#include "logs/report/wording.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/report/account.h"
+#include "logs/report/chronicle.h"
+#include "trace/logged.h"
+
+void wording_file(struct wording *self, struct account_texts *list) {
+    char *copy = strdup(self->text.data);
+    if (copy == NULL || !list_add(list, copy)) {
+        free(copy);
+        self->no_memory = true;
+    }
+
+    self->text = text_in(self->text.data, self->text.bytes);
+}
+
+const char *wording_name(const struct wording *self, uint8_t node) {
+    return self->chronicle->name[node];
+}
+
+void wording_names(struct wording *self, struct node_set nodes) {
+    for (int i = 0, count = set_count(nodes); i < count; i++) {
+        text_add_separator(&self->text, i, count, " and ");
+        SAY(self, "%s", wording_name(self, set_first(nodes)));
+        nodes = set_without(nodes, set_first(nodes));
+    }
+}
+
+void wording_time(struct wording *self, const char *prefix, struct span at) {
+    chronicle_add_time(self->chronicle, prefix, &at, &self->text);
+}
+
+void wording_second(struct wording *self, const char *prefix, int64_t t_us) {
+    text_add(&self->text, prefix);
+    chronicle_add_instant(self->chronicle, t_us, 0, &self->text);
+}
+
+void wording_length(struct wording *self, const char *prefix, struct duration_range length) {
+    text_add(&self->text, prefix);
+    chronicle_add_length(self->chronicle, length, &self->text);
+}
+
+void wording_duration(struct wording *self, const char *prefix, int64_t length_us) {
+    wording_length(self, prefix, (struct duration_range){ length_us, length_us, false });
+}
+
+void wording_unknown(struct wording *self, const char *before, struct node_set nodes,
+                     const char *after) {
+    if (set_is_empty(nodes))
+        return;
+
+    SAY(self, "%s", before);
+    wording_names(self, nodes);
+    SAY(self, "%s", after);
+    wording_file(self, &self->account->unknown);
+}
