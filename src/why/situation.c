@@ -373,8 +373,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
 
     const struct node_set joining = situation_joining(state);
     if (counts_votes && !set_is_empty(joining))
-        return why_phrase("%s %s still joining the membership, and %s not count yet",
-                          words_names(joining).data, verb(joining, "is", "are"),
+        return why_phrase("%s %s still joining, so %s not count yet", words_names(joining).data,
+                          verb(joining, "is", "are"),
                           verb(joining, "its vote does", "their votes do"));
 
     const struct node_set others = unaware(state, leader, now_us);

@@ -82,7 +82,7 @@ await claims({
     assert.equal(await isTaken({ key: 'k', ctrlKey: true }), false);
     assert.equal(await isTaken({ key: 'ArrowLeft', altKey: true }), false);
     assert.equal(await isTaken({ key: '?', ctrlKey: true, altKey: true }), true);
-    await shows(page, 'why did this happen?');
+    await shows(page, 'explain why this happened');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Tab');
     await shows(page, '▸B');
@@ -154,7 +154,7 @@ await claims({
     await page.keyboard.insertText('kill');
     await page.keyboard.insertText(' C');
     await shows(page, ':kill C');
-    await tap(page, 'apply');
+    await tap(page, 'run');
     await shows(page, 'C ✖ down');
   },
 

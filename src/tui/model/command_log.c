@@ -40,7 +40,7 @@
 #include "view/view.h"
 #include "trace/summary.h"
 
-#define NOT_PROMISED "# not guaranteed under these faults: "
+#define NOT_PROMISED "# not guaranteed in this run: "
 
 /* ---- recording -------------------------------------------------------------------------- */
 
