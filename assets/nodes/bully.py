@@ -1,22 +1,22 @@
 #!/usr/bin/env python3
 """The bully algorithm (Garcia-Molina, 1982).
 
-The best node that is alive leads: here the one whose name comes first. Who misses the leader asks
-all who are better. If one of them is alive, it takes over; if nobody answers, I lead and tell all.
-A node that comes back does the same, and if it is the best, it takes the lead from whoever has it.
+The live node with the highest priority leads; here that is the first name in the alphabet. A node
+that misses the leader asks all nodes of higher priority. If one answers, that one takes over. If
+none does, the node announces that it leads. A revived node does the same, and may take over.
 
-All this rests on time: who has not answered by then is dead. When the ring is cut in two, the
-others are not dead, and each part has a leader.
+The algorithm assumes that a node which does not answer in time is down. In a network partition that
+is wrong, and each side elects a leader.
 
-An election among n nodes takes n messages if only the second-best misses the leader, and n*n - 1 if
+An election among n nodes takes n messages if only the second node misses the leader, and n*n - 1 if
 all start at once.
 """
 import json
 import sys
 
-BEAT = {"wake_in_ms": 50}  # a leader is heard this often
-ANSWER = {"wake_in_ms": 100}  # who is alive has answered by then
-PATIENCE = {"wake_in_ms": 200}  # a leader not heard for so long is dead
+BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
+ANSWER = {"wake_in_ms": 100}  # a live node has answered by then
+PATIENCE = {"wake_in_ms": 200}  # the election timeout
 
 
 def send(dest, **body):
@@ -28,7 +28,7 @@ for line in sys.stdin:
     sender, body = message["src"], message["body"]
     kind = body["type"]
     stand = lead = False
-    timer = {}  # the one that runs goes on
+    timer = {}  # empty: the running timer is left as it is
 
     if kind == "init":
         name = body["node_id"]
@@ -40,15 +40,15 @@ for line in sys.stdin:
     elif "memory" in message:
         role, leader = message["memory"]
 
-    if kind == "election":  # somebody worse misses the leader
+    if kind == "election":  # a node of lower priority misses the leader
         send(sender, type="alive")
-    elif kind == "alive" and role == "candidate":  # a better one takes over
+    elif kind == "alive" and role == "candidate":  # a node of higher priority takes over
         role, timer = "follower", PATIENCE
     elif kind in ("coordinator", "beat") and sender < name:
         role, leader, timer = "follower", sender, PATIENCE
     elif kind == "wake":
         stand = role == "follower"  # the leader is silent
-        lead = not stand  # nobody better has answered; or I lead, and it is time for a beat
+        lead = not stand  # no node of higher priority has answered, or a heartbeat is due
 
     if stand:
         role, leader, timer = "candidate", None, ANSWER

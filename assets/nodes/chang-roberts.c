@@ -11,9 +11,9 @@
 #include <string.h>
 
 enum {
-    BEAT_MS = 50,      /* a leader is heard this often */
-    ANSWER_MS = 100,   /* who is alive has said "got" by then */
-    PATIENCE_MS = 500, /* a leader not heard for so long is dead; an election takes less */
+    BEAT_MS = 50,      /* the time between a leader's heartbeats */
+    ANSWER_MS = 100,   /* a live node has answered "got" by then */
+    PATIENCE_MS = 500, /* the election timeout, which is longer than an election */
     NODES_MAX = 10,
     NOBODY = -1,
 };
@@ -23,15 +23,15 @@ enum role { FOLLOWER, CANDIDATE, LEADER };
 static char names[NODES_MAX][256];
 static int nodes, self;
 
-/* All that I need to go on: what "memory" holds, as numbers in this order. */
+/* The whole state of a node. "memory" holds it as numbers, in this order. */
 static struct {
     int role, leader;
-    int dead[NODES_MAX];   /* 1: found dead in this election */
-    int passed[NODES_MAX]; /* to whom I passed this node's candidacy, until that one says "got" */
+    int dead[NODES_MAX];   /* 1: it has not answered in this election */
+    int passed[NODES_MAX]; /* where this candidate's name was sent, until "got" comes back */
 } me;
 enum { NUMBERS = sizeof me / sizeof(int) };
 
-static int wake_in_ms; /* 0: the timer that runs goes on */
+static int wake_in_ms; /* 0: the running timer is left as it is */
 
 static void die(const char *last_words) {
     fprintf(stderr, "%s\n", last_words);
@@ -111,7 +111,7 @@ static void lead(void) {
 static void pass_on(int candidate) {
     int next = (self + 1) % nodes;
     while (me.dead[next]) next = (next + 1) % nodes;
-    if (next == self) { /* all others are dead */
+    if (next == self) { /* no other node answers */
         lead();
         return;
     }
@@ -127,13 +127,13 @@ static void stand(void) {
 
 static void hear_election(int sender, int candidate) {
     say(sender, "got", candidate);
-    if (me.dead[candidate]) memset(me.dead, 0, sizeof me.dead); /* it is back */
+    if (me.dead[candidate]) memset(me.dead, 0, sizeof me.dead); /* it has returned */
     const int order = strcmp(names[candidate], names[self]);
     if (order < 0) {
         become(FOLLOWER, NOBODY);
         pass_on(candidate);
     } else if (order == 0 && me.role == CANDIDATE) {
-        lead(); /* mine went all the way round */
+        lead(); /* this node's name has gone round the ring */
     }
 }
 
@@ -151,7 +151,7 @@ static void hear_beat(int sender) {
     wake_in_ms = PATIENCE_MS;
 }
 
-/* Nobody said "got"? Then the next in the ring takes it, but for what a dead node began. */
+/* Skips the nodes that did not answer "got", drops their names, and sends the others again. */
 static void hear_nothing(void) {
     bool passed[NODES_MAX], stands = true;
     for (int i = 0; i < nodes; i++) {
@@ -181,7 +181,7 @@ static void init(const char *body) {
     self = place(field(body, "node_id"));
     printf("{\"dest\":\"ringleader\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":%ld}}\n",
            strtol(field(body, "msg_id"), NULL, 10));
-    become(FOLLOWER, self); /* and forget all that was */
+    become(FOLLOWER, self); /* and forget the earlier state */
     stand();
 }
 
@@ -207,7 +207,7 @@ static void tell_state(void) {
 
 int main(void) {
     static char line[64 * 1024 + 2];
-    setvbuf(stdout, NULL, _IOLBF, 0); /* a line leaves at once */
+    setvbuf(stdout, NULL, _IOLBF, 0); /* each line is sent at once */
     while (fgets(line, sizeof line, stdin) != NULL) {
         const char *sender = field(line, "src"), *body = field(line, "body");
         const char *type = field(body, "type"), *memory = field(line, "memory");

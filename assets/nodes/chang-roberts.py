@@ -1,22 +1,22 @@
 #!/usr/bin/env python3
 """The election on a ring of Chang and Roberts (1979).
 
-A candidacy goes round the ring, from each node to the next, until it meets a better candidate: here
-the better is the one whose name comes first. So only the best candidacy comes back to where it
-began, and that node leads.
+A candidate's name goes round the ring, from each node to the next, until it meets a candidate of
+higher priority; here the first name in the alphabet has the highest. So only one name returns to
+its sender, and that node leads.
 
-The paper's ring never breaks. Here whoever takes a candidacy says "got"; who does not is dead and
-left out. When the ring is cut in two, each part closes to a ring of its own and has a leader.
+The paper assumes that nothing fails. Here a node acknowledges each name with "got", and one that
+does not is skipped. In a network partition, each side forms its own ring and elects a leader.
 
-An election among n nodes takes 2n - 1 to n(n + 1)/2 messages, by their order on the ring, and about
-n log n on average. Neither "got" nor the beats that announce the leader are counted.
+An election among n nodes takes 2n - 1 to n(n + 1)/2 messages, depending on their order, and about
+n log n on average. This counts neither "got" nor the heartbeats that announce the leader.
 """
 import json
 import sys
 
-BEAT = {"wake_in_ms": 50}  # a leader is heard this often
-ANSWER = {"wake_in_ms": 100}  # who is alive has said "got" by then
-PATIENCE = {"wake_in_ms": 500}  # a leader not heard for so long is dead; an election takes less
+BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
+ANSWER = {"wake_in_ms": 100}  # a live node has answered "got" by then
+PATIENCE = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
 
 
 def send(dest, **body):
@@ -28,14 +28,14 @@ for line in sys.stdin:
     sender, body = message["src"], message["body"]
     kind, candidate = body["type"], body.get("candidate")
     stand = lead = False
-    pass_on = []  # whose candidacy goes on from here
-    timer = {}  # the one that runs goes on
+    pass_on = []  # the candidates whose names this node sends on
+    timer = {}  # empty: the running timer is left as it is
 
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         role, leader = "follower", None
-        ring = nodes  # without those found dead in this election
-        passed = {}  # candidacies without a "got" so far, {candidate: to whom}
+        ring = nodes  # without the nodes that have not answered in this election
+        passed = {}  # names sent without a "got" so far, {candidate: to whom}
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
         stand = True
     elif "memory" in message:
@@ -44,11 +44,11 @@ for line in sys.stdin:
     if kind == "election":
         send(sender, type="got", candidate=candidate)
         if candidate not in ring:
-            ring = nodes  # it is back
+            ring = nodes  # a skipped node has returned
         if candidate < name:
             role, leader, pass_on = "follower", None, [candidate]
         elif candidate == name:
-            lead = role == "candidate"  # mine went all the way round
+            lead = role == "candidate"  # this node's name has gone round the ring
     elif kind == "got" and candidate in passed:
         del passed[candidate]
         if not passed:
@@ -56,9 +56,9 @@ for line in sys.stdin:
     elif kind == "beat" and sender < name:
         role, leader, timer = "follower", sender, PATIENCE
     elif kind == "wake" and role == "leader":
-        lead = True  # time for a beat
+        lead = True  # it is time for a heartbeat
     elif kind == "wake":
-        # Nobody said "got"? Then the next in the ring takes it, but for what a dead node began.
+        # Skip the nodes that did not answer "got", drop what they began, and send the rest again.
         ring = [node for node in ring if node not in passed.values()]
         pass_on = [node for node in ring if node in passed]
         passed = {}
@@ -68,7 +68,7 @@ for line in sys.stdin:
         role, leader, pass_on = "candidate", None, [name]
     if pass_on:
         after = ring[(ring.index(name) + 1) % len(ring)]
-        lead = after == name  # all others are dead
+        lead = after == name  # no other node answers
     if lead:
         role, leader, timer = "leader", name, BEAT
         for node in nodes:

@@ -1,19 +1,19 @@
 #!/usr/bin/env python3
 """The election on a ring of Hirschberg and Sinclair (1980).
 
-A candidate asks its neighbours on both sides: first 1 node far, then 2, 4, 8. A better node does
-not pass the question on; here the better is the one whose name comes first. Where a question ends,
-an answer goes back. Who has one from both sides asks twice as far, and whose question comes all
-the way round leads. Few ever ask far: n nodes send at most 8n(1 + log2 n) questions and answers.
+A candidate sends a question both ways, first over 1 node, then 2, 4 and 8. A node of higher
+priority (earlier in the alphabet) drops it; otherwise the last node sends an answer back. With both
+answers the candidate asks twice as far, and it leads when its question has gone round the ring.
+Few candidates get far, so n nodes send at most 8n(1 + log2 n) questions and answers.
 
-As in chang-roberts.py, who does not say "got" is dead and left out, and a cut makes two leaders.
+As in chang-roberts.py, a node that does not answer "got" is skipped; a partition gives two leaders.
 """
 import json
 import sys
 
-BEAT = {"wake_in_ms": 50}  # a leader is heard this often
-ANSWER = {"wake_in_ms": 100}  # who is alive has said "got" by then
-PATIENCE = {"wake_in_ms": 500}  # a leader not heard for so long is dead; an election takes less
+BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
+ANSWER = {"wake_in_ms": 100}  # a live node has answered "got" by then
+PATIENCE = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
 
 
 def send(dest, **body):
@@ -29,14 +29,14 @@ for line in sys.stdin:
     sender, body = message["src"], message["body"]
     kind, candidate, way = body["type"], body.get("candidate"), body.get("way")
     stand = ask = lead = False
-    pass_on = []  # questions and answers that go on from here
-    timer = {}  # the one that runs goes on
+    pass_on = []  # the questions and answers that this node sends on
+    timer = {}  # empty: the running timer is left as it is
 
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         role, leader = "follower", None
-        far = answered = 0  # how far I ask; from which way I have an answer, 1 or -1
-        ring = nodes  # without those found dead in this election
+        far = answered = 0  # how far this node asks; which direction has answered, 1 or -1
+        ring = nodes  # without the nodes that have not answered in this election
         passed = {}  # questions and answers without a "got" so far, {body as text: to whom}
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
         stand = True
@@ -46,7 +46,7 @@ for line in sys.stdin:
     if kind in ("question", "answer"):
         send(sender, type="got", what=body)
         if candidate not in ring:
-            ring = nodes  # it is back
+            ring = nodes  # a skipped node has returned
 
     if kind == "question" and candidate < name:
         role, leader = "follower", None
@@ -55,7 +55,7 @@ for line in sys.stdin:
         else:
             pass_on = [{**body, "type": "answer", "way": -way}]
     elif kind == "question" and candidate == name:
-        lead = role == "candidate"  # mine went all the way round
+        lead = role == "candidate"  # this node's question has gone round the ring
     elif kind == "answer" and candidate != name:
         pass_on = [body]
     elif kind == "answer" and role == "candidate" and body["far"] == far:
@@ -68,9 +68,9 @@ for line in sys.stdin:
     elif kind == "beat" and sender < name:
         role, leader, timer = "follower", sender, PATIENCE
     elif kind == "wake" and role == "leader":
-        lead = True  # time for a beat
+        lead = True  # it is time for a heartbeat
     elif kind == "wake":
-        # Nobody said "got"? Then the next in the ring takes it, but for what a dead node began.
+        # Skip the nodes that did not answer "got", drop what they began, and send the rest again.
         ring = [node for node in ring if node not in passed.values()]
         pass_on = [what for what in map(json.loads, sorted(passed)) if what["candidate"] in ring]
         passed = {}
@@ -85,7 +85,7 @@ for line in sys.stdin:
                 {"type": "question", "candidate": name, "far": far, "steps": far, "way": way}
             )
     if pass_on and len(ring) == 1:
-        lead = True  # all others are dead
+        lead = True  # no other node answers
     if lead:
         role, leader, timer = "leader", name, BEAT
         for node in nodes:

@@ -2,7 +2,7 @@
 """A node that takes part in an election. What it reads and writes: ringleader help nodes
 
 Watch it, and kill the leader with K:    ringleader -n 3 -- python3 NAME
-The same as a test, done at once:        ringleader run leader-dies --engine sim -- python3 NAME
+Test the same without a screen:          ringleader run leader-dies --engine sim -- python3 NAME
 """
 import json
 import sys
@@ -15,18 +15,18 @@ def send(dest, **body):
 for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
-    timer = {}  # the one that runs goes on
+    timer = {}  # empty: the running timer is left as it is
 
     if body["type"] == "init":
         name, nodes = body["node_id"], body["node_ids"]
-        patience = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # the first has the least
+        patience = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # shortest for the first
         role, leader, timer = "follower", None, patience
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
-    elif "memory" in message:  # go on from there
+    elif "memory" in message:  # the model checker sets the state to continue from
         role, leader = message["memory"]
 
-    # Your algorithm goes here. This one is too simple: who hears no leader leads, and who hears one
-    # follows. Cut the ring in two with p, and it has two leaders. Whom should a node ask first?
+    # Your algorithm goes here. This one is flawed: a node that hears no leader makes itself the
+    # leader, so a partition (key p) gives two leaders. Make it collect a majority of votes first.
     if body["type"] == "wake":
         role, leader, timer = "leader", name, {"wake_in_ms": 50}
         for node in nodes:
@@ -35,6 +35,6 @@ for line in sys.stdin:
     elif body["type"] == "beat":
         role, leader, timer = "follower", sender, patience
 
-    # Every answer ends with one `state`. Its `memory` is all that changes after `init`: what you
-    # add, add here and above. Or leave `memory` out; only `check` needs it.
+    # Every answer ends with one `state`. Its `memory` must hold all that changes after `init`, so
+    # add each new variable here and above. Only the model checker (`check`) needs `memory`.
     send("ringleader", type="state", role=role, leader=leader, memory=[role, leader], **timer)

@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 """The election of Raft (Ongaro and Ousterhout, 2014), without its log.
 
-Time is cut into terms. In each term a node has one vote, and a leader needs the votes of more than
-half of all nodes: so no term has two leaders. A vote must outlive a crash, or its node could vote
-again: it is stored first, and sent after that.
+A node has one vote in each term, and a leader needs the votes of more than half of all nodes, so no
+term has two leaders. A vote is stored before it is sent, or a node could vote again after a crash.
 
-A leader sends beats. Who hears none for a while begins the next term and asks for votes. That while
-is drawn anew each time, so that seldom two ask at once.
+A leader sends heartbeats. A node that hears none within a random timeout begins the next term and
+requests votes. In the paper, "ask" is RequestVote and "vote" its reply, "beat" is an empty
+AppendEntries, and "stand" is the TimeoutNow of Ongaro's thesis.
 """
 import json
 import sys
 
-BEAT = {"wake_in_ms": 50}  # a leader is heard this often
+BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
 
 
 def send(dest, **body):
@@ -23,7 +23,7 @@ for line in sys.stdin:
     sender, body = message["src"], message["body"]
     kind = body["type"]
     patience = {"wake_in_ms": 150 + message["seed"] % 150}
-    timer = {}  # the one that runs goes on
+    timer = {}  # empty: the running timer is left as it is
     say, to = None, []
 
     if kind == "init":
@@ -37,7 +37,7 @@ for line in sys.stdin:
         role, leader, votes, term, vote = message["memory"]
     stored = [term, vote]
 
-    # The sender is in a later term: whatever I was, I follow it there, and have a new vote.
+    # A message of a later term makes this node a follower in that term, with its vote unused.
     if body.get("term", 0) > term:
         role, leader, votes, term, vote = "follower", None, {}, body["term"], None
 
@@ -52,11 +52,11 @@ for line in sys.stdin:
         votes[sender] = 1
     elif kind == "beat" and body["term"] == term:
         role, leader, votes, timer = "follower", sender, {}, patience
-    elif kind == "resign" and role == "leader":  # another is to stand at once, without a timeout
+    elif kind == "resign" and role == "leader":  # another node starts an election at once
         role, leader, votes, timer = "follower", None, {}, patience
         say, to = "stand", [others[message["seed"] % len(others)]]
 
-    # More than half of the votes make me the leader; and whenever a leader wakes, it sends a beat.
+    # A majority of the votes makes this node the leader. A leader's timer triggers its heartbeats.
     if len(votes) > len(nodes) / 2 or kind == "wake" and role == "leader":
         role, leader, votes, timer = "leader", name, {}, BEAT
         say, to = "beat", others

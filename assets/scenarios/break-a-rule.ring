@@ -1,35 +1,36 @@
-# Break a rule yourself: a node forgets its promise, and two lead
+# A broken rule: a revived node votes too early, and two nodes lead
 nodes 3
 quorum majority
 hop 40ms
 lease 2s
 break wait-after-revive
 
-say In this ring one rule is broken, "abstain": that a node which returns from
-say the dead has to wait. All is well so far: a rule is only missed when a lot
-say goes wrong at once.
+say This ring breaks one rule on purpose, wait-after-revive: a revived node does
+say not wait before it votes. So far all is well, because the rule matters only
+say when several things go wrong together.
 +0s  expect leader A within 10s
 
-say First, C must be free to vote.
-say Press 3 and i to cut it off, and wait until it stands for election.
+say First, C must be free to vote for another node. Isolate C (press 3 and i),
+say and wait until it starts a pre-vote.
 ask isolate C
 +0s  expect role C pre-candidate within 20s
 stop-clock
 
-say The lease of A now rests on the vote of B alone. The rest must happen within
-say that lease, so the clock is stopped.
-say Press 2 and k, then r: B dies, returns, and has forgotten what it promised.
+say A's lease now depends on the vote of B. The next steps must happen within
+say that lease, so the clock is stopped. Kill B (press 2 and k) and revive it
+say (press r). B then ignores that its vote for A is still valid.
 stop-clock
 ask kill B
 ask revive B
 +0s  expect violation S5 within 10s
 
-say Now let B and C find each other, without A: press p and then Enter, and
-say watch.
+say Now let B and C reach each other, but not A. Partition the network (press p
+say and then Enter), and watch.
 stop-clock
 ask partition A | B C
 +0s  expect violation S2 within 10s
 
-say Two leaders. Behind each rule there is a failure like this one. The command
-say `ringleader list rules` names them, and `ringleader check` finds them.
+say Now there are two leaders. Every rule of the election prevents a failure
+say like this one. In a terminal, `ringleader list rules` lists the rules, and
+say the model checker, `ringleader check`, finds such failures.
 stop-clock

@@ -1,16 +1,16 @@
-# Two parts cannot hear each other, and one node hears both
+# The network is partitioned, but one node reaches both sides
 
-say The ring is about to break in two. But the node after the leader still
-say reaches everybody: it stands between the parts like a bridge.
+say The network is about to be partitioned. But the node after the leader will
+say still reach all others, like a bridge between the two sides.
 +0s  partition minority | majority
 +0s  heal next all
 
-say To lead, a node needs the votes of a majority, and must reach them directly.
-say Watch who that is.
+say To lead, a node needs the votes of a majority, and must reach those nodes
+say directly. Watch which node leads.
 +5P  expect leader within 20P
 +0s  expect stable for 2P
 
-say Press h to heal the links.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20P
 +0s  expect stable for 1P

@@ -1,21 +1,21 @@
 # An exercise: build Raft's election in four steps, each graded
 #
-# Write a node, in any language. What it reads and writes is told by
-# `ringleader help nodes`. In Python you can start from a program that runs:
+# Write a node, in any language. `ringleader help nodes` describes what it reads
+# and writes. In Python you can start from a program that runs:
 #
 #     ringleader new node.py
 #     ringleader grade build-raft -- python3 node.py
 #
-# Grade it after each step. Where points are missing you are told why, with a
-# command that shows it. In every step, each `state` says `role`, `term` and
-# `leader`, and hands over all that the node knows as `memory`.
+# Grade it after each step. If points are missing, the report says why, and gives
+# a command that shows it. In every step, each `state` must have `role`, `term`
+# and `leader`, and all that the node knows as `memory`.
 nodes 5
 quorum majority
 hop 10ms
 
 say This is an exercise: you write the nodes, and these faults test them.
-say The tasks: ringleader new build-raft.ring
-say Your points: ringleader grade build-raft -- python3 node.py
+say To read the tasks: ringleader new build-raft.ring
+say To get your points: ringleader grade build-raft -- python3 node.py
 
 step Votes
 # A node has a role, a term and a vote; it begins as a follower in term 0.
@@ -25,7 +25,7 @@ step Votes
 # - Every message carries its sender's term. One of a lower term is ignored.
 #   One of a higher term first makes the node a follower in that term, with no
 #   vote cast and no leader; then it is read.
-# - A node gives one vote a term, to the first who asks, and restarts its timer.
+# - A node gives one vote a term, to the first that asks, and restarts its timer.
 # - A candidate leads when more than half of all nodes have voted for it. A
 #   message may arrive twice.
 # For now a leader stays leader: it does nothing, whatever it reads.
@@ -42,7 +42,7 @@ points 5 majority
 +0s  expect leader in others within 5s
 
 step Heartbeats
-# So far the others go on electing, for they never learn who has won.
+# So far the others keep electing, because they never learn who has won.
 # - A leader sends a heartbeat to all others, at once and then every 50 ms.
 # - A follower or candidate that reads one follows its sender, names it as its
 #   `leader`, and restarts the timer.
@@ -56,11 +56,11 @@ points 5 followers
 +0s  expect term 2 within 0s
 
 step Old leaders
-# A leader that was cut off or frozen comes back, and does not know that
+# A leader that was partitioned or paused comes back, and does not know that
 # another has been elected.
 # - Now a leader reads messages, too. One of a higher term makes it a follower,
 #   like any other node; its timer is then that of a follower again.
-# - The old leader's heartbeats are of a lower term: nobody follows them.
+# - The old leader's heartbeats have a lower term, so the others ignore them.
 points 15
 points 5 terms
 +0s  revive all

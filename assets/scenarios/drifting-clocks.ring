@@ -1,13 +1,13 @@
-# Clocks run fast and slow by as much as is allowed, and nothing breaks
+# Clocks drift by as much as is allowed, and the election stays safe
 
-say The leader's clock is about to run 1 % slow, and the others' 1 % fast. So
-say its lease lasts longer than it should, and their promises run out sooner.
+say The leader's clock is about to run 1 % slow, and the other clocks 1 % fast.
+say So its lease lasts longer than it should, and their votes expire sooner.
 +0s  drift leader -10000
 +0s  drift others 10000
 +0s  expect stable for 2P
 
-say Now that matters: the leader is cut off. But a vote is promised a little
-say longer than a lease lasts, and that margin is for the clocks.
+say Now the leader is partitioned from the majority, and the drift matters. But
+say a vote is valid a little longer than a lease, and that margin covers it.
 +0s  partition minority | majority
 +0s  expect leader in majority within 20P
 +0s  heal

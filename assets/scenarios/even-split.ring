@@ -1,18 +1,18 @@
-# Four nodes, split two and two: nobody leads until they are whole again
+# Four nodes are partitioned two and two, so neither side has a leader
 nodes 4
 quorum majority
 hop 20ms
 
-say The ring is about to break in the middle, two nodes here and two there.
-say Which half will lead?
+say The network is about to be partitioned into two halves of two nodes each.
+say Which half will have a leader?
 +0s  expect agreement within 10s
 +0s  partition A B | C D
 +0s  built-in expect no leader within 10s
 +1s  built-in expect no leader within 0s
 
-say Neither. Two of four is not a majority; if it were enough, both halves would
-say lead. That is why people use an odd number of nodes.
-say Press h to heal the links.
+say Neither. Two of four is not a majority, and if it were enough, both halves
+say would elect a leader. That is why clusters have an odd number of nodes.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 10s
 +0s  expect stable for 1s

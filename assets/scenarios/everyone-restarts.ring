@@ -1,11 +1,10 @@
-# Each node restarts in turn, as in an upgrade; then each is cut off
+# Each node restarts in turn, as in an upgrade; then each is isolated
 nodes 5
 quorum majority
 hop 10ms
 
-say The nodes are about to be killed and revived one after another, the leader
-say included.
-say Watch how often the leader changes.
+say The nodes are about to be killed and revived one after another, including
+say the leader. Watch how often the leader changes.
 +0s  expect agreement within 10s
 +0s  kill A
 +1H  revive A
@@ -23,8 +22,8 @@ say Watch how often the leader changes.
 +1H  revive E
 +0s  expect agreement within 10s
 
-say Only when the leader itself died. Now each is cut off for a while instead.
-say To the others that looks the same.
+say The leader changed only when it was killed itself. Now each node is isolated
+say for a while instead. To the other nodes, that looks the same.
 +0s  isolate A
 +1P  heal
 +0s  isolate B

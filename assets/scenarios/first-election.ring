@@ -3,46 +3,47 @@ nodes 3
 quorum majority
 hop 20ms
 
-say Each box is a node: a computer that knows only what messages tell it. The
-say three want one of them to lead and decide for all: one, and never two.
-say They have just started. Press Enter, and watch them elect.
+say Each box is a node: a computer that learns about the others only through
+say messages. The three nodes have just started, and need exactly one leader to
+say make decisions for all. Watch them elect one (press Enter).
 stop-clock
 wait key
 +0s  expect agreement within 10s
 
-say The node with the star leads. For that it needs a majority: the votes of
-say more than half of the nodes. Each voter has promised to vote for nobody
-say else for a while. The bar next to "vote: A" shows for how long.
+say The node with the star leads. It needed a majority: the votes of more than
+say half of the nodes. A node votes for nobody else until its vote expires. The
+say bar next to "vote: A" shows how long that vote is still valid.
 
-say So for a while A can be sure that nobody else leads. That time is called
-say its lease. To renew it, A sends a message round the ring again and again,
-say and collects new promises with it. That is the heartbeat: ♥.
+say While these votes are valid, A knows that no other node can lead. That time
+say is called its lease. To renew it, A regularly sends a message round the ring
+say that collects new votes. This message is the heartbeat, shown as ♥.
 slow 10
 
-say The clock is stopped. Press the full stop a few times: each time the
-say heartbeat ♥ goes one hop, to the next node. Its dots ● count the votes
-say that it has collected, and it fills the bar of each node that it reaches.
+say The clock is stopped. Step forward a few times (press the . key). Each step
+say moves the heartbeat ♥ one hop, to the next node, and refills that node's
+say bar. The dots ● count the votes that the heartbeat has collected.
 stop-clock
 wait key .
 wait key
 
-say A is about to die. How will B and C learn of it?
-choice A says goodbye
-choice a watcher tells them
+say A is about to die. How will B and C find out?
+choice A sends a last message
+choice a monitor tells them
 choice the heartbeats stop
 
-say Press K (Shift and k) to kill the leader. Watch the bars of B and C, and
-say then the ring: ◇ B means that B stands for election, ◉ B that it asks
-say for votes.
+say Kill the leader (press K, with Shift). Watch the bars of B and C, and then
+say the ring. ◇ B is a pre-vote, in which B finds out whether it may be the
+say candidate. ◉ B is its request for votes.
 slow 5
 ask kill leader
 +0s  expect leader in others within 10s
 
-say Nobody was told. The heartbeats stopped, and the promises to A ran out.
-say Names rank by the alphabet, so B stood first, and it got two of three votes.
+say Nobody told B and C. The heartbeats stopped, and their votes for A expired.
+say The first name in the alphabet has priority, so B became the candidate, and
+say it got two of three votes.
 answer 3
 
-say That is an election. Try any key at any time: the comma, say, steps back in
-say time. Esc closes what a key has opened; Enter brings back the lesson's ring.
-say Next: the number behind "term", which has gone from 1 to 2.
+say That was a failover: a new leader took over. You can experiment at any time,
+say and return to the lesson afterwards (press Enter).
+say Next: the number after "term", which has gone from 1 to 2.
 +0s  expect agreement within 10s

@@ -1,25 +1,25 @@
-# A node hears everybody but is not heard: messages get stuck there
+# A node hears all others but is not heard, so messages get stuck there
 nodes 4
 quorum majority
 hop 20ms
 
-say D is the last node before A. Its link to A is about to be cut, in this
-say direction only, so no heartbeat of A will come back round the ring.
+say D is the last node before A. The link from D to A is about to be cut, in
+say this direction only, so no heartbeat will return to A round the ring.
 +0s  expect leader A within 5s
 +0s  cut D > A
 +0s  expect stable for 2s
 
-say A still leads: it missed its heartbeat, asked everybody directly, and they
-say answered directly. Now D loses its link to B, too. Only C still hears it.
+say A still leads. When its heartbeat did not return, it asked each node
+say directly. Now the link from D to B is cut as well, so only C still hears D.
 +0s  cut D > B
 +0s  expect stable for 2s
 +0s  expect agreement in A B C within 0s
 
-say Nobody skips D, because it acknowledges every message. But B and C answer A
-say directly, and three votes of four are enough.
-say Press h to heal the links.
+say The ring does not skip D, because D acknowledges every message. But B and C
+say answer A directly, and three votes of four are enough.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 10s
 +0s  expect stable for 1s
 
-needs ranks: the best name that can lead does
+needs ranked nodes, of which the first in the alphabet wins

@@ -1,10 +1,11 @@
-# Leader after leader dies, and the last to lead has seen none of them
+# Two leaders die in turn, and the last node has seen neither of them
 nodes 3
 quorum active
 hop 10ms
 
-say C dies before anybody leads, so its disk knows of no term. A will lead and
-say die, then B. When C returns it is alone. In which term may it lead?
+say C is killed before the first election, so it has stored no term. A will lead
+say and die, and then B. When C is revived, it is alone. In which term may it
+say lead?
 +0s  kill C
 +0s  expect leader A within 10s
 +1H  kill A
@@ -13,9 +14,9 @@ say die, then B. When C returns it is alone. In which term may it lead?
 +0s  revive C
 +0s  expect leader C within 10s
 
-say In term 3. The resource that they share has seen term 2, and would refuse a
-say write of term 1. The list of active nodes remembers which terms were given.
+say It leads in term 3. The shared resource has seen term 2, and would refuse a
+say write of term 1. The membership records which terms have been used.
 +0s  expect term leader >= 3 within 0s
 +0s  expect stable for 1s
 
-needs the list of active nodes: the dead do not count
+needs a quorum of the live nodes only

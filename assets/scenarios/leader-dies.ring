@@ -1,19 +1,20 @@
-# The leader is killed: another takes over, and keeps the lead
+# The leader is killed, and another takes over and stays the leader
 
-say The leader is about to be killed, and nobody will tell the others.
-say Watch how long their votes stay promised to it.
+say The leader is about to be killed, and nobody will tell the other nodes.
+say Watch how long their votes for it stay valid.
 +0s  kill leader
 
-say Whoever voted for the leader has promised to vote for nobody else for a
-say while: a leader that is only slow might still be at work.
+say A node that has voted for the leader votes for no other until that vote
+say expires, because a leader that is only slow might still be working.
 +0s  expect no leader within 20P
 +0s  expect leader in others within 20P
 +0s  expect agreement within 20P
 
-say There was a time without a leader, but never one with two.
-say Now all the dead come back. Will the old leader lead again?
+say For a while there was no leader, but there were never two.
+say Now the old leader is revived. Will it lead again?
 +0s  revive all
 +0s  built-in expect stable for 2P
 +0s  expect agreement within 20P
 
-say No. A better name counts among candidates, never against a leader.
+say No. The alphabet only decides between candidates. It never removes a working
+say leader.

@@ -1,27 +1,26 @@
-# The leader is cut off with the smaller part: it stops, and others lead
+# The leader is partitioned from the majority, which elects another
 
-say The ring is about to break in two, with the leader in the smaller part.
-say Watch its lease: its heartbeats will no longer bring back enough votes.
+say The network is about to be partitioned, with the leader on the smaller side.
+say Watch its lease: its heartbeats will no longer collect enough votes.
 +0s  partition minority | majority
 
-say No message tells the leader that it was cut off. It keeps leading, and it
-say may: as long as its lease runs, the votes of the others are promised to it.
+say No message tells the leader about the partition. It may keep leading until
+say its lease expires, because the votes for it stay valid at least that long.
 +0s  built-in expect no leader in minority within 20P
 +0s  expect leader in majority within 20P
 
-say The old leader stopped by its own clock; only then were the others free to
-say vote for another.
-say Press b to see who believes what.
+say The old leader stopped when its lease expired. Only after that could the
+say majority elect another.
+say See what each node believes (press b).
 wait key b
 
-say The two sides may believe different things, and nobody has to tell them who
-say is right.
-say Press h to heal the links.
+say The two sides may believe different things until they can talk again.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20P
 
-say The next heartbeat of the new leader had a higher term, and that settled it.
-say There was a time without a leader, but never one with two.
+say The new leader's next heartbeat had a higher term, so all nodes follow it.
+say For a while there was no leader, but there were never two.
 +0s  expect stable for 1P
 
 suits elections that count votes

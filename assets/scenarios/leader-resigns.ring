@@ -1,20 +1,20 @@
-# The leader hands over: another leads at once, without a timeout
+# The leader resigns, and another takes over without a timeout
 
-say The leader is about to go down on purpose, perhaps for an update. So it
-say resigns: it gives up its lease and tells the ring, with a token of its own.
+say The leader is about to stop on purpose, for example for an update. So it
+say resigns: it gives up its lease, and sends a message round the ring.
 +0s  resign leader
 +0s  expect leader in others within 3R
 +0s  expect agreement within 1R
 
-say Whoever had promised it a vote was free as soon as that token passed, and
-say the next best stood at once. Now the new leader crashes instead, and tells
-say nobody: watch how much longer the others are bound to it.
+say That message released the votes, so the next node started an election at
+say once. Now the new leader is killed without warning. Watch how much longer
+say this failover takes.
 +0s  kill leader
 +0s  expect leader within 20P
 
-say Nobody can tell a dead leader from a slow one. A leader that knows it will
-say stop can say so, and save the others the wait.
+say After a crash, the others must wait for a timeout, because the leader might
+say only be slow. A leader that resigns before it stops saves them that wait.
 +0s  revive all
 +0s  expect agreement within 20P
 
-suits programs that hand over when they read `resign`
+suits programs that resign when they read `resign`

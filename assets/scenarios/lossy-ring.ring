@@ -1,16 +1,14 @@
-# One message in ten is lost: slower at times, but never two leaders
+# One message in ten is lost, but there are never two leaders
 
-say From now on one message in ten is lost, one arrives twice, and one is
-say overtaken by others.
-say Watch how the leader fares.
+say From now on, one message in ten is lost, one is duplicated, and one is
+say overtaken by later ones. Watch what happens to the leader.
 +0s  loss 10
 +0s  duplicate 10
 +0s  reorder 10
 +5P  expect leader within 20P
 
-say What is lost is sent again, and voting twice for the same leader counts as
-say one vote. At worst nobody leads for a while. Now the links are as good as
-say before.
+say A lost message is sent again, and a duplicated vote counts only once. At
+say worst there is no leader for a while. Now the links work properly again.
 +0s  loss 0
 +0s  duplicate 0
 +0s  reorder 0

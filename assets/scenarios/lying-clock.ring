@@ -1,12 +1,12 @@
-# A clock runs far too slowly: two leaders, and what saves the data
+# A slow clock causes a split brain, and fencing saves the data
 nodes 3
 quorum majority
 hop 40ms
 heartbeat 250ms
 lease 2s
 
-say Nodes never compare clocks. But a lease runs on the clock of the leader, and
-say the promises to it run on the clocks of the others.
+say Nodes never compare their clocks. The leader measures its lease with its own
+say clock, and each voter measures its vote with its own.
 +0s  expect leader A within 10s
 +0s  expect agreement within 10s
 
@@ -15,37 +15,38 @@ choice it is an hour off
 choice it runs too fast
 choice it runs too slowly
 
-say Type :drift A -600000 and press Enter. Of every million ticks, A's clock
-say then misses 600000: it runs at 40 % of its speed.
+say Make A's clock drift (type :drift A -600000 and press Enter). It then loses
+say 600000 of every million ticks, so it runs at 40 % of the right speed.
 ask drift A -600000
 +0s  expect violation S5 within 10s
 +0s  expect stable for 5H
 
-say By true time, A's lease now lasts longer than the promises to it. No node
-say notices; only this screen, which sees them all, calls it unsafe.
-say Press 1 and i to isolate A.
+say In real time, A's lease now lasts longer than the votes for A. No node can
+say notice that. Only this screen, which sees all nodes, calls it unsafe.
+say Isolate A (press 1 and i).
 ask isolate A
 +0s  expect violation S2 within 10s
 stop-clock
 
-say A split brain, in spite of the majority. B and C waited long enough by their
-say clocks, and A still leads by its own. A wrong hour does no harm, for only
-say lengths of time count; and a fast clock only ends a lease early.
+say This is a split brain, in spite of the majority. By their clocks, B and C
+say waited long enough. By its own clock, A still leads. A wrong hour would do
+say no harm, and a fast clock would only end the lease early.
 stop-clock
 answer 3
 
-say Both write to a shared resource, say a disk. Can it tell old from new?
+say Both leaders write to a shared resource, such as a disk. Can the resource
+say tell the old leader from the new one?
 stop-clock
 choice no, it has no better clock
 choice yes, by their terms
 
-say Each write carries its leader's term. The resource has seen term 2, so it
-say refuses term 1: see the line below. That is called fencing, and needs no
-say clock. So use both: leases, and terms on every write.
+say Each write carries the term of its leader. The resource has seen term 2, so
+say it refuses A's write of term 1. That is called fencing, and it needs no
+say clock. A safe system uses both leases and fencing.
 slow 2
 +0s  expect write refused within 10s
 stop-clock
 answer 2
 
-say Next: Raft, an election that has terms and majorities, but no leases at all.
+say Next: Raft, an election that has terms and majorities, but no leases.
 stop-clock

@@ -1,16 +1,16 @@
-# The leader can speak, but no longer hear: somebody else must lead
+# A one-way partition: the leader can send, but receives nothing
 
-say All links to the leader are about to be cut, but none from it. The others
-say will hear its heartbeats and vote for it, and no vote will come back.
+say The leader's inbound links are about to be cut, but not its outbound ones.
+say The others will hear its heartbeats and vote, but no vote will reach it.
 +0s  cut others > leader
 +0s  expect leader in others within 20P
 +0s  expect agreement in others within 20P
 
-say The old leader lost its lease, although everybody heard it. A vote counts
-say only when it has reached the one who needs it.
-say Press h to heal the links.
+say The old leader's lease expired, although all nodes heard it. A vote counts
+say only when it has reached the leader.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20P
 +0s  expect stable for 1P
 
-needs leases: a leader that reaches too few must stop by itself
+needs leases, so that a leader without a majority stops by itself

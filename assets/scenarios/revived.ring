@@ -1,49 +1,50 @@
-# Why a node that returns from the dead has to wait
+# Why a revived node has to wait before it votes
 nodes 3
 quorum majority
 hop 80ms
 
-say A node that dies loses its memory. On its disk it finds its term, and whom
-say it voted for. It cannot know for how long it had promised that vote.
+say A node that dies loses its memory. On its disk it finds its term and the
+say node that it voted for, but it cannot know when that vote expires.
 +0s    expect leader A within 10s
 +0s    expect agreement within 10s
 
-say Press 2 and k, then r: B dies, and is back at once.
+say Kill B (press 2 and k), and revive it at once (press r).
 stop-clock
 ask kill B
 ask revive B
 
-say B behaves as if it had promised just now: its bar is full. For so long it
-say votes for nobody but A, for whom it voted last. So it will answer A's next
-say heartbeat, and A keeps leading.
+say B assumes that it has only just voted, so its bar is full. Until that vote
+say expires, it votes only for A, as it did before. It will therefore answer A's
+say next heartbeat, and A keeps leading.
 stop-clock
 
-say But it can delay a change. Press K to kill A. The clock stops when the
-say promises are half over.
+say This wait can delay a failover, though. Kill the leader (press K). The clock
+say will stop when the votes for A are halfway to expiry.
 slow 2
 stop-clock
 ask kill leader
 +0.5P  pause
 
-say Press 2 and k, then r once more, and compare the bars of B and C.
+say Kill B again (press 2 and k) and revive it (press r). Then compare the bars
+say of B and C.
 stop-clock
 ask kill B
 ask revive B
 
-say B's wait has begun anew. Press Enter, and watch C.
+say B's wait has started again from the beginning. Continue, and watch C.
 slow 2
 stop-clock
 wait key
 +0s    expect role C pre-candidate within 10s
 
-say C is free, and stands. But it needs the vote of B, whose bar still runs:
-say that is the delay.
+say C's vote has expired, so C starts a pre-vote. But it needs the vote of B,
+say which still has to wait. This delays the failover.
 stop-clock
 
-say B waits longer than it had promised, for it cannot know. Had A only been
-say cut off, a B that voted for C at once would have made two leaders. The
-say lesson break-a-rule lets you try that.
+say B waits longer than necessary, because it cannot know better. If A had only
+say been partitioned, and B had voted for C at once, there would have been two
+say leaders. You can try that in the lesson break-a-rule.
 +0s    expect leader in B C within 10s
 +0s    expect agreement within 10s
 
-needs ranks: the best name that can lead does
+needs ranked nodes, of which the first in the alphabet wins

@@ -1,48 +1,50 @@
-# How a ring elects: five stand at once, and one is chosen
+# How a ring elects: five nodes start at once, and one is chosen
 nodes 5
 quorum majority
 hop 60ms
 
-say Five nodes have just started, and each would like to lead. So each stands
-say for election, and sends its name round the ring: ◇ A, ◇ B and so on. The
-say clock is stopped as they set out.
+say Five nodes have just started, and each could lead. So each starts a
+say pre-vote: it sends its name round the ring, shown as ◇ A, ◇ B and so on. The
+say clock is stopped just after these messages have left.
 +0s    expect role all pre-candidate within 10s
 +0.5d  pause
 
-say Names rank by the alphabet. A node passes on a better name than its own, and
-say stops a worse one. Press Enter, and watch ◇ E, whose next node is A.
+say A node passes on a name that comes before its own in the alphabet, and drops
+say any other. Continue, and watch ◇ E, which is on its way to A.
 slow 50
 stop-clock
 wait key
 +0.7d  pause
 
-say ✗ E: there it was stopped. The other four went on to their next node.
+say ✗ E shows where A dropped it. The other four went on to their next node.
 stop-clock
 
-say D, C and B end in the same place, one after another. Then only ◇ A is
-say left, and nobody has voted yet.
+say A also drops the pre-votes of D, C and B, one after another. Then only ◇ A
+say is left, and no node has voted yet.
 slow 25
 +3d    pause
 
-say When its name is back, A asks for votes, ◉ A, and a majority makes it the
-say leader.
+say When its pre-vote has gone round the ring, A requests votes, shown as ◉ A. A
+say majority of the votes makes it the leader.
 +0s    expect leader A within 10s
 +0s    expect agreement within 10s
 
-say Press < to go back to the moment at which A became the leader.
+say Go back to the last mark on the timeline (press <). That is the moment at
+say which A became the leader.
 wait key <
 
-say The comma goes one event back, the full stop one forward.
-say Press n to return to now.
+say You can also move through the past one event at a time (press the comma or
+say the full stop). Then return to the present (press n).
 wait key n
 
-say Alone, a name needs five hops. Five at once, in this order, needed fifteen.
-say So after a death, worse names wait a little before they stand.
+say One pre-vote alone needs five hops, but these five together needed fifteen.
+say To save messages after a failure, a node waits longer before its pre-vote
+say the later its name comes in the alphabet.
 
-say Press K to kill the leader, and watch who stands now.
+say Kill the leader (press K), and watch which node starts a pre-vote now.
 ask kill leader
 +0s    expect leader B within 10s
 +0s    expect agreement within 10s
 +0s    expect stable for 1s
 
-needs ranks: the best name that can lead does
+needs ranked nodes, of which the first in the alphabet wins

@@ -1,27 +1,28 @@
-# The textbook ring election: cut the ring, and two nodes lead
+# The textbook ring election has a split brain after a partition
 nodes 5
 quorum none
 hop 20ms
 
-say This is the ring election as it is usually taught: whoever gets its own name
-say back leads, however few have voted. It was made for rings that never break.
+say This is the ring election as textbooks teach it: a node leads when its own
+say name returns to it, however few nodes took part. It assumes that the network
+say is never partitioned.
 +0s  expect agreement within 10s
 
-say Break this one: press p and Enter. That cuts the leader off, together with
-say one other node.
+say Partition the network (press p and then Enter). That separates the leader
+say and one other node from the rest.
 ask partition minority | majority
 +0s  expect violation S2 within 10s
 +0s  expect leader in minority within 0s
 +0s  expect leader in majority within 0s
 
-say Two leaders. Each side skips the silent nodes, and so each name comes back.
-say Both leaders work, and nothing that they can see tells them to stop.
+say Now there are two leaders. Each side skips the nodes that do not answer, so
+say a name returns on both sides. Neither leader has any reason to stop.
 +0s  expect write refused within 10s
 
-say Press h to heal the links.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 10s
 
-say The better one still leads, as if nothing had happened. But both have acted,
-say and that cannot be taken back. With a quorum, one side would have waited.
+say A still leads, as if nothing had happened. But both leaders have acted, and
+say that cannot be undone. With a quorum, the smaller side would have waited.
 +0s  expect stable for 1s

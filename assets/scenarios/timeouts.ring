@@ -1,53 +1,55 @@
-# Time-outs: what silence can and cannot tell you
+# Timeouts: what silence can and cannot tell a node
 nodes 3
 quorum majority
 hop 40ms
 
-say A node learns of a death only by waiting in vain. Giving up after a set time
-say is called a time-out. Each node has one running: the bar of its promise,
-say which every heartbeat fills again.
+say A node notices a failure only when messages stop coming. It gives up after a
+say set time, which is called a timeout. The bar of each vote shows such a
+say timeout, and every heartbeat restarts it.
 +0s  expect leader A within 10s
 +0s  expect agreement within 10s
 
-say A will freeze for a while, like a closed laptop. What will B and C do?
-choice wait, for A is not dead
-choice take A for dead, and elect
+say A is about to be paused, like a program on a laptop that is closed. What
+say will B and C do?
+choice wait, because A is alive
+choice elect another leader
 
-say Press 1 and s to freeze A: it is stalled. Watch the bars of B and C run out,
-say in slow motion.
+say Pause A (press 1 and s), and watch the bars of B and C run out in slow
+say motion.
 slow 5
 stop-clock
 ask pause A
 +0s  expect role B pre-candidate within 10s
 
-say The clock is stopped at the time-out: B has waited long enough, and stands.
-say All this time B and C saw nothing but silence, just as when A was dead.
-say From outside, a frozen node looks just like a dead one, or a cut-off one.
+say The clock is stopped at the timeout, and B starts a pre-vote. B and C have
+say heard nothing from A, exactly as if it had been killed. From outside, a
+say paused node looks the same as one that is down or isolated.
 stop-clock
 answer 2
 
-say A time-out is a guess, and this one was wrong: A is alive. But B and C
-say cannot know that, and elect B.
+say A timeout is only a guess, and this one was wrong, because A is alive. But B
+say and C cannot know that, so they elect B.
 +0s  expect leader B within 10s
 +0s  expect agreement within 10s
 
-say A froze as the leader, and knows of nothing since. What if it wakes?
-choice two lead for a moment
+say A was the leader when it was paused, and has heard nothing since. What
+say happens when it resumes?
+choice two nodes lead for a moment
 choice A does not lead
 
-say Press 1 and s to resume A.
+say Resume A (press 1 and s).
 slow 4
 ask resume A
 +0s  expect no leader in A for 1H
 +0s  expect agreement within 10s
 
-say The first thing that A did was to look at its clock. Its lease was over, so
-say it did not lead for an instant. Then it heard of B, and followed.
+say A checked its clock before it did anything else. Its lease had expired, so
+say it did not lead even for a moment. Then it heard from B, and followed it.
 answer 2
 +0s  expect leader B within 0s
 
-say Short time-outs find the dead sooner, and mistake the living more often.
-say Here a wrong guess costs time, never safety.
-say Next: how the lease sees to that.
+say Short timeouts detect a failure sooner, but raise more false alarms. Here a
+say false alarm costs some time, but never causes two leaders.
+say Next: how the lease guarantees that.
 
-needs ranks: the best name that can lead does
+needs ranked nodes, of which the first in the alphabet wins

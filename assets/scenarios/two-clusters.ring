@@ -1,61 +1,62 @@
-# One cut, two rings: one demands a majority, the other does not
+# One partition in two clusters: with a quorum and without one
 nodes 5
 quorum majority
 hop 40ms
 
-say Why should a leader need the votes of a majority? Cut a ring that asks for
-say them, and one that does not, and compare.
+say Why should a leader need the votes of a majority? To find out, you will
+say partition one cluster that requires them, and one that does not.
 +0s  expect agreement within 10s
 
-say Press W (Shift and w) to see both at once.
+say Show the two clusters together (press W, with Shift).
 wait key W
 
-say On the left is the ring that you know, now with five nodes. On the right is
-say the same one without a quorum: a node leads as soon as those that it can
-say reach agree. What you do now happens to both.
+say The cluster "quorum majority" is the one that you know, now with five nodes.
+say In the cluster "quorum none", a node leads as soon as the nodes that it can
+say reach agree. Whatever you do now happens to both clusters.
 
-say A and B will be cut off from C, D and E. How many lead then on the right?
+say A and B will be partitioned from C, D and E. How many leaders will the
+say cluster without a quorum have then?
 choice none
 choice one
 choice two
 
-say Press p and then Enter to cut both rings, and watch A on both sides.
+say Partition both clusters (press p and then Enter), and watch A in each.
 ask partition minority | majority
 +0s  built-in expect no leader in minority within 20P
 +0s  expect leader in majority within 20P
 +0s  expect agreement in majority within 20P
 +0s  expect leader in majority for 1P
 
-say On the left, A got two votes where it needs three: it stopped, and then the
-say others elected. On the right, A never stopped, and C was elected as well. Two
-say leaders at once are called a split brain.
+say With a quorum, A got only two of the three votes that it needs. It stopped,
+say and then the others elected C. Without a quorum, A never stopped, and C was
+say elected as well. Two leaders at once are called a split brain.
 answer 3
 
-say A client is somebody who uses the ring. On each side of the cut one has
-say asked for a write, say a booking. Look at the lines with ✓: on the right
-say both were confirmed. On the left, the client of A and B is kept waiting.
+say A client is a program that uses the cluster. On each side, a client has sent
+say a write, such as a booking. Without a quorum, both writes were acknowledged
+say (✓). With a quorum, the client of A and B gets no answer.
 
-say When the cut heals, one leader stays, and all nodes take over its data. What
-say becomes of the two confirmed writes on the right?
+say When the partition heals, one leader remains, and all nodes copy its data.
+say What happens to the two acknowledged writes in the cluster without a quorum?
 choice both are kept
-choice one is gone
+choice one is lost
 
-say Press h to heal the links.
+say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20P
 +0s  expect stable for 3P
 
-say On the right C had to give way, and what it had confirmed is GONE: a booking
-say that was promised, and is not there. On the left a client had to wait, and
-say nothing is lost. That is what a majority is for.
+say Without a quorum, C had to give way, and its acknowledged write is LOST: the
+say client was told that it has a booking, but it has none. With a quorum, one
+say client had to wait, but nothing was lost. That is what a majority is for.
 answer 2
 
-say Why did A win there, with the lower term? Without a majority a term proves
-say nothing, since any node can take the next. So that ring falls back on the
-say better name. It stays marked UNSAFE, for what has happened in it.
+say Why did A win without a quorum, although its term was lower? There any node
+say can start a new term alone, so terms mean nothing, and the first name in the
+say alphabet wins. That cluster stays marked UNSAFE because of its split brain.
 
-say The last line of each side counts the seconds in which nobody could act, and
-say those in which two did harm. A gap can be waited out; harm cannot be undone.
-say Next: how does a node notice that a leader is gone at all?
+say The last line of each cluster shows its downtime and its split brain.
+say Clients can wait for downtime to end, but lost writes do not come back.
+say Next: how a node notices that the leader has failed.
 
 suits elections that count votes

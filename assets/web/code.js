@@ -40,7 +40,7 @@ function store(name, value) {
   const isStored = withStorage((storage) => !storage.setItem(name, value));
   if (isStored) unstored.delete(name);
   else if (unstored.size === unstored.set(name, value).size - 1)
-    notice('This browser does not store your text: Download or Share keeps it.');
+    notice('This browser does not store your code. Use Download or Share to keep it.');
   return isStored;
 }
 
@@ -58,7 +58,7 @@ addEventListener('storage', ({ key, newValue }) => {
   if (key !== KEPT || newValue === null || origin !== 'own' || keepTimer !== null) return;
   text.open(newValue);
   clear();
-  say('The text was changed in another tab.');
+  say('The code was changed in another tab.');
 });
 
 function setOrigin(now) {
@@ -113,10 +113,10 @@ function runOnRing(words, source, files) {
   begin([...words, '--', PROGRAM], {
     files,
     programs: { [PROGRAM]: source },
-    link: () => notice('No link is made of a ring that runs code. Share gives one of the text.'),
+    link: () => notice('No link can be made while your code runs. Use Share instead.'),
     said: (more) => { printed = (printed + more).slice(0, 1000); },
     failed: (mistake) => fail(thrown(mistake)),
-    ended: (code, why) => fail({ holds: false, text: why || printed || 'The ring has ended.' }),
+    ended: (code, why) => fail({ holds: false, text: why || printed || 'The simulation has ended.' }),
     logged(line) {
       log.append(`${line}\n`);
       if (log.childNodes.length > LOG_LINES) log.firstChild.remove();
@@ -146,10 +146,26 @@ function prepare(busyWith) {
 const isExample = (source) => source === raft || source === simple;
 
 function offerUndo(before) {
-  say('The example has replaced your text. ', button('Undo', () => {
+  say('The example has replaced your code. ', button('Undo', () => {
     clear();
     text.replaceAll(before);
   }));
+}
+
+// Invites the reader to break the example in a way that only the model checker finds.
+function offerChallenge() {
+  const right = 'store([term, votedFor])', wrong = 'store([term, null])';
+  const line = raft.slice(0, raft.indexOf(right)).split('\n').length;
+  const makeChange = () => {
+    clear();
+    text.replaceAll(raft.replace(right, wrong));
+    text.mark(line);
+    verdicts.className = '';
+    say('A node now forgets its vote when it crashes. Run the random tests, then the model check.');
+  };
+  say(`This Raft is correct. Try to break it: in line ${line}, change ${right} to ${wrong}, so `
+      + 'that a crash makes a node forget its vote. Do the random tests find the bug? Does the '
+      + 'model check? ', button('Make this change', makeChange));
 }
 
 // One example after another does not make one's own text forgotten, nor does a reload.
@@ -169,7 +185,7 @@ const actions = {
     showRing(true);
   },
   async test() {
-    const source = prepare('Testing …');
+    const source = prepare('Running random tests …');
     for (const story of STORIES) {
       const verdict = await test(story, source, job.signal);
       tell(verdict, source, story[0]);
@@ -178,9 +194,9 @@ const actions = {
     part('busy').hidden = true;
   },
   async check() {
-    const source = prepare('Checking …');
+    const source = prepare('Model checking …');
     tell(await check(source, job.signal, (states) => {
-      progress.textContent = `Checking: ${states.toLocaleString('en')} situations so far …`;
+      progress.textContent = `Model checking: ${states.toLocaleString('en')} states so far …`;
     }), source);
     part('busy').hidden = true;
   },
@@ -204,15 +220,15 @@ const actions = {
     const value = location.href.split('#')[0] + fragment();
     const link = element('input', { value, readOnly: true, ariaLabel: 'The link' });
     clear();
-    if (!fitsLink(text.value)) return say('This text is too long for a link.');
-    const row = say('Whoever opens this link reads the text, and decides whether it runs.', link);
+    if (!fitsLink(text.value)) return say('This code is too long for a link.');
+    const row = say('Whoever opens this link sees the code, and decides whether it runs.', link);
     link.select();
     navigator.clipboard?.writeText(value).then(() => row.prepend('Copied. '), () => {});
   },
   download() {
     download(PROGRAM, standalone(text.value));
     clear();
-    say(`With ringleader and Node.js installed: ringleader -- node ${PROGRAM}`);
+    say(`To run it in a terminal, with Node.js installed: ringleader -- node ${PROGRAM}`);
   },
 };
 
@@ -231,7 +247,7 @@ const fitsLink = (source) =>
 function textOfLink(encoded, length) {
   try {
     const shared = decodeURIComponent(encoded).replace(DECEIVING, '\ufffd');
-    if (shared.length < length) say('This link is cut off: the end of its code is missing.');
+    if (shared.length < length) say('This link is incomplete: the end of its code is missing.');
     if (fitsLink(shared)) return shared;
   } catch { /* it is cut off in the middle of a letter */ }
   say('The code in this link is broken or too long, and was left out.');
@@ -254,11 +270,10 @@ export function openCode(hash) {
   text.open(shared ?? recall(KEPT) ?? raft);
   if (origin === 'own' && text.value === raft) {
     runOnRing([], raft);
-    say('This election passes Test and Check. Break it: in line 35, store null in the place of '
-        + 'whom. Which of the two notices?');
+    offerChallenge();
   } else {
     openLink('#-- raft');
-    if (origin === 'own') say('Your text is as you left it. It runs when you press Watch.');
+    if (origin === 'own') say('Your code is as you left it. Use Run to start it.');
   }
   if (origin === 'own' && isExample(text.value) && recall(REPLACED) !== null)
     offerUndo(recall(REPLACED));

@@ -10,6 +10,7 @@ const PREFERENCES = Object.entries({
   contrast: '(prefers-contrast: more)',
   forced: '(forced-colors: active)',
   calm: '(prefers-reduced-motion: reduce)',
+  touch: '(pointer: coarse)',
 }).map(([name, query]) => [name, matchMedia(query)]);
 const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/model/config.h and progress.h
 const SEEN_SHARE = 0.3; // of the ring, before it begins

@@ -4,7 +4,7 @@
 const TICK_MS = 250, PATIENCE_TICKS = 16, LINES_PER_S = 50;
 const ANSWERS_PER_S = 10000; // of the ring's time, twins included; a Raft of ten nodes gives 400
 const ENDLESS = `A node has not answered for ${TICK_MS * PATIENCE_TICKS / 1000} seconds, \
-so it was stopped: is there an endless loop?`;
+so it was stopped. Is there an endless loop?`;
 
 // On the main thread.  Gives busy(is): whether the code runs; each call begins the count anew.
 // It counts its own ticks, not the time: while the page is frozen or starved, none pass.
@@ -63,7 +63,7 @@ export function guard(send, isCheck) {
   return {
     asked(line) {
       if (!isCheck && flood(/"now_ms":(\d+)/.exec(line)[1]) > 0)
-        throw 'A flood: thousands of messages or wakes a second. Does each cause another?';
+        throw 'The nodes send thousands of messages a second. Does each one cause another?';
       if (busyMs !== null && performance.now() - busyMs < TICK_MS) return;
       if (busyMs === null && !isCheck) later(idle);
       busyMs = performance.now();

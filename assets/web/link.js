@@ -4,8 +4,10 @@ import { begin } from './dashboard.js';
 import { isEmbedded } from './input.js';
 import { notice } from './told.js';
 
+// Older links have --promise and --stand.
 const FLAGS = 'unsafe projector readonly ascii no-color'.split(' ');
-const WITH_VALUE = `nodes quorum seed hop heartbeat lease promise stand hop-timeout drift break
+const WITH_VALUE = `nodes quorum seed hop heartbeat lease vote-timeout pre-vote-interval
+  promise stand hop-timeout drift break
   engine ring names leader-sends overlap recover max-outage scenario do at node view mark beside
   speed theme`.split(/\s+/);
 const NAME = /^\w[\w.-]*$/; // of a scenario: no path
@@ -27,7 +29,7 @@ function decode(text) {
 function split(line, flaws) {
   const unquote = (part, single, double, escaped) => {
     const quoted = single ?? double;
-    if (quoted?.length === part.length - 1) flaws.push('it seems to be cut off');
+    if (quoted?.length === part.length - 1) flaws.push('it seems to be incomplete');
     return double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped;
   };
   const part = /'([^']*)'?|"((?:\\[^]|[^"])*)"?|\\([^])/g;
@@ -53,8 +55,8 @@ function read(words, flaws) {
     }
   }
   if (left.length > 0) {
-    flaws.push(`${left.join(' ').slice(0, QUOTED_MAX)} is left out, which is not for links, ` +
-      'or is from a newer version');
+    flaws.push(`${left.join(' ').slice(0, QUOTED_MAX)} is left out, because a link may not ` +
+      'use it, or it is from a newer version');
   }
   return { names, options, program: words };
 }

@@ -27,13 +27,13 @@ function speaker(election, console) {
     if (toStore !== stored) say('ringleader', { type: 'store', value: JSON.parse(toStore) });
     stored = toStore;
   };
-  const noTimer = () => must(false, 'a node has one timer: wakeIn(ms)');
+  const noTimer = () => must(false, 'a node has only one timer: use wakeIn(ms)');
   const random = () => (chance = chance * 48271 % 2147483647) / 2147483647;
   const tools = {
     me,
     console,
     send(whom, body) {
-      must(typeof body?.type === 'string', "a message has a type: send(whom, { type: 'beat' })");
+      must(typeof body?.type === 'string', "a message needs a type: send(whom, { type: 'Ping' })");
       write();
       for (const node of [whom].flat()) {
         must(nodes.includes(node), 'there is no node ' + node + ' to send to');
@@ -74,7 +74,8 @@ function speaker(election, console) {
     }
     write();
     const { role, term, leader } = me, all = { me, stored: JSON.parse(stored) };
-    must(/^(follower|candidate|leader)$/.test(role), 'me.role: follower, candidate or leader');
+    must(/^(follower|candidate|leader)$/.test(role),
+      'me.role must be follower, candidate or leader');
     say('ringleader', { type: 'state', role, term, leader, memory: all, ...state });
     return lines.join('');
   };

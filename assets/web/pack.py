@@ -7,14 +7,12 @@ other is a file of this folder with all that it imports.
 import base64
 import html
 import os
-
 import pathlib
 import re
 import subprocess
 import sys
 
 HERE = pathlib.Path(__file__).parent
-
 
 
 def output(*command):
@@ -31,12 +29,20 @@ def source_link():
     return link.format(html.escape(found[1])).encode() if found else b""
 
 
+def base85(data):
+    """Five characters for four bytes, as run.js reads them.  The digits are the characters
+    from # to w, with ~ in the place of <, which could end the element."""
+    digits = bytes(range(ord("#"), ord("#") + 85)).replace(b"<", b"~")
+    from_ascii85 = bytes.maketrans(bytes(range(ord("!"), ord("!") + 85)), digits)
+    return base64.a85encode(data).replace(b"z", b"!!!!!").translate(from_ascii85)
+
+
 def part(match):
     if match[1] == b"source":
         return source_link()
 
     if match[1] == b"program":
-        return base64.b64encode(output("zopfli", "--i1", "-c", sys.argv[1]))
+        return base85(output("zopfli", "--i1", "-c", sys.argv[1]))
     return output("esbuild", "--bundle", "--minify", "--charset=utf8", "--log-level=warning",
                   "--target=es2022", "--loader:.node.js=text", HERE / match[1].decode()).strip()
 

@@ -1,18 +1,30 @@
 // Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
 import { watchdog } from './guard.js';
-import raft from './raft.node.js';
+import example from './raft.node.js';
+
+// `-- raft` is the editor's example with the message names of assets/nodes/raft.py, so that a
+// scenario or a link means the same here as in a terminal.
+const NAMES = {
+  RequestVote: 'ask', VoteGranted: 'vote', AppendEntries: 'beat', TimeoutNow: 'stand',
+};
+const raft = example.replace(/'(\w+)'/g, (quoted, name) => `'${NAMES[name] ?? name}'`);
 
 const textOf = id => document.getElementById(id).textContent;
 
-// For browsers that lack Uint8Array.fromBase64.
-function fromBase64(encoded) {
-  const text = atob(encoded), bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  return bytes;
+// Undoes base85() of pack.py.  A last group of n characters holds n - 1 bytes.
+function fromBase85(encoded) {
+  const text = `${encoded.replaceAll('~', '<')}wwww`; // w is the highest digit
+  const words = new DataView(new ArrayBuffer(4 * Math.ceil(encoded.length / 5)));
+  for (let at = 0; at < encoded.length; at += 5) {
+    let word = 0;
+    for (let i = at; i < at + 5; i++) word = word * 85 + text.charCodeAt(i) - 35;
+    words.setUint32(at / 5 * 4, word);
+  }
+  return words.buffer.slice(0, Math.floor(encoded.length * 4 / 5));
 }
 
 async function compile() {
-  const packed = (Uint8Array.fromBase64 ?? fromBase64)(textOf('program'));
+  const packed = fromBase85(textOf('program'));
   const bytes = new Response(packed).body.pipeThrough(new DecompressionStream('gzip'));
   return WebAssembly.compile(await new Response(bytes).arrayBuffer());
 }

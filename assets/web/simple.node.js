@@ -1,17 +1,27 @@
-// Too simple: who hears no leader leads. Cut the ring in two, and it has two
-// leaders. Whom should a node ask first?
-const patienceMs = 100 + 50 * nodes.indexOf(name); // the first has the least
-wakeIn(patienceMs);
+// A flawed election: a node that hears
+// no leader makes itself the leader.
+// Partition the network, and there are
+// two leaders. Can you repair it?
 
-function receive({ type }, from) {
-  if (type === 'wake') {
+// The first node has the shortest
+// timeout, so it usually wins.
+const rank = nodes.indexOf(name);
+const timeoutMs = 100 + 50 * rank;
+wakeIn(timeoutMs);
+
+// Called for each message, and with the
+// type 'wake' when the timer runs out.
+function receive(message, from) {
+  if (message.type === 'wake') {
     me.role = 'leader';
     me.leader = name;
-    send(others, { type: 'beat' });
+    send(others, { type: 'Heartbeat' });
     wakeIn(50);
-  } else if (type === 'beat') {
+  }
+
+  if (message.type === 'Heartbeat') {
     me.role = 'follower';
     me.leader = from;
-    wakeIn(patienceMs);
+    wakeIn(timeoutMs);
   }
 }

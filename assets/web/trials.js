@@ -1,5 +1,5 @@
-// Test and Check: `ringleader run` and `ringleader check` on a source, and their verdicts in words
-// that suit a page.
+// Random tests and the model check: `ringleader run` and `ringleader check` on a source, and their
+// verdicts in words that suit a page.
 //
 // A verdict is { holds, text, details, line, trace, at }; all but the first two may be missing.
 // line: of the source, where it has thrown.  trace: the bytes of a recording that shows it at the
@@ -14,25 +14,25 @@ const LIMITS = ['--memory', '256M', '--states', '2000000']; // of a phone, and o
 // Each is a built-in scenario, or has its text here.
 export const STORIES = [
   ['The leader dies', 'leader-dies'],
-  ['Two of five are cut off', 'two-of-five.ring', `+0s partition A B | C D E
+  ['Two of five nodes are partitioned', 'two-of-five.ring', `+0s partition A B | C D E
     +0s expect no leader in A B for 2s
     +0s expect leader in C D E within 10s`],
-  ['Four are split two and two', 'two-and-two.ring', `nodes 4
+  ['Four nodes are partitioned two and two', 'two-and-two.ring', `nodes 4
     +0s partition A B | C D
     +0s expect no leader for 2s
     +0s heal
     +0s expect leader within 10s`],
-  ['The leader is cut off', 'leader-in-minority'],
-  ['All die and return', 'all-die-and-return'],
-  ['Messages get lost', 'lossy-ring'],
-  ['Each restarts in turn', 'everyone-restarts'],
+  ['The leader is partitioned from the majority', 'leader-in-minority'],
+  ['All nodes die and return', 'all-die-and-return'],
+  ['Messages are lost', 'lossy-ring'],
+  ['Each node restarts in turn', 'everyone-restarts'],
 ];
 
 // What the command line advises, and what a page has to say in its place.
 const ADVICE = [
   [/^open it: .*\n?|^\S+:\d+:\d+: | \((--\w+|trace line \d+)\)|^ringleader: /gm, ''],
   [/; fewer nodes, .*/g, ''],
-  [/^out of memory.*/, 'The browser has no more memory for this. Download it and try it there.'],
+  [/^out of memory.*/, 'The browser is out of memory. Download the code to try it in a terminal.'],
   [/`memory`|"memory"/g, '`me`'],
 ];
 const forPage = (text) => ADVICE.reduce((now, pair) => now.replace(...pair), text).trim();
@@ -89,13 +89,14 @@ export async function check(source, signal, progress) {
   const at = [...out.matchAll(/^ *\d+ +([\d.]+ m?s) /gm)].at(-1)?.[1]; // of the last step
   if (code === 1) return { holds: false, text: `Found: ${found}.`, details, trace, at };
   if (code === 3) {
-    const text = `Not finished: nothing is wrong in ${states} situations, but there are more than \
-a page can hold. Keep counters and clocks out of \`me\`, or download it and check it there.`;
+    const text = `The model check did not finish. It found no violation in ${states} states, but \
+there are more than a browser can hold. Keep counters and clocks out of \`me\`, or download the \
+code and check it in a terminal.`;
     return { holds: null, text, details };
   }
-  const text = `Nothing is wrong in ${states} situations: three nodes, every order of messages and \
-timeouts, one crash, one message twice.`;
+  const text = `The model check found no violation in ${states} states. It tried every order of \
+messages and timeouts among three nodes, with one crash and one duplicated message.`;
   if (!/not checked: S1/.test(out))
-    return { holds: true, text: `${text} No term has two leaders; Test asks for more.`, details };
-  return { holds: null, text: `${text} But without me.term, two leaders go unnoticed.`, details };
+    return { holds: true, text: `${text} No term has two leaders.`, details };
+  return { holds: null, text: `${text} To detect two leaders, it needs me.term.`, details };
 }

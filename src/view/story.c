@@ -562,6 +562,19 @@ static void on_program_role(struct story *self, const struct state *before,
         story_add(self, before, STORY_ASK, event->t_us, node)->term = event->term;
 }
 
+/* Moves the step `lead` before a violation of the same instant, and returns its new place.  A
+ * program reports its role before its lease, so a term's second leader is found before it leads. */
+static struct story_step *put_before_violation(struct story *self, struct story_step *lead) {
+    if (lead == self->step || lead[-1].kind != STORY_VIOLATION || lead[-1].t_us != lead->t_us)
+        return lead;
+
+    const struct story_step violation = lead[-1];
+    lead[-1] = *lead;
+    lead[-1].first = violation.first;
+    *lead = violation;
+    return lead - 1;
+}
+
 /* Adds that a node leads, if this is its first lease.  A renewal in the same instant updates the
  * term of that step. */
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
@@ -574,6 +587,7 @@ static void on_lease(struct story *self, const struct state *before, const struc
         /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
         lead->has_rival = !set_is_empty(set_without(state_leaders(before, event->t_us), event->node));
+        lead = put_before_violation(self, lead);
     }
 
     if (lead != NULL && lead->t_us == event->t_us)

@@ -20,7 +20,7 @@ OF_PAGE("wait") void page_wait(int ms);
 OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);
 /* Gives the size of the screen, in cells. */
 OF_PAGE("size") void page_size(int *rows, int *cols);
-/* what: "light", "contrast", "forced" (colours) or "calm" (reduced motion). */
+/* what: "light", "contrast", "forced" (colours), "calm" (reduced motion) or "touch". */
 OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
 /* Has the page shown the last frame? */
 OF_PAGE("ready") bool page_is_ready(void);
@@ -32,8 +32,12 @@ OF_PAGE("link") void page_link(const char *line, size_t length);
 /* ---- parts of a frame (web_controls.c) */
 
 /* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
+ * "asked": the place of the button that a lesson waits for, or -1;
+ * "quiz": the buttons are the answers to a question;
  * "course", "link": the KEY for each, or "" while there is none;
- * "more": all that is of use now, [[KEY...], WORD, HELP].  A KEY is a name of code_name(). */
+ * "begun": a lesson of the course is done;
+ * "more": all that is of use now, [[KEY...], WORD, HELP, OWN], where OWN says that the key belongs
+ * to a view or dialog that the user has opened.  A KEY is a name of code_name(). */
 void buttons_write(struct dashboard *d, struct writer *json);
 
 /* "says": sentences about the current state.  A screen reader speaks the new ones, so none

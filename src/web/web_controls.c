@@ -34,6 +34,7 @@
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
 #include "tui/model/playlist.h"
+#include "tui/model/progress.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/page_beliefs.h"
@@ -46,6 +47,7 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 #include "view/story.h"
 #include "web/page.h"
 
@@ -63,11 +65,11 @@ static const struct button {
 } buttons[] = {
     { &main_page, 0, '.', NULL },
     { &main_page, 0, ' ', NULL },
-    { &main_page, 0, 'r', NULL },
     { &main_page, 0, 'K', NULL },
     { &main_page, 1, 'n', NULL },
     { &main_page, 1, 'h', NULL },
-    { &main_page, 1, 'p', "cut" },
+    { &main_page, 1, 'p', NULL },
+    { &main_page, 2, 'r', NULL },
     { &main_page, 2, ',', NULL },
     { &main_page, 3, 'y', NULL },
     { &space_time_page, 0, CODE_UP, "up" },
@@ -78,13 +80,13 @@ static const struct button {
     { &beliefs_page, 2, CODE_ENTER, NULL },
     { &why_page, 0, CODE_LEFT, "earlier" },
     { &why_page, 1, CODE_RIGHT, "later" },
-    { &why_page, 2, CODE_TAB, "node" },
+    { &why_page, 2, CODE_TAB, "next node" },
     { &events_page, 0, CODE_UP, "up" },
     { &events_page, 1, CODE_DOWN, "down" },
     { &events_page, 2, '/', NULL },
     { &output_page, 0, CODE_UP, "up" },
     { &output_page, 1, CODE_DOWN, "down" },
-    { &output_page, 2, CODE_TAB, "node" },
+    { &output_page, 2, CODE_TAB, "next node" },
     { &menu_page, 0, CODE_UP, "up" },
     { &menu_page, 1, CODE_DOWN, "down" },
     { &menu_page, 2, CODE_ENTER, NULL },
@@ -93,7 +95,7 @@ static const struct button {
     { &help_page, 2, '/', NULL },
     { &partition_page, 0, ' ', NULL },
     { &partition_page, 1, CODE_ENTER, NULL },
-    { &partition_page, 2, CODE_TAB, "node" },
+    { &partition_page, 2, CODE_TAB, "next node" },
     { &cut_page, 0, ' ', NULL },
     { &cut_page, 1, CODE_ENTER, NULL },
     { &cut_page, 2, CODE_TAB, NULL },
@@ -109,24 +111,18 @@ struct shown_controls {
     bool useful;
 };
 
-/* Returns whether the key with this code deserves a button now.  On the main page, step (.),
- * resume (space) and revive (r) replace the kill button only if the run is stuck without them.
- * Every other key deserves one. */
+/* Returns whether the key with this code deserves a button now.  On the main page, the keys that
+ * step (.) and start the clock (space) replace the kill button only if the run is stuck without
+ * them.  Every other key deserves one. */
 static bool is_called_for(const struct dashboard *d, int code) {
-    const struct state *state = d->view->state;
     if (page_on_top(d) != &main_page)
         return true;
-    /* `holds`: the lesson's page has paused the clock. */
+    /* `holds`: the lesson's page has stopped the clock. */
     if (code == '.')
         return d->lesson.holds && !d->playhead->past;
     if (code == ' ')
         return d->branch->paused || d->playhead->past;
-    if (code != 'r')
-        return true;
-
-    /* Nobody leads, and the largest group of connected nodes is too small to elect. */
-    return state_leader(state, d->now_us) == NODE_NONE &&
-           !state_is_quorum(state, state_connected(state));
+    return true;
 }
 
 /* Returns the button for a key code, labelled `word`, or with the key's own word if that is
@@ -195,41 +191,73 @@ static struct shown_controls button_for_request(const struct dashboard *d, const
     return (struct shown_controls){ CODE_NONE, "", false };
 }
 
-/* Changes the buttons while a lesson is shown: the last one goes on, the first is the key that
- * the lesson asks for unless that is there already, and a question gets one for each answer. */
-static void follow_lesson(const struct dashboard *d, struct shown_controls shown[PLACES]) {
+/* Gives the button for what a page asks of the reader its place, and returns that.  It takes the
+ * place of the button with the same key or the same verb, or else the first.  If the page asks
+ * for nothing but Enter, or for a command that has no key, that is the last button already. */
+static int place_request(const struct dashboard *d, const struct player_page *page,
+                         struct shown_controls shown[PLACES]) {
+    static char word[ANSWER_BYTES];
+    struct text name = text_in(word, sizeof word);
+    lesson_pane_name_button(d, page, &name);
+
+    /* Enter carries out any command that is asked for.  Who has a keyboard learns its key. */
+    struct shown_controls asked = { CODE_ENTER, word, true };
+    if (page->wants == PAGE_KEY)
+        asked.code = code_by_name(page->text, strlen(page->text));
+    else if (!touch_is_on())
+        asked = button_for_request(d, page->text);
+    if (asked.code == CODE_NONE || text_equal(asked.word, LESSON_CONTINUE))
+        return PLACES - 1;
+
+    int place = 0;
+    for (int i = 0; i < PLACES - 1; i++) {
+        const bool same_verb = shown[i].word[0] != '\0' && text_starts(asked.word, shown[i].word);
+        if (shown[i].code == asked.code || same_verb)
+            place = i;
+    }
+
+    shown[place] = asked;
+    return place;
+}
+
+/* What a lesson has made of the buttons. */
+struct lesson_buttons {
+    int asked;    /* the place of the button that it waits for, or -1 */
+    bool is_quiz; /* they are the answers to its question */
+};
+
+/* Changes the buttons while a lesson is shown: the last one continues it, another does what it
+ * asks for, and a question has only a button for each answer. */
+static struct lesson_buttons follow_lesson(const struct dashboard *d,
+                                           struct shown_controls shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
     /* playlist_waits(): nothing plays, and Enter would begin the next scenario. */
     if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d)))
-        return;
+        return (struct lesson_buttons){ .asked = -1 };
 
-    shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, "go on", true };
-    /* `page` is the lesson's current page, if it has one.  `wants` is what it waits for: a
-     * command (PAGE_COMMAND) or a key (PAGE_KEY), named in `text`, or the answer to a question
-     * (PAGE_GUESS), which is given by a digit. */
-    if (!player_page(&d->session->player, d->present_us, &page))
-        return;
+    shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, LESSON_CONTINUE, true };
     /* If the screen is not as the lesson expects, Enter has to lead back first.  off_track gets
      * the words for that, which are not needed here. */
-    if (lesson_off_track(d, &off_track))
-        return;
+    if (!player_page(&d->session->player, d->present_us, &page) || lesson_off_track(d, &off_track))
+        return (struct lesson_buttons){ .asked = -1 };
 
-    struct shown_controls asked = { CODE_NONE, "press", true };
-    if (page.wants == PAGE_COMMAND)
-        asked = button_for_request(d, page.text);
-    if (page.wants == PAGE_KEY)
-        asked.code = code_by_name(page.text, strlen(page.text));
-
-    bool is_there = asked.code == CODE_NONE;
-    for (int i = 0; i < PLACES; i++)
-        is_there |= shown[i].code == asked.code;
-    if (!is_there)
-        shown[0] = asked;
+    /* `wants` is what the page waits for: a command or a key, named in `text`, or the answer to a
+     * question (PAGE_GUESS), which is given by a digit. */
+    if (page.wants == PAGE_COMMAND || page.wants == PAGE_KEY)
+        return (struct lesson_buttons){ .asked = place_request(d, &page, shown) };
+    if (page.wants != PAGE_GUESS)
+        return (struct lesson_buttons){ .asked = -1 };
 
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
-    for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
-        shown[i] = (struct shown_controls){ '1' + i, "answer", true };
+    for (int i = 0; i < PLACES; i++) {
+        if (i < page.choice_count)
+            shown[i] = (struct shown_controls){ '1' + i, page.choice[i], true };
+        else
+            shown[i] = (struct shown_controls){ CODE_NONE, "", false };
+    }
+
+    return (struct lesson_buttons){ .asked = -1, .is_quiz = true };
 }
 
 /* Returns whether a key is in the list behind the "more" button.  That has the keys that are
@@ -272,14 +300,21 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     return useful;
 }
 
-/* Writes the buttons as [KEY, WORD, USEFUL], the keys for the course and for a link ("" while
- * another page covers the main one), and the list behind "more" as [[KEY...], WORD, HELP]. */
+/* Returns whether a key belongs to the page on top itself, and that is not the main page.  A
+ * page's own keys have rank 0. */
+static bool is_own(const struct dashboard *d, const struct key *key) {
+    return page_on_top(d) != &main_page && key->rank == 0;
+}
+
+/* Writes the buttons, the keys for the course and for a link, and the list behind "more". */
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown_controls shown[PLACES];
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     place_buttons(d, shown);
-    follow_lesson(d, shown);
+    const struct lesson_buttons lesson = follow_lesson(d, shown);
+    writer_put(json, "asked", lesson.asked);
+    writer_put(json, "quiz", lesson.is_quiz);
     writer_begin(json, "buttons", '[');
 
     for (int i = 0; i < PLACES; i++) {
@@ -292,8 +327,9 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
     writer_end(json);
     const bool covered = d->on_top_count > 0;
-    /* L and w are the dashboard's keys for the course of lessons and for a link to this run. */
-    writer_put(json, "course", covered ? "" : "L");
+    /* C and w are the dashboard's keys for the course of lessons and for a link to this run. */
+    writer_put(json, "course", covered ? "" : "C");
+    writer_put(json, "begun", progress_next_lesson() != 0);
     writer_put(json, "link", covered ? "" : "w");
     writer_begin(json, "more", '[');
 
@@ -323,10 +359,9 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         }
 
         writer_end(json);
-        /* The key that opens the dialog for cutting a link gets a longer name than in the
-         * footer. */
-        writer_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
-        writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
+        writer_put(json, NULL, word);
+        writer_put(json, NULL, touch_hint(keys[i]->help != NULL ? keys[i]->help : ""));
+        writer_put(json, NULL, is_own(d, keys[i]));
         writer_end(json);
     }
 
@@ -406,8 +441,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
         if (d->playhead->past)
             text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
         else if (d->branch->paused)
-            text_add(out, "The clock stands. ");
-        text_add(out, "Selected is ");
+            text_add(out, "The clock is stopped. ");
+        text_add(out, "The selected node is ");
         describe_node(d, d->selected, out);
     } else if (page == &beliefs_page) {
         for (uint8_t node = 0; node < d->view->nodes; node++)
@@ -443,10 +478,9 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     if (!dashboard_shows_lesson(d) || !player_page(&d->session->player, d->present_us, &page))
         return;
 
-    for (int i = 0; i < page.line_count; i++)
-        text_addf(&words, "%s ", page.line[i]);
+    lesson_pane_add_text(&page, &words);
     for (int i = 0; i < page.choice_count; i++)
-        text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
+        text_addf(&words, " Answer %d: %s.", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.data);
 
@@ -470,14 +504,15 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     }
 
     writer_begin(json, "says", '[');
-    /* `answer` is the dashboard's reply to the last key; an echo only repeats the command. */
-    writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
+    /* `answer` is the dashboard's reply to the last key; an echo only repeats the command, which
+     * the story tells, too. */
+    writer_put(json, NULL, d->answer_echo ? "" : touch_hint(d->answer));
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);
     write_lesson(d, json);
     write_story(&story, "", json);
     if (d->second != NULL)
-        write_story(&second_run_view(d->second, d->now_us)->story, "in the second world ", json);
+        write_story(&second_run_view(d->second, d->now_us)->story, "in the second cluster ", json);
 
     writer_end(json);
 }

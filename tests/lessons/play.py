@@ -21,26 +21,29 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "assets" / "scenarios"
 # What a page says, and what the ring above it has to show when the page is left.
 SHOWN = {
     "The node with the star leads": ["★ A leads", "vote: A"],
-    "Press the full stop": ["♥ A"],
+    "Step forward a few times": ["♥ A"],
     "it got two of three votes": ["★ B leads term 2", "2 of 3"],
-    "wakes up in term 1": ["term 1", "★ B leads term 2"],
-    "No number is used twice": ["★ A leads term 3"],
+    "starts in term 1": ["term 1", "★ B leads term 2"],
+    "No term is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],
     "If half were enough": ["no leader", "AB · 2 of 4", "CD · 2 of 4"],
-    "A client is somebody": ["acknowledged by A", "acknowledged by C", "no answer"],
+    "is the one that you know": ["quorum majority", "quorum none"],
+    "A client is a program": ["acknowledged by A", "acknowledged by C", "no answer"],
     "had to give way": ["write LOST", "write kept"],
-    "stopped at the time-out": ["STOPPED", "◇ B starts", "A ‖ paused"],
-    "just ceased to lead": ["STOPPED", "no leader", "the votes for A expire"],
+    "stays marked UNSAFE": ["UNSAFE"],
+    "The last line of each cluster": ["downtime", "split brain"],
+    "stopped at the timeout": ["STOPPED", "◇ B starts", "A ‖ paused"],
+    "lease has just expired": ["STOPPED", "no leader", "the votes for A expire"],
     "calls it unsafe": ["UNSAFE"],
     "in spite of the majority": ["SPLIT BRAIN"],
     "That is called fencing": ["refused a write of A"],
     "That is a split vote": ["A ◆ candidate", "B ◆ candidate", "C ◆ candidate"],
-    "Two say that they lead": ["commit"],
-    "C leads by its slow clock": ["SPLIT BRAIN"],
-    "as they set out": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
-    "there it was stopped": ["✗ E"],
+    "Two nodes claim to lead": [" and ", " lead "],
+    "C still leads by its slow clock": ["SPLIT BRAIN"],
+    "these messages have left": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
+    "where A dropped it": ["✗ E"],
     "only ◇ A is left": ["✗ B", "◇ A"],
-    "that is the delay": ["◇ C starts", "vote: A"],
+    "This delays the failover": ["◇ C starts", "vote: A"],
 }
 
 # Keys that a page does not ask for, and the commands for which they would be right after all.
@@ -50,8 +53,8 @@ WRONG = {
     "< Space": "", "y Esc": "",
 }
 
-# One thing to do, in a sentence that begins with "Press" or "Type".
-DEED = re.compile(r"(?<=[Tt]ype ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
+# One thing to do, in parentheses that begin with "press" or "type".
+DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
                   r"|\b(?:[1-9] and )?[Kkrsih]\b")
 
 
@@ -81,8 +84,7 @@ def pages(name):
 
 def deeds(text):
     """What the text tells its reader to do to the ring, as lines of a script."""
-    text = re.sub(r"\(.*?\)|'s\b", "", text)
-    for deed in DEED.findall(text[re.search("[Pp]ress|[Tt]ype|$", text).start():]):
+    for deed in DEED.findall(" ".join(re.findall(r"\((?:press|type) .*?\)", text))):
         if deed.startswith(":"):
             yield f'type "{deed}"\nkey Enter'
         else:
@@ -96,19 +98,19 @@ def steps(text, statements, chance):
         verb, _, rest = statement.partition(" ")
         if verb == "ask":
             names = re.findall(r"\b[A-J]\b", rest) if re.match("kill|revive", rest) else []
-            yield f"now you: {rest.split()[0]}", "\n".join(next(todo) for _ in names or [0])
+            yield f"your turn: {rest.split()[0]}", "\n".join(next(todo) for _ in names or [0])
             turns = True
         elif statement == "wait key":
             yield "Enter to continue", "key Enter"
             turns = False
         elif verb == "wait":
-            yield f"now you: press {rest[4:]}", f"key {rest[4:]}\nsleep 400ms"
+            yield f"your turn: press {rest[4:]}", f"key {rest[4:]}\nsleep 400ms"
             turns = False
         elif verb == "choice" and not asked:
             yield "what do you think?", f"key {chance.choice('12')}"
             turns, asked = False, True
         elif verb == "riddle":
-            yield "now you, with any keys", "key Enter"
+            yield "your turn, with any keys", "key Enter"
             turns = False
         elif verb == "expect" or verb.startswith("+"):
             turns = True
@@ -129,7 +131,7 @@ def go_wrong(statements, chance):
 def script(name, wrong, chance):
     lines, all_pages = [], pages(name)
     for number, (text, statements) in enumerate(all_pages, 1):
-        lines.append(f'wait "{name} ─"\nwait " {number} of {len(all_pages)}, Esc"')
+        lines.append(f'wait "─ {name}: "\nwait "page {number} of {len(all_pages)} ─"')
         todo = list(steps(text, statements, chance))
         for i, (wanted, keys) in enumerate(todo):
             last = number == len(all_pages) and i == len(todo) - 1

@@ -22,14 +22,14 @@ int main(void) {
     ok(pty_shows(&pty, "watch ..."), "the election is watched");
     when("Enter to continue", "\r");
     after("The node with the star leads", "\r");
-    after("That is the heartbeat", "\r");
-    when("now you: press .", "...");
+    after("This message is the heartbeat", "\r");
+    when("your turn: press .", "...");
     when("Enter to continue", "\r");
     when("what do you think?", "K"); /* too early */
     when("did not ask for: kill A", "\r");
     when("what do you think?", "3");
-    when("now you: kill leader", "K");
-    after("Press K (Shift and k)", "\r"); /* it stands until the others have elected one */
+    when("your turn: kill leader", "K");
+    after("(press K, with Shift)", "\r"); /* it stands until the others have elected one */
     after("you were right", "\r");
     when("Enter begins lesson 2", "\r");
     when("Leaders are numbered", "L");

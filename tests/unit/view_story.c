@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/event.h"
+#include "trace/property.h"
 #include "trace/state.h"
 #include "view/story.h"
 
@@ -91,10 +92,25 @@ TEST(a_candidate_keeps_the_term_of_its_time) {
                 "6000 B is a candidate in term 122\n");
 }
 
+TEST(a_second_leader_stands_before_the_violation_that_it_causes) {
+    a_leads();
+    STORY(tell, "1000 A stops\n"
+                "1400 C is candidate in term 1\n");
+
+    take_time("1500 ");
+    struct event violation = blank_event(EVENT_VIOLATION, NODE_NONE);
+    violation.property = PROPERTY_S1;
+    story_event(&incident, &seen, &violation);
+    STORY(tell, "1500 C leads term 1\n");
+
+    assert_int_equal(incident.step[incident.count - 2].kind, STORY_LEAD);
+    assert_int_equal(incident.step[incident.count - 1].kind, STORY_VIOLATION);
+}
+
 TEST(a_later_fault_does_not_change_the_line_of_an_earlier_one) {
     a_leads();
     STORY(tell, "900 A stops\n"
-"1000 cut A B\n"
+                "1000 cut A B\n"
                 "1200 cut A C\n"
                 "story => [...] 1000 link A-B is cut; 1200 partition: A | BC\n");
 }
@@ -105,7 +121,8 @@ TEST(lost_writes_are_counted_as_of_their_time) {
                 "1100 lost 3\n"
                 "1400 B leads term 2\n"
                 "1400 lost 4\n"
-                "story => 1000 A is killed: it led term 1; 1400 B leads term 2; 1400 7 acknowledged writes lost\n");
+                "story => 1000 A is killed: it led term 1; 1400 B leads term 2; 1400 7 "
+                "acknowledged writes lost\n");
 }
 
 TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {

@@ -11,7 +11,8 @@ import { PHONE, ROOT, claims, open, serve, shows, text, until } from './lib.js';
 const RAFT = readFileSync(`${ROOT}assets/web/raft.node.js`, 'utf8');
 const FIELD = '#code textarea', SAID = '#code .results';
 
-const press = (page, name) => page.locator('#code').getByRole('button', { name }).first().click();
+const press = (page, name) =>
+  page.locator('#code').getByRole('button', { name }).first().click();
 const linkTo = (source) => `#code=${encodeURIComponent(source)}`;
 
 async function tried(source, button, page) {
@@ -37,13 +38,17 @@ await claims({
   async 'the example runs, passes test and check, and the hint breaks it'() {
     const page = await open('#code');
     await shows(page, /election.js[^]*(candidate|leads)/);
-    const [, line] = await shows(page, /in line (\d+), store null/, SAID);
-    assert.match(RAFT.split('\n')[line - 1], /store\(\[term, whom\]\)/);
-    await press(page, 'Test');
+    const [, line] = await shows(page, /in line (\d+), change store/, SAID);
+    assert.match(RAFT.split('\n')[line - 1], /store\(\[term, votedFor\]\)/);
+    await press(page, 'Random tests');
     await shows(page, /(✓[^✓]*){7}/, SAID);
-    await press(page, 'Check');
-    await shows(page, '✓ Nothing is wrong in 3,700 situations', SAID); // as of raft.py
-    await tried(RAFT.replace('store([term, whom])', 'store([term, null])'), 'Check', page);
+    await press(page, 'Model check');
+    await shows(page, '✓ The model check found no violation in 3,700 states', SAID); // as of raft.py
+    await page.reload();
+    await press(page, 'Make this change');
+    await press(page, 'Random tests');
+    await shows(page, /(✓[^✓]*){7}/, SAID);
+    await press(page, 'Model check');
     await shows(page, /✗ Found: S1 .* leads in term 1, in which . has led/, SAID);
     assert.doesNotMatch(await page.textContent(SAID), /ringleader|--[a-z]/);
     await press(page, 'Show it on the ring');
@@ -59,31 +64,38 @@ await claims({
     await press(page, 'Undo');
     assert.equal(await page.inputValue(FIELD), '// mine');
     await press(page, 'Flawed example');
-    await press(page, 'Test');
-    await shows(page, /✓ The leader dies\s+✗ Two of five are cut off/, SAID);
+    await press(page, 'Random tests');
+    await shows(page, /✓ The leader dies\s+✗ Two of five nodes are partitioned/, SAID);
     await press(page, 'Show it on the ring');
     await shows(page, /REPLAY[^]*A ★ leader/);
     await press(page, 'Back to the code');
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   },
 
+  async 'no line of the examples wraps on a phone'() {
+    const page = await open('#code', PHONE);
+    for (const example of ['Flawed example', 'Reset']) {
+      await press(page, example);
+      const heights = await page.$$eval('.sheet div div', rows => rows.map(it => it.offsetHeight));
+      assert.ok(heights.length > 20 && Math.max(...heights) < 1.5 * Math.min(...heights));
+    }
+  },
+
   async 'mistakes are told with their line'() {
     const page = await open('#code');
     for (const [source, button, said] of [
-      ['\n\nlet x = = 1;\n\nwakeIn(1);', 'Watch', 'Line 3: SyntaxError'],
-      ['function receive() {\n  if (me) {\n}', 'Test', 'a bracket is not closed'],
-      ['wakeIn(5);\nfunction receive() {\n  me.a.b = 1;\n}', 'Check', 'Line 3: TypeError'],
-      ['\nfunction receive() { receive(); }\nwakeIn(5);', 'Test', 'Line 2: RangeError'],
-      ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Watch', 'Line 4: Error: more than 1000'],
+      ['\n\nlet x = = 1;\n\nwakeIn(1);', 'Run', 'Line 3: SyntaxError'],
+      ['function receive() {\n  if (me) {\n}', 'Random tests', 'a bracket is not closed'],
+      ['wakeIn(5);\nfunction receive() {\n  me.a.b = 1;\n}', 'Model check', 'Line 3: TypeError'],
+      ['\nfunction receive() { receive(); }\nwakeIn(5);', 'Random tests', 'Line 2: RangeError'],
+      ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Run', 'Line 4: Error: more than 1000'],
       [`wakeIn(1); function receive(m) { if (m.type !== 'wake') return;
-        send(others, { type: 'x' }); wakeIn(1); }`, 'Test', 'A flood'],
-      [RAFT.replace('> nodes.length / 2', '>= nodes.length / 2'), 'Test', '✗ Four are split'],
-      ['globalThis.setTimeout(() => {});', 'Watch', 'Line 1: TypeError'],
-      ['throw new Error(`at ${+new Date()} ms`);', 'Watch', 'at 0 ms'],
-      [`${RAFT}me.id = crypto.randomUUID();`, 'Test', 'is not repeatable'],
-      [RAFT.replaceAll('me.votes', 'votes').replace('(me, { role, leader, votes })',
-       '(me, { role, leader }); set(votes)') + 'var votes; function set(to) { votes = to; }',
-       'Check', 'the `me` of'],
+        send(others, { type: 'x' }); wakeIn(1); }`, 'Random tests', 'thousands of messages'],
+      [RAFT.replace('> half', '>= half'), 'Random tests', '✗ Four nodes are partitioned'],
+      ['globalThis.setTimeout(() => {});', 'Run', 'Line 1: TypeError'],
+      ['throw new Error(`at ${+new Date()} ms`);', 'Run', 'at 0 ms'],
+      [`${RAFT}me.id = crypto.randomUUID();`, 'Random tests', 'is not repeatable'],
+      [`${RAFT.replaceAll('me.votes', 'votes')}var votes;`, 'Model check', 'the `me` of'],
     ]) await shows(await tried(source, button, page), said, SAID);
   },
 
@@ -91,25 +103,25 @@ await claims({
     const page = await tried(`${RAFT.replace('random(150)', '150 * Math.random()')}
       let lives = 0;
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
-      me.mark = 1;`, 'Watch');
+      me.mark = 1;`, 'Run');
     await shows(page, 'candidate');
     await page.keyboard.type(':kill all\n:revive all\n');
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
-    await press(page, 'Test');
+    await press(page, 'Random tests');
     await shows(page, '✓ The leader dies', SAID);
   },
 
   async 'an endless loop is stopped, loses no text and waits after a reload'() {
     await Promise.all([
-      ['for (;;) console.log(1);', 'Watch'],
-      ['wakeIn(5); function receive() { for (;;); }', 'Check'],
-      ['(async () => { for (;;) await 0; })(); function receive() {}', 'Watch'],
+      ['for (;;) console.log(1);', 'Run'],
+      ['wakeIn(5); function receive() { for (;;); }', 'Model check'],
+      ['(async () => { for (;;) await 0; })(); function receive() {}', 'Run'],
     ].map(async ([source, button]) => {
       const page = await tried(source, button);
-      await shows(page, 'is there an endless loop?', SAID);
+      await shows(page, 'Is there an endless loop?', SAID);
       await page.reload();
-      await shows(page, 'It runs when you press Watch', SAID);
+      await shows(page, 'Use Run to start it', SAID);
       await shows(page, 'raft');
       assert.equal(await page.inputValue(FIELD), source);
     }));
@@ -152,12 +164,12 @@ await claims({
       await press(page, 'Run this code');
       await shows(page, 'A: it has run', SAID);
       await page.fill(FIELD, `${theirs}// changed`);
-      await press(page, 'Watch');
+      await press(page, 'Run');
     }
-    await page.getByRole('link', { name: 'Back to my own text' }).click();
+    await page.getByRole('link', { name: 'Back to my own code' }).click();
     await until('my own text', async () => await page.inputValue(FIELD) === '// mine');
     await shows(await open('#code=%E2%8'), 'is broken', SAID);
-    await shows(await open('#code:20=half'), 'is cut off', SAID);
+    await shows(await open('#code:20=half'), 'is incomplete', SAID);
     await shows(await open(linkTo('\n'.repeat(40000))), 'too long', SAID);
   },
 
@@ -167,7 +179,7 @@ await claims({
     await page.goto(page.url().split('#')[0] + linkTo('THEIRS'));
     await page.locator(FIELD).selectText();
     await page.keyboard.press('Delete');
-    await page.getByRole('link', { name: 'Back to my own text' }).click();
+    await page.getByRole('link', { name: 'Back to my own code' }).click();
     await shows(page, 'as you left it', SAID);
     await page.press(FIELD, 'Control+z');
     assert.equal(await page.inputValue(FIELD), '// mine');
@@ -211,7 +223,7 @@ await claims({
       const ways = /fetch|XML|Socket|Source|Transport|import|Worker|indexed|caches|navigator|post/;
       console.log('ways:', reached.filter((way) => ways.test(way)));
       import('http://127.0.0.1:${spy.address().port}/').catch(() => console.log('no import'));`,
-    'Watch', page);
+    'Run', page);
     await shows(page, /ways: \[\][^]*no import/, SAID);
     await page.keyboard.press('S');
     await shows(page, 'No file is saved', '#notice');
@@ -228,7 +240,11 @@ await claims({
       resolve(ROOT, process.env.RINGLEADER ?? 'build/gcc/ringleader'),
       [...'run leader-resigns -n 3 -q --engine sim --seed 1 --trace - --'.split(' '), ...program],
       { cwd, encoding: 'utf8', stdio: 'pipe' }).split('\n').slice(1);
-    assert.deepEqual(events('node', 'election.js'), events('raft'));
+    const names = {
+      RequestVote: 'ask', VoteGranted: 'vote', AppendEntries: 'beat', TimeoutNow: 'stand',
+    };
+    const rename = (line) => line.replace(/[A-Z]\w+/g, (word) => names[word] ?? word);
+    assert.deepEqual(events('node', 'election.js').map(rename), events('raft'));
     rmSync(cwd, { recursive: true });
   },
 });

@@ -76,6 +76,14 @@ await claims({
     assert.equal(await text(page, '#notice span'), '');
   },
 
+  async 'links with earlier spellings still work'() {
+    const page = await open('#two-worlds');
+    await shows(page, 'Why should a leader need');
+    await follow(page, `--seed 4 --promise 4s --stand 1s --do '2s stall A' --at 3s`);
+    await shows(page, /seed 4[^]*A ‖ paused/);
+    assert.equal(await text(page, '#notice span'), '');
+  },
+
   async 'a link that is broken or too new says so, and shows what can be read'() {
     const page = await open('#no-such-lesson');
     await shows(page, /not shown as it was meant.*no-such-lesson/, '#notice');
@@ -83,7 +91,7 @@ await claims({
     for (const [hash, said, where, seen] of [
       ['--seed 3 --nodes 99', /from 2 to 10/, '#notice', /5 nodes +seed 3/],
       ['--seed 4 --hologram 3d --at 1s', /--hologram is left out/, '#notice', /seed 4.*1\.000 s/],
-      [`--seed 5 --do '1s kill A; 2s ki`, /cut off/, '#notice', /A ✖ down[^]*line 2 of --do/],
+      [`--seed 5 --do '1s kill A; 2s ki`, /incomplete/, '#notice', /A ✖ down[^]*line 2 of --do/],
       [`--seed 6 --scenario '1s teleport A'`, /--scenario:1:4: /, '#notice', /seed 6/],
       ['no-such --seed 9 --at 2s -- bogus', /no-such.*bogus/, '#notice', /seed 9.*2\.000 s/],
       ['--mark 2-0000 --seed 7 --at 1s', /another version/, '#screen', /seed 7.*1\.000 s/],
@@ -102,7 +110,7 @@ await claims({
     await shows(page, 'cannot read run', '#notice');
     const presses = [...Array(9).keys()].map(i => `${i + 1}0s press Enter`).join(';');
     await follow(page, `first-election --do '${presses}' --at 110s`);
-    await shows(page, '8 of 8');
+    await shows(page, 'page 8 of 8');
     await follow(page, '--seed 3 --at 1000000s');
     await shows(page, 'any key stops here');
     assert.equal(await page.evaluate(() => localStorage.length), 0);

@@ -92,7 +92,7 @@ await claims({
     await shows(page, '▸C');
   },
 
-  async 'a phone shows a ring that can be read, and fingers cut it, go back and ask why'() {
+  async 'a phone shows a ring that can be read, and fingers partition it, go back and ask why'() {
     const page = await led(FAST, PHONE);
     const places = () => page.locator('#steady button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
@@ -100,7 +100,7 @@ await claims({
     const before = await places();
     assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
     assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
-    await tap(page, 'cut');
+    await tap(page, 'partition');
     await tap(page, 'apply');
     await shows(page, '★ C leads');
     await tap(page, 'heal');
@@ -127,15 +127,34 @@ await claims({
   async 'fingers change the past, read whole events, and have the key that a lesson asks for'() {
     const page = await led(FAST, PHONE);
     await shows(page, /"I am the[^]*leader!"/);
-    for (const word of ['back', 'more', 'kill the leader', 'more', 'events']) {
+    for (const word of ['back', 'more', 'kill leader', 'more', 'events']) {
       await tap(page, word);
       if (word === 'back') await shows(page, 'PAST');
-      if (word === 'kill the leader') await shows(page, 'branch 2: kill A');
+      if (word === 'kill leader') await shows(page, 'branch 2: kill A');
     }
     await shows(page, /─ events [^…]*$/);
     const lesson = await open("#--scenario '+0s kill A; say Bring it back.; ask revive A'", PHONE);
-    await shows(lesson, 'now you: revive A');
-    await shows(lesson, 'revive', '#steady');
+    await shows(lesson, 'tap "revive A"');
+    await tap(lesson, 'revive A');
+    await shows(lesson, 'A ● follower');
+  },
+
+  async 'a phone has revive while a node is down, a short "more", and no names of keys'() {
+    const page = await led(FAST, PHONE);
+    await tap(page, 'kill leader');
+    await shows(page, '★ B leads');
+    await page.getByText('C', { exact: true }).tap();
+    await shows(page, '▸C');
+    await shows(page, /^kill leader\s+partition\s+revive\s+why\?$/, '#steady');
+    assert.doesNotMatch(await text(page), /\br revives/);
+    await tap(page, 'more');
+    await shows(page, /Faults[^]*Time[^]*Views[^]*All other commands/, '#all');
+    assert.ok(await page.locator('#all :is(button, a):visible').count() <= 12);
+    await page.getByText('All other commands').tap();
+    assert.doesNotMatch(await text(page, '#all'), /\b(Space|Tab|Enter|Esc)\b/);
+    await tap(page, 'Close');
+    await tap(page, 'revive');
+    await shows(page, 'A ● follower');
   },
 
   async 'a phone types a statement, though its keyboard tells no keys'() {
@@ -144,6 +163,7 @@ await claims({
     const compose = text => chromium.send('Input.imeSetComposition',
       { text, selectionStart: text.length, selectionEnd: text.length });
     await tap(page, 'more');
+    await page.getByText('All other commands').tap();
     await page.evaluate(() => addEventListener('click', () => {
       self.withinTap ??= document.activeElement.id;
     }));
@@ -158,24 +178,37 @@ await claims({
     await shows(page, 'C ✖ down');
   },
 
-  async 'a lesson is played by fingers, and stays done'() {
-    const page = await open(`${await serve()}/ringleader.html#first-election --speed 10`, PHONE);
+  async 'the page says what it is, and its course is played by fingers and stays done'() {
+    const page = await open(`${await serve()}/ringleader.html#--speed 10`, PHONE);
     const goOnTo = words => until(words, async () => {
-      if ((await text(page)).includes(words)) return true;
-      const asked = await text(page, '#told');
-      if (!/Enter (to continue|does it)/.test(await text(page))) return false;
-      await tap(page, 'go on');
+      const screen = await text(page), asked = await text(page, '#told');
+      assert.doesNotMatch(screen, /\b([Pp]ress|Enter|Esc)\b/);
+      if (screen.includes(words)) return true;
+      if (!screen.includes('tap "')) return false;
+      await page.locator('#steady .asked').tap();
       await until('another sentence', async () => await text(page, '#told') !== asked);
     });
+    await shows(page, 'elect a leader', '#intro');
+    await tap(page, 'Start the course');
+    await shows(page, 'lesson 1 of 9, page 1 of 8');
+    assert.equal(await page.isVisible('#intro'), false);
     await goOnTo('what do you think?');
-    await page.getByText('heartbeats', { exact: true }).tap();
-    await goOnTo('That is an election');
+    await tap(page, 'the heartbeats stop');
+    await goOnTo('you were right');
+    await goOnTo('That was a failover');
     await until('it to be kept', () => page.evaluate(() => localStorage.length > 0));
+
     await page.reload();
-    await shows(page, 'Each box');
+    await tap(page, 'Continue the course');
+    await shows(page, 'lesson 2 of 9, page 1');
     await tap(page, 'more');
-    await tap(page, 'Course');
-    await shows(page, '✓ first-election');
+    await tap(page, 'library');
+    await shows(page, /✓ What a leader is/);
+    const top = async words => (await page.getByText(words).boundingBox()).y;
+    const row = await top('How many votes');
+    assert.ok(row - await top('Terms number') >= 44);
+    await page.touchscreen.tap(180, row + 40);
+    await shows(page, 'lesson 3 of 9');
   },
 
   async 'in an article it takes nothing until it is clicked, and rests out of sight'() {

@@ -13,7 +13,12 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 #include "tui/model/playlist.h"
+#include "tui/model/progress.h"
 #include "tui/terminal/codes.h"
+
+void key_course(struct dashboard *d) {
+    next_open(d, progress_lesson_to_begin());
+}
 
 /* Begins the next act or lesson (]), the first (Home), or else the previous one.  From a
  * scenario that was opened aside, "previous" is the act that was interrupted. */

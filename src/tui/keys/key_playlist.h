@@ -3,6 +3,8 @@
 
 #include "tui/model/dashboard.h"
 
+/* Begins the first lesson of the course that is not done, or the very first if all are. */
+void key_course(struct dashboard *d);
 /* Home goes to the first act or lesson, ] to the next, any other key to the previous one. */
 void key_playlist(struct dashboard *d);
 /* As on a music player: to the beginning of this act, and from there to the one before. */

@@ -139,7 +139,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     if (!dashboard_lesson_page(d, &page))
         return false;
     if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
-        text_add(out, "not solved yet: keep trying, or press Enter to start again");
+        text_add(out, "not solved yet: keep trying; Enter starts again");
     } else if (d->session->player.detour) {
         text_add(out, "Enter returns to the lesson, which did not ask for: ");
         command_print(&lesson->detour.first, out);

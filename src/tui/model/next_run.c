@@ -289,11 +289,8 @@ int next_first(struct next_run *self, const struct tui_options *given) {
         return code;
 
     if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
-        !setup_is_file(COURSE_WORD)) {
-        /* It is -1 if all are done; then the course starts over. */
-        const int lesson = progress_next_lesson();
-        choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
-    }
+        !setup_is_file(COURSE_WORD))
+        choose_from_library(self, progress_lesson_to_begin());
 
     if (!prepare(self))
         return diagnostics_print(&self->wrong);

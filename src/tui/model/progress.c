@@ -78,6 +78,11 @@ int progress_next_lesson(void) {
     return -1;
 }
 
+const char *progress_lesson_to_begin(void) {
+    const int lesson = progress_next_lesson();
+    return builtins[lesson < 0 ? 0 : lesson].name;
+}
+
 /* Writes the text to the file at `path`; `how` is O_APPEND or O_EXCL.  It creates the folders on
  * the way, private as XDG asks.  Returns NULL, or why it failed. */
 static const char *write_progress(char *path, int how, const struct text *text) {

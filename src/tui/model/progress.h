@@ -18,6 +18,8 @@ void progress_read(const struct tui_options *options);
 bool progress_has(const struct builtin *scenario);
 /* The index in `builtins` of the first lesson that is not done; -1: all are. */
 int progress_next_lesson(void);
+/* The name of that lesson.  If all are done, the course starts over with the first. */
+const char *progress_lesson_to_begin(void);
 /* Notes the scenario as done.  A failure to write the file is not reported. */
 void progress_add(const struct builtin *scenario);
 /* Forgets all progress, and says so in the answer. */

@@ -20,7 +20,9 @@
 
 #include "base/text.h"
 #include "scenario/player.h"
+#include "scenario/scenario.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -30,8 +32,24 @@
 #include "tui/model/lesson.h"
 #include "tui/model/notes.h"
 #include "tui/model/playlist.h"
+#include "tui/terminal/codes.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 
-enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
+enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40, PAGE_BYTES = PAGE_LINES_MAX * EVENT_TEXT_BYTES };
+
+void lesson_pane_add_text(const struct player_page *page, struct text *out) {
+    struct text lines = text_local(PAGE_BYTES);
+    for (int i = 0; i < page->line_count; i++)
+        text_addf(&lines, "%s%s", i > 0 ? " " : "", page->line[i]);
+
+    if (touch_is_on())
+        touch_drop_asides(lines.data, out);
+    else
+        text_add(out, lines.data);
+}
 
 /* Writes the text `at` word by word with the pen, which starts a new row when a word does not
  * fit. */
@@ -45,21 +63,23 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
 }
 
 /* Draws the text and the choices of a lesson's page, and returns the rows that they need.  With
- * `cells` NULL it only measures.  The author's line breaks are kept if every line fits. */
+ * `cells` NULL it only measures.  The author's line breaks are kept if every line fits, except on
+ * a touch screen, which leaves words out. */
 static int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
                        enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
-    bool fits = true;
+    bool fits = !touch_is_on();
     for (int i = 0; i < page->line_count; i++)
         fits &= text_columns(page->line[i]) <= rect.cols;
 
-    for (int i = 0; i < page->line_count; i++) {
-        if (fits && cells != NULL)
+    if (fits) {
+        for (int i = 0; cells != NULL && i < page->line_count; i++)
             cells_text(cells, rect, i, 0, style, page->line[i]);
-        if (fits)
-            pen.row++;
-        else
-            write_wrapped(&pen, style, page->line[i]);
+        pen.row = page->line_count;
+    } else {
+        struct text words = text_local(PAGE_BYTES);
+        lesson_pane_add_text(page, &words);
+        write_wrapped(&pen, style, words.data);
     }
 
     pen_break(&pen);
@@ -104,15 +124,79 @@ int lesson_pane_rows(const struct dashboard *d) {
     return 2 + (needed > usual ? needed : usual);
 }
 
-/* Adds what the reader should do next.  Returns true if the reader has strayed from the lesson,
- * and the text says how to return to it. */
-bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
-                                  struct text *out) {
+/* Returns the word of the key with this code as the footer would have it now, or else the key's
+ * name.  keymap_if_useful() returns a code that presses a row of keys, if that is of use now. */
+static const char *word_of_key(const struct dashboard *d, int code) {
+    const struct key *keys[KEYS_MAX];
+    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    for (int i = 0; i < count; i++) {
+        if (keys[i]->word != NULL && keymap_if_useful(d, keys[i]) == code)
+            return keys[i]->word;
+    }
+
+    const struct key *key = keymap_find(d, code);
+    return key != NULL && key->word != NULL ? key->word : code_name(code);
+}
+
+void lesson_pane_name_button(const struct dashboard *d, const struct player_page *page,
+                             struct text *out) {
+    enum { BUTTON_COLS = 12 };
+    if (page->wants == PAGE_COMMAND && text_columns(page->text) <= BUTTON_COLS)
+        text_add(out, page->text);
+    else if (page->wants == PAGE_COMMAND)
+        text_add_n(out, page->text, strcspn(page->text, " "));
+    else if (page->wants == PAGE_KEY && !text_equal(page->text, "Enter"))
+        text_add(out, word_of_key(d, code_by_name(page->text, strlen(page->text))));
+    else
+        text_add(out, LESSON_CONTINUE);
+}
+
+/* Appends a request that was written for a keyboard, as a touch screen has it: without its asides
+ * on keys, and with the name of the button that stands for Enter. */
+static void add_for_fingers(const char *request, struct text *out) {
+    struct text plain = text_local(TEXT_BYTES);
+    touch_drop_asides(request, &plain);
+
+    const char *enter = strstr(plain.data, "Enter");
+    if (enter == NULL) {
+        text_add(out, plain.data);
+        return;
+    }
+
+    text_add_n(out, plain.data, (size_t)(enter - plain.data));
+    text_addf(out, "\"" LESSON_CONTINUE "\"%s", enter + strlen("Enter"));
+}
+
+/* Appends what a page that is on its track asks of a reader with a touch screen, if that is a
+ * tap.  Returns false if the page only waits for the cluster. */
+static bool describe_tap(const struct dashboard *d, const struct player_page *page,
+                         struct text *out) {
+    struct text button = text_local(TEXT_BYTES);
+    lesson_pane_name_button(d, page, &button);
+
+    if (page->wants == PAGE_GUESS)
+        text_add(out, "what do you think? tap an answer");
+    else if (page->wants == PAGE_RIDDLE)
+        text_addf(out, "your turn: try any button, or tap \"%s\" for a hint", button.data);
+    else if (page->wants == PAGE_KEY || page->wants == PAGE_COMMAND)
+        text_addf(out, "tap \"%s\"", button.data);
+    else
+        return false;
+
+    return true;
+}
+
+/* Adds what the reader should do next, as lesson_pane_describe_request() does, but may still name
+ * keys on a touch screen. */
+static bool describe_request(const struct dashboard *d, const struct player_page *page,
+                             struct text *out) {
     /* Each of these two adds its own request if it applies: the screen is not what the lesson
      * expects, or this is the last page, where the playlist says what Enter does. */
     if (lesson_off_track(d, out))
         return true;
     if (playlist_describe_last_page(d, out))
+        return false;
+    if (touch_is_on() && describe_tap(d, page, out))
         return false;
 
     switch (page->wants) {
@@ -123,10 +207,10 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
         if (text_equal(page->text, "Enter"))
             text_add(out, "Enter to continue");
         else
-            text_addf(out, "now you: press %s  (Enter does it for you)", page->text);
+            text_addf(out, "your turn: press %s  (Enter does it for you)", page->text);
         break;
     case PAGE_COMMAND:
-        text_addf(out, "now you: %s  (Enter does it for you)", page->text);
+        text_addf(out, "your turn: %s  (Enter does it for you)", page->text);
         break;
     case PAGE_EVENT:
         /* Without lines of text it is a plain scenario that waits, and no lesson. */
@@ -142,11 +226,56 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
                   page->choice_count == 2 ? "or" : "to", page->choice_count);
         break;
     case PAGE_RIDDLE:
-        text_add(out, "now you, with any keys  (Enter gives you help)");
+        text_add(out, "your turn, with any keys  (Enter gives a hint)");
         break;
     }
 
     return false;
+}
+
+bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
+                                  struct text *out) {
+    struct text request = text_local(TEXT_BYTES);
+    const bool off_track = describe_request(d, page, &request);
+
+    if (touch_is_on())
+        add_for_fingers(request.data, out);
+    else
+        text_add(out, request.data);
+    return off_track;
+}
+
+bool lesson_pane_explains(const struct dashboard *d) {
+    struct text ignored = text_local(TEXT_BYTES);
+    struct player_page page;
+    /* The pages were not written for a real system, and a riddle does not know what will happen. */
+    return dashboard_lesson_page(d, &page) && page.wants != PAGE_RIDDLE &&
+           !subject_info[d->view->header.subject].runs_in_real_time &&
+           !lesson_off_track(d, &ignored);
+}
+
+/* Draws the pane's top line, with the name of the scenario and where the reader is in it:
+ * "terms: lesson 2 of 9, page 1 of 11".  Returns the rest of `rect`. */
+static struct rect draw_title(const struct dashboard *d, const struct player_page *page,
+                              struct cells *cells, struct rect rect) {
+    enum { FRAME_COLS = 8 }; /* what the line takes around its two texts */
+    const char *leave = touch_is_on() ? "" : "Esc ends it";
+    struct text place = text_local(TEXT_BYTES);
+
+    /* A scenario started with `:play` has no place in the playlist. */
+    if (d->branch->played.scenario == NULL)
+        playlist_describe_place(d, &place);
+    text_addf(&place, "%spage %d of %d", place.length > 0 ? ", " : "", page->step, page->steps);
+
+    /* A narrow screen first leaves out the name, and then the key. */
+    const char *title = text_temp("%s: %s", dashboard_scenario(d)->header.name, place.data);
+    if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
+        title = place.data;
+    if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
+        leave = "";
+
+    /* `false` draws only the frame's top line, with one text at each end. */
+    return draw_frame(cells, rect, false, STYLE_KEY, title, leave);
 }
 
 /* Draws the request in the last row of `rect`, and beside it the remark if there is one.  What
@@ -169,7 +298,7 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
      * because no detour was possible.  `failed` says that the remark is about a failure. */
     const bool remarks = player->this_page.remark[0] != '\0';
     const char *remark =
-        remarks ? player->this_page.remark : "you changed the ring: the text may be off";
+        remarks ? player->this_page.remark : "you changed the ring, so the text may not apply";
     const enum style tone = remarks && !player->this_page.failed ? STYLE_GOOD : STYLE_WARN;
     if (off_track || !(remarks || d->lesson.differs))
         return;
@@ -192,24 +321,16 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     struct player_page page;
     if (rect.rows == 0 || !dashboard_scenario_step(d, &page))
         return;
-    if (rect.rows == lesson_pane_rows(d)) { /* else the text needs this row */
-        struct text title = text_local(TEXT_BYTES);
-        /* A scenario started with `:play` has no place in the playlist ("lesson 2 of 9"), and
-         * below 60 columns the place is left out to save space. */
-        if (d->branch->played.scenario == NULL && rect.cols >= 60)
-            playlist_describe_place(d, &title);
-        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", dashboard_scenario(d)->header.name);
-        /* `false` draws only the frame's top line, with one text at each end.  It returns the
-         * rest. */
-        rect = draw_frame(cells, rect, false, STYLE_FRAME, title.data,
-                          text_temp("%d of %d, Esc ends it", page.step, page.steps));
-    }
+    /* In a pane that is too low, the text needs the title's row. */
+    if (rect.rows == lesson_pane_rows(d))
+        rect = draw_title(d, &page, cells, rect);
 
-    /* The text gets all rows but the request's, within margins of one column.  On a detour it no
-     * longer describes the screen and is dim, except that of a riddle. */
+    /* The text gets all rows but the request's, within margins of one column.  It is bright, to
+     * stand out from the rest of the screen.  On a detour it no longer describes the screen and is
+     * dim, except that of a riddle. */
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
-    const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
+    const enum style style = aside ? STYLE_DIM : STYLE_SELECTED;
     struct rect shown = words;
     const bool fits = lesson_draw(&page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0)
@@ -234,7 +355,7 @@ void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, st
 
     notes_describe(d, &notes);
     if (notes.length == 0)
-        text_add(&notes, "none here: `speaker TEXT` below a page is one");
+        text_add(&notes, "This page has no notes. `speaker TEXT` below a page adds one.");
     struct rect rect = layout->body;
     for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;)
         *end = ' ';

@@ -28,7 +28,6 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/timers.h"
 #include "threads/sys.h"
 #include "trace/cuts.h"
@@ -43,6 +42,7 @@
 #include "tui/draw/look.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/targets.h"
 #include "tui/pages/figure.h"
 #include "tui/pages/page_links.h"
 #include "tui/pages/page_output.h"
@@ -50,10 +50,10 @@
 #include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 #include "view/view.h"
-#include "why/words.h"
-#include "tui/model/targets.h"
 #include "why/situation.h"
+#include "why/words.h"
 
 enum {
     BAR_COLS_MIN = 4,
@@ -202,6 +202,10 @@ static void put_revive(const struct panel *panel) {
     if (!panel->state->started || dashboard_why_not_act(d) != NULL || dashboard_shows_lesson(d))
         return;
 
+    /* A touch screen has a button for this. */
+    if (touch_is_on())
+        return;
+
     /* The keys 1 to 9 select a node, and 0 the tenth. */
     const bool is_next = targets_revive(d) == node;
     put_text(panel, STYLE_DIM,
@@ -302,7 +306,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
 /* Returns the informative end of a node's error message: what follows a known lead-in, or else
  * all but a leading node letter such as "A:", which the panel shows anyway. */
 static const char *gist_of(const char *error) {
-    static const char *const leads[] = { "last words: ", "by itself " };
+    static const char *const leads[] = { "last output: ", "by itself " };
     for (size_t i = 0; i < COUNT_OF(leads); i++) {
         const char *found = strstr(error, leads[i]);
         if (found != NULL)

@@ -23,6 +23,7 @@
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
 #include "tui/pages/page_menu.h"
+#include "tui/widgets/touch.h"
 
 static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
 
@@ -46,7 +47,11 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
     *section = scenario->section;
     /* menu->count is the index of the row that is added next. */
     text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
-    menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
+    /* A touch screen lists titles; a name is only of use to somebody who can type it. */
+    if (touch_is_on() && scenario->title[0] != '\0')
+        menu_add(menu, mark + strspn(mark, " "), scenario->title);
+    else
+        menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
     return true;
 }
 
@@ -76,7 +81,7 @@ static void add_own_files(struct menu *menu, const char *search) {
         if (add_row(menu, search, &scenario, " ", &section))
             continue;
 
-        menu_add(menu, "  and more: / finds them", "")->kind = MENU_NOTE;
+        menu_add(menu, "  more files: search with /", "")->kind = MENU_NOTE;
         break;
     }
 
@@ -129,10 +134,9 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
 /* Opens the menu of elections: the built-in one, then the listed algorithms of the gallery. */
 void menu_elections(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  choose_election() relies on the order of the rows. */
-    struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
-                                  choose_election, NULL);
-    menu_add(menu, "ringleader",
-             "The built-in election: a ring that chooses, and leases that protect.");
+    struct menu *menu =
+        menu_open(d, "restart with another election algorithm", choose_election, NULL);
+    menu_add(menu, "ringleader", "The built-in ring election, with a quorum and leases.");
     /* The gallery's last program is hidden: it is the template for `ringleader new`. */
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);

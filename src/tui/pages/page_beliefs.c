@@ -39,6 +39,7 @@
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 #include "view/view.h"
 #include "why/situation.h"
 #include "why/why.h"
@@ -277,7 +278,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                       node_name(from), node_name(beliefs_cursor));
     }
 
-    row = draw_lines(cells, rect, row, STYLE_TITLE, link.data);
+    row = draw_lines(cells, rect, row, STYLE_TITLE, touch_hint(link.data));
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
                             reports_roles ? "★ follows  ☆ follows, though that leads no more"

@@ -37,6 +37,7 @@
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
+#include "tui/widgets/touch.h"
 #include "view/story.h"
 #include "view/view.h"
 #include "why/words.h"
@@ -209,7 +210,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         draw_list(d, list, top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
-                      filtered ? "no line contains this; Esc shows all again"
+                      filtered ? touch_hint("no line contains this; Esc shows all again")
                                : "nothing has happened yet");
     /* While the filter is typed, show it in the message row.  TYPED_BYTES as the position of an
      * error means that there is none. */

@@ -19,8 +19,6 @@
 
 #include "base/node.h"
 #include "base/text.h"
-#include "election/config.h"
-#include "election/quorum.h"
 #include "ring/ring.h"
 #include "scenario/player.h"
 #include "scenario/statement.h"
@@ -35,12 +33,13 @@
 #include "tui/model/act.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 #include "tui/pages/page_beliefs.h"
 #include "tui/pages/pages.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/model/pending.h"
-#include "tui/model/targets.h"
+#include "tui/widgets/touch.h"
 
 uint8_t links_group[NODES_MAX];
 
@@ -164,11 +163,12 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
     } else if (waits_for_leader(d)) {
         text_add(&statement, "partition the next leader from the majority?");
-        text_add(&meaning, "p or Enter confirms");
+        text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
     } else if (page_on_top(d) == &partition_page) {
         command_print(&commands[0], &statement);
         text_add(&statement, "?");
-        text_add(&meaning, "this is a preview: p or Enter applies it");
+        text_add(&meaning, touch_is_on() ? "this is a preview: tap \"apply\""
+                                         : "this is a preview: p or Enter applies it");
     } else {
         const char *from = node_name(commands[0].from), *to = node_name(commands[0].to);
         const bool cuts = commands[0].kind == COMMAND_CUT, both = cut.direction == BOTH_WAYS;
@@ -186,7 +186,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
      * else 2 blanks behind the statement, up to a right margin of 1. */
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
-        draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.data);
+        draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data));
     else
         draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
 }

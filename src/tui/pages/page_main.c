@@ -25,9 +25,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "threads/sys.h"
-#include "trace/state.h"
 #include "trace/subject.h"
-#include "trace/writes.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -39,9 +37,9 @@
 #include "tui/model/library.h"
 #include "tui/model/past.h"
 #include "tui/model/playlist.h"
-#include "tui/pages/figure.h"
 #include "tui/pages/headline.h"
 #include "tui/pages/incident.h"
+#include "tui/pages/main_numbers.h"
 #include "tui/pages/main_panels.h"
 #include "tui/pages/main_ring.h"
 #include "tui/pages/page_events.h"
@@ -52,9 +50,9 @@
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 #include "view/story.h"
 #include "view/view.h"
-#include "tui/pages/main_numbers.h"
 
 /* ---- the story ---- */
 
@@ -134,12 +132,13 @@ static int draw_invitation(const struct scene *self) {
         { "r", "revive it" },
         { "p", "partition the network" },
         { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select a node" },
-        { is_system ? "o" : "L", is_system ? "read a node's log" : "begin the course" },
+        { is_system ? "o" : "C", is_system ? "read a node's log" : "begin the course" },
         { "?", "help" },
     };
     const struct rect headline = scene_rect(self, self->stage.headline);
     const struct rect story = scene_rect(self, self->stage.story);
-    if (!self->d->first_start || story.rows == 0 || self->view != self->d->view)
+    /* A touch screen has buttons for all this. */
+    if (!self->d->first_start || story.rows == 0 || self->view != self->d->view || touch_is_on())
         return -1;
 
     /* On a narrow ring there are panels between the headline and the story.  Otherwise the keys may
@@ -314,10 +313,9 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                    client_rows);
     }
 
-    /* The divider.  With `false`, draw_frame() draws only a line, with the text on the right. */
-    if (stacked) /* lessons speak of left and right */
-        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
-                   "↑ your cluster, ↓ the second one");
+    /* The divider.  With `false`, draw_frame() draws only a line. */
+    if (stacked)
+        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "", "");
     for (int row = 0; !stacked && row < rows; row++)
         cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
                   STYLE_FRAME);

@@ -1,7 +1,7 @@
 /* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
  * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
  * time.  A menu with a `fill` function can be searched, and is filled again as the search
- * changes.
+ * changes.  On a touch screen each row is high enough for a finger.
  *
  * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
  * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
@@ -24,11 +24,13 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 
 enum {
     MENU_COLS = 116,
     HELP_COLS_MIN = 24, /* with less space beside the names, only names are listed */
     LIST_ROWS_MIN = 2,
+    FINGER_ROWS = 3, /* the height of a menu's row on a touch screen */
     SEARCH_COL = 11, /* of the typed text, behind "search /" in the title */
 };
 
@@ -127,6 +129,47 @@ static struct menu_layout lay_out(const struct layout *layout) {
     return out;
 }
 
+/* Draws a row of the menu into `rect`, which has FINGER_ROWS: its name, then its help wrapped
+ * around that, and a line below them if there is space. */
+static void draw_finger_row(int index, struct rect rect, struct cells *cells) {
+    const struct menu_row *row = &menu->row[index];
+    const bool is_choice = row->kind == MENU_CHOICE;
+    const char *gap = row->name[0] != '\0' ? " " : "";
+    const char *text = text_temp("%s%s%s", row->name, gap, row->help);
+
+    /* A heading stands close to what it heads. */
+    const int top = row->kind == MENU_HEADING ? 1 : 0;
+    const enum style style = index == menu->at ? STYLE_SELECTED : STYLE_PLAIN;
+    const int used = draw_lines(cells, rect, top, style, text);
+    draw_text_cut(cells, rect, top, 1, rect.cols - 2, is_choice ? STYLE_KEY : STYLE_TITLE,
+                  row->name);
+
+    const struct rect last = { rect.row + rect.rows - 1, rect.col, 1, rect.cols };
+    if (used < rect.rows)
+        draw_frame(cells, last, false, STYLE_FRAME, "", "");
+    if (is_choice)
+        cells_rect_click(cells, rect, CLICK_ROW, (uint32_t)index);
+}
+
+/* Draws the menu for a touch screen, over all rows between the title and the answers.  The cursor
+ * stays in the middle, so that every swipe moves the list. */
+static void draw_for_fingers(const struct layout *layout, const char *title, struct cells *cells) {
+    struct rect outer = draw_narrowed(layout->body, MENU_COLS);
+    outer.row = layout->status.row;
+    outer.rows = layout->message.row - layout->status.row;
+
+    /* The frame takes 2 rows. */
+    const int shown = (outer.rows - 2) / FINGER_ROWS;
+    const int last_first = menu->count > shown ? menu->count - shown : 0;
+    const int first = clamp(menu->at - shown / 2, 0, last_first);
+    const struct rect rect = draw_sheet(cells, outer, title, first < last_first ? "more ↓" : "");
+
+    for (int i = 0; i < shown && first + i < menu->count; i++) {
+        const struct rect place = { rect.row + i * FINGER_ROWS, rect.col, FINGER_ROWS, rect.cols };
+        draw_finger_row(first + i, place, cells);
+    }
+}
+
 /* Draws the menu: the rows around the cursor, and below them the whole help of the cursor's row. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const enum style styles[] = {
@@ -134,13 +177,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     };
     const struct menu_layout at = lay_out(layout);
     const bool typing = search_lies_on(d, &menu_page);
+    const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
+    if (touch_is_on()) {
+        draw_for_fingers(layout, title, cells);
+        return;
+    }
 
     /* Show the cursor and a quarter of the list's height below it.  The rows shown begin at
      * `first`; `end` is behind the last one that must be among them. */
     const int ahead = menu->at + at.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
     const int first = end > at.list_rows ? end - at.list_rows : 0;
-    const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
     const struct rect rect =
         draw_sheet(cells, at.outer, title, first + at.list_rows < menu->count ? "more ↓" : "");
     if (typing)
@@ -183,7 +230,8 @@ static void speak(const struct dashboard *d, struct text *out) {
  * far away, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
     /* key_lines() is negative for keys that move up. */
-    const int rows = key_lines(d), step = rows < 0 ? -1 : 1, from = menu->at;
+    const int lines = key_lines(d), step = lines < 0 ? -1 : 1, from = menu->at;
+    const int rows = touch_is_on() ? lines / FINGER_ROWS : lines;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
         if (menu->row[at].kind != MENU_CHOICE)
             continue;

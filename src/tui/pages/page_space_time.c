@@ -57,6 +57,7 @@
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
 #include "view/story.h"
 #include "view/view.h"
 
@@ -567,7 +568,9 @@ static void draw_legend(const struct canvas *canvas) {
         pen_write(&pen, line.style, line.label, 2);
 
     draw_lines(canvas->cells, canvas->detail, pen.row + 1, STYLE_DIM,
-               "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
+               touch_is_on()
+                   ? "Tap an event to pick it."
+                   : "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
 /* Describes the picked event in two sentences, such as "A > B heartbeat of A, term 1, votes of

@@ -46,6 +46,7 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
+#include "tui/widgets/touch.h"
 #include "why/words.h"
 
 /* The time limits for searching, for shrinking, and for one turn of the loop, in real time.
@@ -208,7 +209,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
     /* The sheet is to be no higher than its lines. */
     sheet->shrinks = true;
-    sheet_line(sheet, search->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.data);
+    sheet_line(sheet, search->stage == FAULT_SEARCH_SEARCHING ? STYLE_TITLE : STYLE_BAD,
+               touch_hint(says.data));
     if (search->stage == FAULT_SEARCH_FAILED)
         return;
     if (search->ignored != 0)
@@ -217,7 +219,9 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     /* make_branch() has set `detail` if the branch shows the violation. */
     if (state.detail[0] != '\0') {
         sheet_line(sheet, STYLE_PLAIN, state.detail);
-        sheet_line(sheet, STYLE_DIM, "This is a new branch. Esc, then y asks why; Left goes back.");
+        sheet_line(sheet, STYLE_DIM,
+                   touch_is_on() ? "This is a new branch."
+                                 : "This is a new branch. Esc, then y asks why; Left goes back.");
         return;
     }
 

@@ -98,6 +98,8 @@ const struct key shared_keys_full[] = {
     { "1-9 0", key_select, .help = "select a node (0 is the tenth); a click does the same",
       .rank = 7 },
     { "Tab S-Tab", key_select, .help = "select the next or the previous node", .rank = 7 },
+    { "C", key_course, .help = "begin the course, at the first lesson that is not done",
+      .rank = 8 },
     { "Enter", key_read_on, .help = "continue the lesson", .rank = 8 },
     { "PgDn", press_continue, .help = "continue the lesson, for a presenter's remote control",
       .rank = 8 },

@@ -42,17 +42,18 @@
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
 #include "tui/model/playlist.h"
 #include "tui/model/speed.h"
-#include "tui/pages/figure.h"
+#include "tui/model/targets.h"
 #include "tui/pages/headline.h"
+#include "tui/pages/lesson_pane.h"
 #include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
+#include "tui/widgets/touch.h"
 #include "view/view.h"
 #include "why/situation.h"
 #include "why/words.h"
-#include "tui/model/pending.h"
-#include "tui/model/targets.h"
 
 /* Formats a time to the millisecond, because a step can be that small: "12.345", followed by "
  * s" if `unit` is set, or from one hour on "1:02:03.456". */
@@ -69,8 +70,9 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     const char *glyph = d->playhead->playing ? "▸" : "‖";
     const bool past = d->playhead->past;
     if (past && d->live) {
-        strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago, n returns", glyph,
-                  words_duration(dashboard_newest_us(d) - d->now_us).data);
+        strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago%s", glyph,
+                  words_duration(dashboard_newest_us(d) - d->now_us).data,
+                  touch_is_on() ? "" : ", n returns");
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
@@ -160,9 +162,10 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
-    /* "lesson 2 of 9", or nothing. */
+    /* "lesson 2 of 9", or nothing.  While a page is shown, its pane says that. */
     text = strip_begin(&strip, 7, style);
-    playlist_describe_place(d, &text);
+    if (!dashboard_shows_lesson(d) || d->branch->played.scenario != NULL)
+        playlist_describe_place(d, &text);
     strip.right = true;
     if (d->readonly)
         strip_add(&strip, 7, style, "read-only");
@@ -397,6 +400,10 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
     struct synopsis summary, other;
     situation_summarize(view->state, d->now_us, &summary);
+    /* Only an alarm may compete with the text of a lesson. */
+    if (summary.tone != TONE_BAD && lesson_pane_explains(d))
+        return STYLE_PLAIN;
+
     /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
     if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
@@ -459,8 +466,9 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
      * always shown. */
     const bool bad_news =
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
-    if (d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news))
-        draw_lines(cells, layout->message, 0, d->answer_bad ? STYLE_ERROR : STYLE_TITLE, d->answer);
-    else
-        draw_lines(cells, layout->message, 0, style, sentence.data);
+    const bool answers = d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news);
+    if (answers)
+        style = d->answer_bad ? STYLE_ERROR : STYLE_TITLE;
+
+    draw_lines(cells, layout->message, 0, style, touch_hint(answers ? d->answer : sentence.data));
 }

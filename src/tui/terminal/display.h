@@ -31,6 +31,8 @@ bool display_has_terminal(void);
 bool display_is_unicode(void);
 /* Only IN_BROWSER: does the user prefer reduced motion? */
 bool display_is_calm(void);
+/* Only IN_BROWSER: is the screen operated with fingers? */
+bool display_is_touch(void);
 /* Only IN_BROWSER: sets the page's address to these arguments of `ringleader tui`. */
 void display_link(const char *line);
 

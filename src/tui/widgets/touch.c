@@ -1,0 +1,107 @@
+/* Words for a touch screen, which has buttons in place of keys.
+ *
+ * Hints and lessons are written once, for a keyboard.  They name a key in parentheses or in a
+ * clause of its own, and a touch screen leaves that part out: its buttons say what can be done. */
+#include "tui/widgets/touch.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "threads/sys.h"
+#include "tui/terminal/display.h"
+
+enum { HINT_BYTES = 512 };
+
+bool touch_is_on(void) {
+    return IN_BROWSER && display_is_touch();
+}
+
+/* Returns whether the word of `length` bytes is the name of a key, or asks to press one.
+ * `follows_number` says that a number stands before it. */
+static bool is_key_word(const char *word, size_t length, bool follows_number) {
+    static const char *const words[] = { "Enter", "Esc", "Space", "Tab", "press", "Press" };
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        if (length == strlen(words[i]) && text_starts(word, words[i]))
+            return true;
+    }
+
+    /* "a" is an article, "2 s" is a time, and the letters A to J are nodes. */
+    const char letter = word[0];
+    if (length != 1 || (letter == 's' && follows_number))
+        return false;
+    return (letter >= 'b' && letter <= 'z') || (letter >= 'K' && letter <= 'Z') || letter == '?';
+}
+
+/* Returns whether the text from `at` up to `end` names a key. */
+static bool names_key(const char *at, const char *end) {
+    static const char between[] = " ,.;:()";
+    bool follows_number = false;
+
+    /* A comma or full stop that stands alone is a key, too. */
+    for (const char *sign = at; sign + 1 < end; sign++) {
+        if (text_starts(sign, " , ") || text_starts(sign, " . "))
+            return true;
+    }
+
+    for (at += strspn(at, between); at < end; at += strspn(at, between)) {
+        const size_t length = strcspn(at, between);
+        if (is_key_word(at, length, follows_number))
+            return true;
+
+        at += length;
+        follows_number = at[-1] >= '0' && at[-1] <= '9';
+    }
+
+    return false;
+}
+
+void touch_drop_asides(const char *text, struct text *out) {
+    for (const char *at = text; *at != '\0';) {
+        /* The blanks before the parentheses go with them. */
+        const char *open = at + strspn(at, " ");
+        const char *close = *open == '(' ? strchr(open, ')') : NULL;
+        if (close != NULL && names_key(open, close))
+            at = close + 1;
+        else
+            text_add_char(out, *at++);
+    }
+}
+
+/* Returns where the clause that begins at `at` ends: at a semicolon, colon or full stop at the
+ * end of a word, or else at the end of the text. */
+static const char *end_of_clause(const char *at) {
+    for (const char *first = at; *at != '\0'; at++) {
+        const bool follows_word = at > first && at[-1] != ' ';
+        if (follows_word && strchr(";:.", *at) != NULL && (at[1] == ' ' || at[1] == '\0'))
+            break;
+    }
+
+    return at;
+}
+
+void touch_drop_keys(const char *text, struct text *out) {
+    struct text plain = text_local(HINT_BYTES);
+    touch_drop_asides(text, &plain);
+
+    const char *at = end_of_clause(plain.data);
+    text_add_n(out, plain.data, (size_t)(at - plain.data));
+
+    /* Each further clause is kept or dropped together with the punctuation before it. */
+    while (*at != '\0') {
+        const char *end = end_of_clause(at + 1);
+        if (!names_key(at, end))
+            text_add_n(out, at, (size_t)(end - at));
+        at = end;
+    }
+}
+
+const char *touch_hint(const char *text) {
+    static char bytes[HINT_BYTES];
+    if (!touch_is_on())
+        return text;
+
+    struct text hint = text_in(bytes, sizeof bytes);
+    touch_drop_keys(text, &hint);
+    return bytes;
+}
