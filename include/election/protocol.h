@@ -9,51 +9,67 @@
 /* symbol, name, when, what, the function in src/election/elect.c.  The symbols are in
  * the order of the rules' numbers. */
 #define PROTOCOL_RULES(X)                                                                          \
-    X(START, "boot and revival", "a node starts",                                                  \
-      "read term and vote from stable storage; if it ever voted, vote for nobody else for P",      \
+    X(START, "starting", "A node starts, or is revived.",                                          \
+      "The node reads its term and its last vote from stable storage. If it has ever voted, it "   \
+      "votes for no other node until one vote timeout has passed.",                                \
       "elect_start")                                                                               \
-    X(START_PRE_VOTE, "stand for election",                                                        \
-      "a follower is free to vote, and E has passed since it, or a better node, stood",            \
-      "send its candidacy (PRE_VOTE) round the ring, or directly (rule 8) if a candidacy has "     \
-      "failed since it last voted; node number i waits i*D longer, directly i*TH",                 \
+    X(START_PRE_VOTE, "starting a pre-vote",                                                       \
+      "A follower is free to vote, and the pre-vote interval has passed since the last pre-vote "  \
+      "by itself or by a better candidate.",                                                       \
+      "The node sends a pre-vote round the ring, to ask whether it could win. If a pre-vote has "  \
+      "failed since it last voted, it asks the others directly (rule 8). A node waits a little "   \
+      "longer the later its name is in the alphabet, so that the nodes take turns.",               \
       "rule_1_pre_vote")                                                                           \
-    X(PRE_VOTE, "candidacy", "a candidacy arrives",                                                \
-      "its own, passed on by a quorum, at a follower free to vote: ask for votes in the next "     \
-      "term; a better one, if free to vote: pass it on, let it try first (rule 1); else drop it",  \
+    X(PRE_VOTE, "receiving a pre-vote", "A pre-vote arrives.",                                     \
+      "A node that is free to vote passes on the pre-vote of a better candidate, which is one "    \
+      "with an earlier name, and lets it try first. If its own pre-vote returns with the support " \
+      "of a quorum while it is a follower and free to vote, it requests votes in the next term. "  \
+      "It drops every other pre-vote.",                                                            \
       "on_pre_vote")                                                                               \
-    X(VOTE, "heartbeat of another", "a heartbeat of another arrives",                              \
-      "vote for it if I did before and its term is not lower, or if I am free to vote and its "    \
-      "term is higher; pass it on in any case",                                                    \
+    X(VOTE, "voting", "The heartbeat of another node arrives.",                                    \
+      "The node renews its vote if it last voted for that node and the heartbeat's term is not "   \
+      "lower than its own. It gives a new vote if it is free to vote and the term is higher. It "  \
+      "passes the heartbeat on in any case.",                                                      \
       "on_heartbeat")                                                                              \
-    X(HEARTBEAT_RETURNED, "own heartbeat", "a heartbeat comes back",                               \
-      "in my term, a quorum's votes, sent less than L ago: hold the lease until L after sending; " \
-      "if a voter needs a higher term, or (active) another was granted mine, ask in that at once", \
+    X(HEARTBEAT_RETURNED, "counting the votes", "A node's own heartbeat returns.",                 \
+      "If the heartbeat is of the node's current term and has the votes of a quorum, the node "    \
+      "gets a lease. The lease counts from when the heartbeat was sent, so one that returns too "  \
+      "late is ignored. If a voter needs a higher term, or under quorum active another node has "  \
+      "already led in this one, the node at once requests votes in a higher term.",                \
       "on_own_heartbeat")                                                                          \
-    X(HEARTBEAT, "heartbeat", "leading or asking for votes, every H",                              \
-      "vote for itself, promise that for P, send a heartbeat (HEARTBEAT) round the ring, which "   \
-      "asks "                                                                                      \
-      "for votes; directly (rule 8) if the last did not bring a quorum",                           \
+    X(HEARTBEAT, "sending a heartbeat",                                                            \
+      "The heartbeat interval has passed at a leader or a candidate.",                             \
+      "The node votes for itself, which binds it for one vote timeout, and sends a heartbeat "     \
+      "round the ring to collect votes. If its last heartbeat did not bring a quorum, it asks "    \
+      "the others directly (rule 8).",                                                             \
       "rule_5_heartbeat")                                                                          \
-    X(STEP_DOWN, "step down", "the lease is over, or L has passed since it first asked for votes", \
-      "be a follower again, free to vote for others at once; stand no sooner than the promise to " \
-      "itself would have ended",                                                                   \
+    X(STEP_DOWN, "stepping down",                                                                  \
+      "A leader's lease expires, or a candidate has requested votes for as long as a lease "       \
+      "lasts.",                                                                                    \
+      "The node becomes a follower, and may vote for another node at once. It starts no pre-vote " \
+      "until its vote for itself would have expired.",                                             \
       "rule_6_step_down")                                                                          \
-    X(HOP, "hop by hop", "a message is passed on",                                                 \
-      "to the next node, up to its origin, that acknowledges it (HOPACK) within TH (longer where " \
-      "answers come late); else it ends",                                                          \
+    X(HOP, "passing a message on", "A node sends a message along the ring.",                       \
+      "The next node must acknowledge the message within the hop timeout, which grows when "       \
+      "answers come late. If it does not, the sender skips it and tries the node after it. The "   \
+      "message is dropped if no node up to its origin answers.",                                   \
       "pass")                                                                                      \
-    X(DIRECT, "directly", "the ring has failed a node's message",                                  \
-      "ask the others, a candidate only those worse than itself, all at once; whoever agrees "     \
-      "(rules 2 and 3) or needs a higher term answers directly, without HOPACK; answers add up",   \
+    X(DIRECT, "asking directly", "A node's pre-vote or heartbeat has failed on the ring.",         \
+      "The node sends it to the other nodes at once; a pre-vote goes only to worse candidates. "   \
+      "Each node that agrees (rules 2 and 3), or that needs a higher term, answers directly. The " \
+      "sender adds up the answers. These messages are not acknowledged.",                          \
       "ask_directly")                                                                              \
-    X(HAND_OVER, "hand over", "a leader is asked to resign",                                       \
-      "step down (rule 6) and send RELEASE round the ring; whoever promised it something for "     \
-      "that term, or before, is free; until it votes or stands, the old leader lets all pass",     \
+    X(HAND_OVER, "resigning", "A leader is asked to resign.",                                      \
+      "The leader steps down (rule 6) and sends its resignation round the ring. Votes for it in "  \
+      "that term or an earlier one expire at once. Until it votes or starts a pre-vote, it "       \
+      "passes "                                                                                    \
+      "on the pre-vote of every other node.",                                                      \
       "on_resign")
 
 /* In which order one step goes through them. */
 #define PROTOCOL_ORDER                                                                             \
-    "Within one step: rule 6, then what arrived (rules 2, 3, 4, 7, 9), then rule 5, then rule 1."
+    "In each step a node first applies rule 6. It then handles its input (rules 2, 3, 4, 7\n"      \
+    "and 9), and last it applies rule 5 and rule 1."
 
 enum protocol_rule {
 #define X(symbol, name, when, what, function) PROTOCOL_##symbol,

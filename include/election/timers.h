@@ -43,17 +43,20 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
 /* The longest timer timers_derive takes: all that follows from it still fits. */
 #define TIMER_MAX_US (INT64_C(1000000000) * US_PER_S)
 
-/* Symbol, the inequality as shown, what it is for. */
+/* Symbol, the inequality as a formula, and in words. */
 #define TIMER_INEQUALITIES(X)                                                                      \
     X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)",                                              \
-      "for safety, a lease must expire before its votes do")                                       \
-    X(TIMEOUT_COVERS_HOP, "TH > 2*d", "a healthy node must not be skipped")                        \
-    X(LEASE_COVERS_HEARTBEAT, "L > H + R", "a leader must renew before its lease runs out")        \
-    X(PRE_VOTE_COVERS_RING, "E > R", "a pre-vote must return before its node starts another")      \
-    X(HEARTBEAT_COVERS_RING, "H >= R", "one heartbeat under way at a time")
+      "the vote timeout must outlast the lease, even if clocks drift")                             \
+    X(TIMEOUT_COVERS_HOP, "TH > 2*d", "the hop timeout must be longer than two hops")              \
+    X(LEASE_COVERS_HEARTBEAT, "L > H + R",                                                         \
+      "the lease must outlast a heartbeat interval and a round of the ring")                       \
+    X(PRE_VOTE_COVERS_RING, "E > R",                                                               \
+      "the pre-vote interval must be longer than a round of the ring")                             \
+    X(HEARTBEAT_COVERS_RING, "H >= R",                                                             \
+      "the heartbeat interval must be at least a round of the ring")
 
 enum timer_inequality {
-#define X(symbol, formula, why) INEQUALITY_##symbol,
+#define X(symbol, formula, words) INEQUALITY_##symbol,
     TIMER_INEQUALITIES(X)
 #undef X
     INEQUALITY_COUNT
@@ -72,8 +75,9 @@ enum timer_inequality timers_broken(const struct timers *self);
 bool timers_outlast_a_loss(const struct timers *self);
 /* The length of a duration with these timers.  Requires: at most a thousand times a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
-/* "P*(1-rho) >= L*(1+rho) does not hold: P = 265 ms, L = 265 ms, rho = 10000 ppm (safety: …)".
- * tick_us: 0, or how long a tick is where times are counted in ticks: "P = 3 ticks, …". */
+/* Writes what the inequality demands, and the timers in it: "the hop timeout must be longer than
+ * two hops: hop-timeout 2ms, hop 1ms".  tick_us: 0, or how long a tick is where times are counted
+ * in ticks: "lease 3 ticks". */
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out);
 

@@ -37,11 +37,12 @@ extern const struct why_kind_info {
     const char *name, *label;
 } why_kind_info[WHY_IS_COUNT];
 
-enum { WHY_LINES_MAX = 32, WHY_TEXT_BYTES = 208 };
+enum { WHY_LINES_MAX = 32, WHY_TEXT_BYTES = 400 };
 
 struct why_line {
     enum why_kind kind;
     bool minor;        /* a guard that did not decide, or that nearly always holds */
+    bool on_request;   /* it is left out of the first answer: see why_make_plain() */
     const char *label; /* NULL: that of its kind */
     char text[WHY_TEXT_BYTES];
 };
@@ -54,5 +55,9 @@ struct why {
     struct why_line line[WHY_LINES_MAX];
 };
 
-/* Appends the guards that decided, on one line: "rule 3: free to vote: …; a higher term: …". */
+/* Turns an answer about the built-in election into the one that a user gets first: whole
+ * sentences about this run, without labels, and without the lines that come on request. */
+void why_make_plain(struct why *self);
+
+/* Appends the facts of the guards that decided, on one line, and then the number of the rule. */
 void why_add_short(const struct why *why, struct text *out);

@@ -110,11 +110,20 @@ enum {
     ENDING_BYTES = 200, /* kept free for "to be continued" */
     LINE_BYTES = 2048,  /* the longest text, with every character escaped */
     NOTES_MAX = 1024,
-    STEP_EVENTS = 64, /* searched for the fate of a message, in the step in which it arrives */
+    REPEATS_BYTES = 64, /* the longest remark on how often a note was repeated */
+    STEP_EVENTS = 64,   /* searched for the fate of a message, in the step in which it arrives */
 };
 
 /* The incident to show: the first with a failure, else the last with an election, else the last */
 enum interest { INTEREST_ANY, INTEREST_ELECTION, INTEREST_FAILURE };
+
+/* A note about an event of logs, with the later ones that say the same. */
+struct logged_note {
+    size_t words_at, words_end; /* where its words are in the diagram's text */
+    uint8_t node;
+    uint32_t times;
+    int64_t last_us;
+};
 
 struct chart {
     struct story current;   /* the incident being read, or the last one */
@@ -123,6 +132,9 @@ struct chart {
     bool failed;            /* in the current one */
     int note_count, notes_drawn;
     struct story_step notes[NOTES_MAX];
+    int logged_count;
+    int foldable_from; /* the first of `logged` into which a repeat may still be folded */
+    struct logged_note logged[NOTES_MAX];
     int arrows;
     struct node_set unreached[NODES_MAX]; /* [from]: who missed its last routine message */
     struct text out;
@@ -384,7 +396,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
         term_describe(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
     if (remark == NULL && !state->node[event->from].live)
-        remark = "sent before it died";
+        remark = "sent before it was killed";
 
     const bool dotted = !names_messages && event->message == MESSAGE_PRE_VOTE;
     const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");
@@ -402,6 +414,69 @@ static void draw_run_event(struct chart *self, size_t number, const struct event
     event_describe(event, &note);
     if (note.length > 0)
         draw_note(self, SET_EMPTY, event->t_us, note.data);
+}
+
+/* Draws the note for an event of logs, unless it only repeats one: then that one counts it.  A
+ * major event (WEIGHT_MARK), such as a change of leader, is folded only into the note just before
+ * it, and no later note is folded into one before it. */
+static void draw_logged_note(struct chart *self, const struct event *event, const char *words) {
+    const bool is_major = logged_weight(event) == WEIGHT_MARK;
+    struct text label = text_local(LINE_BYTES);
+    add_label(&label, words);
+
+    for (int i = self->logged_count - 1; i >= self->foldable_from; i--) {
+        struct logged_note *note = &self->logged[i];
+        if (note->node == event->node && note->words_end - note->words_at == label.length &&
+            memcmp(self->out.data + note->words_at, label.data, label.length) == 0) {
+            /* The first repeat needs room for the remark that add_repeats() will insert. */
+            const size_t needed_bytes = note->times == 1 ? REPEATS_BYTES : 0;
+            self->full |= self->out.length + self->reserve_bytes + needed_bytes > self->out.bytes;
+            if (self->full)
+                return;
+
+            self->reserve_bytes += needed_bytes;
+            note->times++;
+            note->last_us = event->t_us;
+            return;
+        }
+
+        if (is_major)
+            break;
+    }
+
+    const bool of_member = event->node < header->elect.nodes;
+    draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, words);
+    if (is_major || self->logged_count == NOTES_MAX)
+        self->foldable_from = self->logged_count;
+    if (self->full || self->logged_count == NOTES_MAX)
+        return;
+
+    /* The words are the end of the line that was just drawn, before its newline. */
+    const size_t end = self->out.length - 1;
+    self->logged[self->logged_count++] =
+        (struct logged_note){ end - label.length, end, event->node, 1, event->t_us };
+}
+
+/* Adds to each note that was repeated how often, and until when.  It goes backwards, so that the
+ * places of the earlier notes stay valid. */
+static void add_repeats(struct chart *self) {
+    for (int i = self->logged_count - 1; i >= 0; i--) {
+        const struct logged_note *note = &self->logged[i];
+        if (note->times == 1)
+            continue;
+
+        struct text remark = text_local(REPEATS_BYTES);
+        text_addf(&remark, "<br/>(%u times, last at ", note->times);
+        add_note_time(note->last_us, &remark);
+        text_add_char(&remark, ')');
+
+        /* The text grows by the remark, which then changes places with what follows the words. */
+        char *const at = self->buffer + note->words_end;
+        const size_t rest_bytes = self->out.length - note->words_end;
+        text_add(&self->out, remark.data);
+        memmove(at + remark.length, at, rest_bytes);
+        memcpy(at, remark.data, remark.length);
+    }
 }
 
 /* Draws an event of logs: an arrow if both ends of a message are logged, and a note if the event
@@ -427,7 +502,7 @@ static void draw_logged_event(struct chart *self, size_t number, const struct ev
     if (is_line && event->logged.inferred)
         text_add(&note, " (inferred)");
     if (note.length > 0)
-        draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.data);
+        draw_logged_note(self, event, note.data);
 }
 
 /* Appends the title for a run: its scenario, the version that recorded it, and its seed. */
@@ -538,6 +613,8 @@ static void draw_events(struct chart *self) {
         draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
         chart_style()->draw_event(self, number, event);
     }
+
+    add_repeats(self);
 
     /* history_get() has left in input->event the event that no longer fitted. */
     if (self->full)
@@ -699,7 +776,7 @@ static const char *status_in_json(enum node_status status) {
 }
 
 /* Names the slices of node `id` at t_us.  out[0] gets its role, in the program's own word if it
- * reports one.  out[1] gets what it holds within that role: a lease, a promised vote, or a
+ * reports one.  out[1] gets what it holds within that role: a lease, a valid vote, or a
  * leader to follow.  A leader whose lease has lapsed keeps its role and loses only the inner
  * slice. */
 static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
@@ -725,7 +802,7 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
         return;
     /* Only the built-in election has promises: until promise_us a node votes only for `voted`. */
     if (t_us < node->promise_us && node->voted != NODE_NONE)
-        text_addf(&out[1], "vote promised to %s", node_name(node->voted));
+        text_addf(&out[1], "vote for %s is valid", node_name(node->voted));
     else if (!subject->has_promises && node->follows != NODE_NONE)
         text_addf(&out[1], "follows %s", node_name(node->follows));
 }
@@ -915,7 +992,7 @@ static void put_logged_instant(struct timeline *self, const struct event *event)
 static const struct timeline_style *timeline_style(void) {
     static const struct timeline_style run = { "ring", put_run_origin, name_run_slices,
                                                put_run_instant };
-    static const struct timeline_style logs = { "all members", put_logs_origin, name_logs_slices,
+    static const struct timeline_style logs = { "all nodes", put_logs_origin, name_logs_slices,
                                                 put_logged_instant };
     static const struct timeline_style *const styles[] = {
         [SUBJECT_BUILTIN] = &run,

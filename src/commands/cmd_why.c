@@ -38,11 +38,13 @@ static const struct option_row why_options[] = {
     { "seq", "N", "the event with this number (`seq` in the trace)", TAKES_NUMBER, .min = 1,
       .max = UINT64_MAX },
     { "node", "X", .help = "this node only, A to J; for logs its name" },
+    { "verbose", "", "also the rule of the protocol, and all of its conditions", .letter = 'v' },
     { 0 },
 };
 
 static const struct trace_header *header;
 static const struct history *history;
+static bool is_plain; /* answers are sentences, without the rules of the built-in election */
 
 /* Returns a node's name: that of the member in logs, and otherwise its letter. */
 static const char *name_of(uint8_t node) {
@@ -51,8 +53,11 @@ static const char *name_of(uint8_t node) {
 }
 
 /* Writes an answer about the moment t_us: its headline, the number of its rule if it has one,
- * and its further lines. */
-static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
+ * and its further lines.  It may change `why`. */
+static void put_answer(struct writer *out, struct why *why, int64_t t_us) {
+    if (is_plain)
+        why_make_plain(why);
+
     /* Line 0 is the headline.  `rule` is the number of a rule of the protocol, or negative. */
     struct text time = text_local(64);
     trace_source_add_time(header, t_us, &time);
@@ -64,10 +69,13 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
 
     /* The text has the lines in their order, the JSON has a list for each kind.  A line's own
      * label replaces that of its kind. */
-    for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++)
-        writer_text(out, "  %-8s %s\n",
-                    line->label != NULL ? line->label : why_kind_info[line->kind].label,
-                    line->text);
+    for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
+        const char *label = line->label != NULL ? line->label : why_kind_info[line->kind].label;
+        if (is_plain)
+            writer_text(out, "  %s\n", line->text);
+        else
+            writer_text(out, "  %-8s %s\n", label, line->text);
+    }
 
     /* WHY_IS_RULE is the first kind that a line after the headline can have. */
     for (enum why_kind kind = WHY_IS_RULE; kind < WHY_IS_COUNT; kind++) {
@@ -135,7 +143,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
 
         if (last != end) {
-            writer_text(out, "last, ");
+            writer_text(out, "Its last event: ");
             put_event(out, "last", last);
         }
 
@@ -170,7 +178,7 @@ static enum err refuse_member(const char *word, struct err_info *info) {
      * NAME_BYTES bytes is, so all are listed whole: "a, b and c". */
     names_fit(&names, header, NAME_BYTES);
     names_add(&all, &names, set_all(header->elect.nodes));
-    return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s",
+    return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the nodes in these logs are %s",
                         word, all.data);
 }
 
@@ -227,6 +235,8 @@ static int why_main(const struct options *options) {
     (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
     header = &input->source.header;
     history = &input->history;
+    is_plain = subject_info[header->subject].has_known_rules && !options_json(options) &&
+               !options_has(options, "verbose");
     input->err = answer(options, &input->info);
     return trace_input_close(input);
 }

@@ -118,28 +118,30 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
-/* Adds to *out that the inequality does not hold, with the values of its timers and its purpose.
+/* Adds to *out what the inequality demands, with the values of its timers.
  * If tick_us is not 0, the values are shown in ticks of that length. */
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out) {
-#define X(symbol, formula, why) { formula, why },
-    static const struct { const char *formula, *why; } rows[] = { TIMER_INEQUALITIES(X) };
+#define X(symbol, formula, words) words,
+    static const char *const demands[] = { TIMER_INEQUALITIES(X) };
 #undef X
     /* The timers to show for each inequality, in the order of the enum.  A NULL name ends a row. */
     const struct timer_value {
         const char *name;
         int64_t us;
     } shown[INEQUALITY_COUNT][4] = {
-        { { "P", self->promise_us }, { "L", self->lease_us } },
-        { { "TH", self->hop_timeout_us }, { "d", self->hop_us } },
-        { { "L", self->lease_us }, { "H", self->heartbeat_us }, { "R", self->ring_us } },
-        { { "E", self->pre_vote_interval_us }, { "R", self->ring_us } },
-        { { "H", self->heartbeat_us }, { "R", self->ring_us } },
+        { { "vote-timeout", self->promise_us }, { "lease", self->lease_us } },
+        { { "hop-timeout", self->hop_timeout_us }, { "hop", self->hop_us } },
+        { { "lease", self->lease_us },
+          { "heartbeat", self->heartbeat_us },
+          { "round", self->ring_us } },
+        { { "pre-vote-interval", self->pre_vote_interval_us }, { "round", self->ring_us } },
+        { { "heartbeat", self->heartbeat_us }, { "round", self->ring_us } },
     };
 
-    text_addf(out, "%s does not hold:", rows[inequality].formula);
+    text_addf(out, "%s:", demands[inequality]);
     for (const struct timer_value *value = shown[inequality]; value->name != NULL; value++) {
-        text_addf(out, "%s %s = ", value > shown[inequality] ? "," : "", value->name);
+        text_addf(out, "%s %s ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
             text_add(out, short_duration(value->us).data);
             continue;
@@ -151,8 +153,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
     }
 
     if (inequality == INEQUALITY_PROMISE_COVERS_LEASE)
-        text_addf(out, ", rho = %d ppm", (int)self->drift_ppm);
-    text_addf(out, " (%s)", rows[inequality].why);
+        text_addf(out, ", drift %d ppm", (int)self->drift_ppm);
 }
 
 /* Returns the longest time without an agreed leader once faults have stopped.  A candidate may

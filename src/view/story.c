@@ -14,12 +14,12 @@
  * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
  *
  * Of a step: `node` is the one node that it is about and `who` all that its sentence names.  It
- * happened `times` times, from first_us to last_us.  `term` is that of its lease, election or promise,
- * or 0.  `nodes`, `voters` and `need` are the sizes of the cluster, of those who vote and of a
- * quorum; the last two are 0 for programs.  Among the kinds, HEARTBEAT is a lost heartbeat, LAPSE
- * the end of a lease, FREE the end of the promises, STUCK that no side has a majority, ASK that a
- * node asks for votes, and REFUSED a write that fencing has stopped.  kinds[] has each kind's
- * symbol and sentences.
+ * happened `times` times, from first_us to last_us.  `term` is that of its lease, election or
+ * promise, or 0.  `nodes`, `voters` and `need` are the sizes of the cluster, of those who vote and
+ * of a quorum; the last two are 0 for programs.  Among the kinds, HEARTBEAT is a lost heartbeat,
+ * LAPSE the end of a lease, FREE the end of the promises, STUCK that no side has a majority, ASK
+ * that a node asks for votes, and REFUSED a write that fencing has stopped.  kinds[] has each
+ * kind's symbol and sentences.
  *
  * Of the state: `events` is the number of the current event.  A node's lease_us and promise_us are
  * the ends of its lease and promise, lease_term is the term of that lease or 0, and `led` says
@@ -117,15 +117,18 @@ static void choose_steps(const struct story *self, int count, int picked,
 
     /* The first new leader comes before every later step.  Without it, a later leader or
      * follower would read as the end of the failover. */
-    const int fault = find_fault(self);
+    const int fault = find_fault(self), lead = first_of(self, STORY_LEAD, fault);
+    const int last = self->count - 1;
     const int wanted[] = { picked,
                            fault,
-                           first_of(self, STORY_LEAD, fault),
+                           lead,
                            first_of(self, STORY_LOST, 0),
                            first_of(self, STORY_TWO_LEADERS, 0),
                            first_of(self, STORY_VIOLATION, 0),
-                           0,
-                           last_cause };
+                           lead < 0 ? last : -1, /* Without a new leader, this is the outcome. */
+                           last_cause,
+                           last,
+                           0 };
     memset(kept, 0, STORY_STEPS_MAX * sizeof kept[0]);
     for (size_t i = 0; i < COUNT_OF(wanted) && count > 0; i++) {
         if (wanted[i] < 0 || wanted[i] >= self->count || kept[wanted[i]])
@@ -251,14 +254,16 @@ static struct story_step new_step(const struct state *state, enum story_kind kin
 /* Removes the step at this place. */
 static void remove_step(struct story *self, int at) {
     self->count--;
-    memmove(&self->step[at], &self->step[at + 1], (size_t)(self->count - at) * sizeof self->step[0]);
+    memmove(&self->step[at], &self->step[at + 1],
+            (size_t)(self->count - at) * sizeof self->step[0]);
 }
 
-/* Appends a step and returns its place.  A full story drops the step that matters least. */
+/* Appends a step and returns its place.  A full story drops the step that matters least, but
+ * never the first, by which an incident is known. */
 static struct story_step *append(struct story *self, struct story_step step) {
     if (self->count == STORY_STEPS_MAX) {
         bool kept[STORY_STEPS_MAX];
-        choose_steps(self, STORY_STEPS_MAX - 1, -1, kept);
+        choose_steps(self, STORY_STEPS_MAX - 1, 0, kept);
 
         int least = 0;
         while (kept[least])
@@ -401,8 +406,9 @@ static void on_command(struct story *self, const struct state *before, const str
     if (ends_fault && self->over)
         return; /* the fault did no harm */
 
-    /* Cuts at nearly the same time are one step, and so are heals, and faults of one kind; the step names a
-     * link only if all name the same.  A disk command is never merged: each gets its own step. */
+    /* Cuts at nearly the same time are one step, and so are heals, and faults of one kind; the step
+     * names a link only if all name the same.  A disk command is never merged: each gets its own
+     * step. */
     enum story_kind kind = STORY_FAULT;
     if (cut)
         kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
@@ -586,7 +592,8 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
         /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
-        lead->has_rival = !set_is_empty(set_without(state_leaders(before, event->t_us), event->node));
+        lead->has_rival =
+            !set_is_empty(set_without(state_leaders(before, event->t_us), event->node));
         lead = put_before_violation(self, lead);
     }
 
@@ -622,8 +629,8 @@ static void on_follow(struct story *self, const struct state *before, const stru
 
 /* Adds or repeats a step for a refused write or a violation.
  * Damage never begins an incident: it is added to the last one even if that is over. */
-static void add_damage(struct story *self, const struct state *before,
-                                     const struct event *event, enum story_kind kind) {
+static void add_damage(struct story *self, const struct state *before, const struct event *event,
+                       enum story_kind kind) {
     const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
     struct story_step *step = find(self, kind, node, false);
     if (step != NULL && step->property == event->property)
@@ -1033,7 +1040,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
     case STORY_PRE_VOTE:
         /* Some node has tried again if the step has happened more often than it has nodes. */
         expand(step->times <= count ? "{starts a pre-vote|have begun pre-votes}"
-                                    : "{keeps|keep} trying pre-votes", step, false, out);
+                                    : "{keeps|keep} trying pre-votes",
+               step, false, out);
         break;
     case STORY_ASK:
         if (step->need > 1)
@@ -1079,8 +1087,8 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
             expand("@ {is a candidate|are candidates}", step, brief, out);
         break;
     case STORY_LOST:
-        text_addf(out, "%s %swrite%s lost", short_count(step->lost_writes).data, brief ? "" : "acknowledged ",
-                  plural(step->lost_writes));
+        text_addf(out, "%s %swrite%s lost", short_count(step->lost_writes).data,
+                  brief ? "" : "acknowledged ", plural(step->lost_writes));
         break;
     case STORY_VIOLATION:
         text_add(out, property_info[step->property].breach);

@@ -5,7 +5,7 @@
  * answer (struct why) gets lines for guards (why_guard), consequences (why_so), what-ifs (why_if)
  * and rules that the run breaks on purpose (why_broken, which returns whether it does).
  *
- * In the election a node first sends a pre-vote ("candidacy", "stands" in the text) round the ring;
+ * In the election a node first sends a pre-vote round the ring;
  * a lower node number is the better candidate.  Then its heartbeats collect votes, and one that
  * returns with a quorum grants a lease of L from its sending.  A voter promises to vote for nobody
  * else for P, and is free afterwards; if the term is too low for it, it names the one it needs.  A
@@ -14,7 +14,7 @@
  *
  * The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 3 vote, 4 the own
  * heartbeat returns, 5 send a heartbeat, 6 step down, 7 skip a silent node, 8 ask directly, 9
- * hand over.  why_rule() adds the text of one.  `elect.broken` is the parts of rules that are
+ * resign.  why_rule() adds the text of one.  `elect.broken` is the parts of rules that are
  * switched off.
  *
  * From other files:
@@ -122,9 +122,9 @@ struct explanation {
     const char *what_if;
 };
 
-#define IF_RING "around the ring, one node that can receive but not send would stop every message"
+#define IF_RING "on the ring, one node that can receive but not send would stop every message"
 #define IF_RULE_KEPT "with the rule kept it would not have voted"
-#define IF_OTHER_LEADER "only promises to the old leader end"
+#define IF_OTHER_LEADER "a resignation ends only the votes for the node that resigns"
 
 /* clang-format off */
 #define MAY_PRE_VOTE {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
@@ -148,7 +148,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_PROMISED] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
     [WHY_LOW_TERM] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
     [WHY_BETTER_LEADER] = {{{YES, IS_BETTER}},
-        .what_if = "with quorum active or majority, terms and promises decide, not letters"},
+        .what_if = "with quorum active or majority, terms and votes decide, not names"},
     [WHY_QUORUM_VOTED] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
     [WHY_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
@@ -162,14 +162,14 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
     [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
-        .what_if = "without this limit it would ask for votes forever (--break candidate-timeout)"},
+        .what_if = "without this limit it would request votes forever (--break candidate-timeout)"},
     [WHY_RESIGNED] = {{{YES, IS_LEADING}},
-        .what_if = "killed instead, it would leave the others bound until their promises end"},
+        .what_if = "had it been killed instead, the others would have to wait until their votes expire"},
     [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
         .what_if = "a node that has not resigned stops a worse candidate "
                    "(--break resigned-goes-last)"},
     [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, PROMISE_COVERED}},
-        .what_if = "a promise for a later term of the same leader would stay in force"},
+        .what_if = "a vote for the same leader in a later term would stay valid"},
     [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
         .what_if = IF_OTHER_LEADER},
 };
@@ -178,19 +178,18 @@ static const struct explanation by_reason[WHY_COUNT] = {
 static const struct explanation by_drop[DROP_COUNT][2] = {
     [DROP_NOT_FREE][0] = {{{NO, IS_FREE}, {LOOK, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_WORSE][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
-        .what_if = "were it not on the ring, the candidacy would pass: a better candidate that is "
-                   "free to vote stands itself (rule 1)"},
+        .what_if = "without this node the pre-vote would go on: a better candidate that is free to vote starts its own (rule 1)"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
-        .what_if = "a follower that is free to vote would ask for votes now"},
+        .what_if = "a follower that is free to vote would request votes now"},
     [DROP_RETURNED_PROMISED][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
         .what_ifs = IF_FREE},
     [DROP_GAVE_WAY][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
-        .what_if = "had it come back before the better one passed, it would have counted"},
+        .what_if = "had it returned before the better one passed, it would have counted"},
     [DROP_NO_QUORUM][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, HAS_QUORUM}},
         .what_ifs = IF_QUORUM},
     [DROP_NO_QUORUM][1] = {{OWN_TERM, {NO, HAS_QUORUM}}, .what_ifs = IF_QUORUM},
     [DROP_NOT_LEADING][1] = {{{NO, IS_LEADING}},
-        .what_if = "had it come back before it became a follower, it would have counted"},
+        .what_if = "had it returned before it became a follower, it would have counted"},
     [DROP_OTHER_TERM][1] = {{{YES, IS_LEADING}, {NO, IN_TERM}},
         .what_if = "votes count for one term only, or two nodes could lead the same term"},
     [DROP_SPENT_TERM][1] = {{OWN_TERM, {NO, TERM_UNUSED}},
@@ -198,13 +197,13 @@ static const struct explanation by_drop[DROP_COUNT][2] = {
                    "(--break granted-term)"},
     [DROP_TOO_LATE][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {NO, IN_TIME}}, .what_ifs = IF_LATE},
     [DROP_OVERTAKEN][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}, {NO, IS_NEWEST}},
-        .what_if = "had it come back before the newer one, it would have renewed the lease"},
+        .what_if = "had it returned before the newer one, it would have renewed the lease"},
 };
 
 /* What a node tests when no event carries its reason: [message][is it the node's own?] */
 static const struct explanation by_message[MESSAGE_COUNT][2] = {
     [MESSAGE_PRE_VOTE][0] = {{{LOOK, IS_FREE}, {LOOK, IS_BETTER}},
-        .what_if = "a candidacy ends at a better candidate, or at a node that is not free to vote"},
+        .what_if = "a pre-vote ends at a better candidate, or at a node that is not free to vote"},
     [MESSAGE_PRE_VOTE][1] = {{{LOOK, IS_FOLLOWER}, {LOOK, IS_FREE}, {LOOK, HAS_QUORUM}},
         .what_ifs = IF_QUORUM},
     [MESSAGE_HEARTBEAT][0] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {LOOK, TERM_HIGHER}},
@@ -214,7 +213,7 @@ static const struct explanation by_message[MESSAGE_COUNT][2] = {
     [MESSAGE_RELEASE][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
         .what_if = IF_OTHER_LEADER},
     [MESSAGE_RELEASE][1] = {
-        .what_if = "a node that it did not reach waits for its promise to end, as after a crash"},
+        .what_if = "a node that it did not reach waits until its vote expires, as after a crash"},
 };
 /* clang-format on */
 
@@ -270,21 +269,21 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
         rule = RULE_ABSTAIN;
 
     if (node_state->promise_us == TIME_PAST || node_state->voted == NODE_NONE)
-        return why_phrase("free to vote: %s has promised nobody its vote", name);
+        return why_phrase("free to vote: %s is bound by no earlier vote", name);
     if (!held)
-        return why_phrase("free to vote: %s has promised its vote to %s for another %s", name, whom,
+        return why_phrase("free to vote: %s's vote for %s is valid for another %s", name, whom,
                           short_time(left_us).data);
     if (node_state->gave_up)
-        return why_phrase("free to vote: %s stepped down %s, which ended its promise to itself",
-                          name, words_ago(-left_us).data);
+        return why_phrase("free to vote: %s stepped down %s, which ended its vote for itself", name,
+                          words_ago(-left_us).data);
     if (node_state->released_us != TIME_PAST)
-        return why_phrase("free to vote: %s resigned, which ended %s's promise %s", whom, name,
+        return why_phrase("free to vote: %s resigned, which ended %s's vote for it %s", whom, name,
                           words_ago(time_minus(now_us, node_state->released_us)).data);
     if (rule_broken(state->elect.broken, rule))
         return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                           whom, rule_table[rule].name);
 
-    return why_phrase("free to vote: %s's promise to %s ended %s", name, whom,
+    return why_phrase("free to vote: %s's vote for %s expired %s", name, whom,
                       words_ago(-left_us).data);
 }
 
@@ -295,9 +294,11 @@ struct phrase decision_quorum_guard(const struct state *state, enum message_kind
     const char *what = kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
     if (state->elect.policy == QUORUM_NONE)
         return why_phrase("%s: with quorum none, votes are not counted", what);
-    return why_phrase("%s: %s (%s), %u needed", what, words_votes(state, votes).data,
-                      words_names(set_and(votes, state_voters(state))).data,
-                      state_quorum_size(state));
+    return why_phrase(
+        kind == MESSAGE_PRE_VOTE ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
+                                 : "%s: it has %s votes (%s), and a quorum is %u",
+        what, words_votes(state, votes).data, words_names(set_and(votes, state_voters(state))).data,
+        state_quorum_size(state));
 }
 
 /* Does the guard hold according to the state? */
@@ -358,7 +359,7 @@ static enum rule rule_of(const struct decision *decision, enum guard guard) {
 static struct phrase voting_guard(const struct decision *decision, enum guard guard, bool held) {
     const struct state_node *decider = decision->decider;
     const char *origin = node_name(decision->message.origin);
-    const char *role = decider->role == ROLE_CANDIDATE ? "asks for votes already" : "is leader";
+    const char *role = decider->role == ROLE_CANDIDATE ? "is a candidate already" : "is the leader";
     const bool directly = state_pre_votes_directly(decision->state, decision->node);
     /* Node number i waits i turns longer: of a hop's timeout if it asks directly, else of the
      * stagger. */
@@ -368,32 +369,37 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
     switch (guard) {
     case IS_FOLLOWER:
         return why_phrase("a follower: %s %s", decision->name,
-                          held ? "neither leads nor asks for votes" : role);
+                          held ? "is neither a leader nor a candidate" : role);
     case IS_CANDIDATE:
-        return why_phrase("a candidate: %s has let a better one pass, or voted, since it stood",
+        return why_phrase("a candidate: %s has voted, or given way to a better candidate, since it "
+                          "started the pre-vote",
                           decision->name);
     case IS_BETTER:
-        return why_phrase("a better candidate: %s comes %s %s (the earlier letter wins)", origin,
-                          decision->message.origin < decision->node ? "before" : "after",
+        return why_phrase("a better candidate: %s comes %s %s in the alphabet, and the earlier "
+                          "name is the better candidate",
+                          origin, decision->message.origin < decision->node ? "before" : "after",
                           decision->name);
     case HAS_WAITED:
         if (decider->gave_up)
-            return why_phrase("it has let others try: until its promise to itself would be over");
+            return why_phrase("it has let others try: it has waited until its vote for itself "
+                              "would have expired");
         if (decider->tried_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("E has passed since it or a better node stood: that was %s, E = %s",
+        return why_phrase("the pre-vote interval has passed: the last pre-vote by itself or a "
+                          "better candidate was %s, and the pre-vote interval is %s",
                           words_ago(time_minus(decision->t_us, decider->tried_us)).data,
                           short_time(decision->timers->pre_vote_interval_us).data);
     case HAS_TURN:
         /* Node 0 has the first turn, and does not wait. */
         if (decision->node == 0)
             return NO_PHRASE;
-        return why_phrase("its turn: as node number %u it has waited %s longer", decision->node,
-                          short_time(decision->node * turn_us).data);
-    case RING_ELECTED:
         return why_phrase(
-            "elected around the ring: a node has stood since %s last voted, and none leads",
-            decision->name);
+            "its turn: nodes take turns by name, so it has waited %s longer than A would",
+            short_time(decision->node * turn_us).data);
+    case RING_ELECTED:
+        return why_phrase("elected on the ring: there has been a pre-vote since %s last voted, and "
+                          "it has brought no leader",
+                          decision->name);
     case HAS_VOTED:
         if (decider->voted == NODE_NONE)
             return why_phrase("voted for %s: %s has never voted", origin, decision->name);
@@ -402,7 +408,7 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
                           decider->voted == decision->node ? "itself" : node_name(decider->voted));
     /* TERM_HIGHER and TERM_NOT_LOWER */
     default:
-        return why_phrase("%s: %u, %s's is %u",
+        return why_phrase("%s: the heartbeat is of term %u, and %s was in term %u",
                           guard == TERM_HIGHER ? "a higher term" : "a term not lower",
                           decision->message.term, decision->name, decider->term);
     }
@@ -413,60 +419,65 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
 static struct phrase leading_guard(const struct decision *decision, enum guard guard, bool held) {
     const struct state_node *decider = decision->decider;
     const struct seen_message *message = &decision->message;
-    const char *role = decider->role == ROLE_LEADER ? "leads" : "asks for votes";
+    const char *role = decider->role == ROLE_LEADER ? "is the leader" : "is a candidate";
     const struct short_text lease = short_time(decision->timers->lease_us);
 
     switch (guard) {
     case IS_LEADING:
-        return why_phrase("leading, or asking for votes: %s %s", decision->name,
+        return why_phrase("a leader or a candidate: %s %s", decision->name,
                           held ? role : "has stepped down");
     case IN_TERM:
-        return why_phrase("in its term: that is %u, %s's is %u", message->term, decision->name,
-                          decider->term);
+        return why_phrase("in its term: the heartbeat is of term %u, and %s is in term %u",
+                          message->term, decision->name, decider->term);
     case TERM_UNUSED:
-        return why_phrase("a new term: another node was granted %u or a later one", message->term);
+        return why_phrase("a new term: another node has led in term %u or a later one",
+                          message->term);
     case IN_TIME:
         if (!message->known || message->sent_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("less than L since it was sent: that was %s, L = %s",
+        return why_phrase("in time: the heartbeat was sent %s, and a lease lasts %s from then",
                           words_ago(time_minus(decision->t_us, message->sent_us)).data, lease.data);
     case IS_NEWEST:
-        return why_phrase("the newest heartbeat: a newer one has renewed the lease until %s",
+        return why_phrase("the newest heartbeat: a newer heartbeat has renewed the lease until %s",
                           words_moment(decider->lease_us).data);
     case TERM_NEEDED:
-        return why_phrase(
-            "a higher term is needed: a node free to vote asked for term %u, this is %u",
-            message->need, decider->term);
+        return why_phrase("a higher term is needed: a node that is free to vote needs term %u, and "
+                          "this is term %u",
+                          message->need, decider->term);
     case TERM_TAKEN:
-        return why_phrase("a higher term is needed: another node was granted %u or a later one",
+        return why_phrase("a higher term is needed: another node has led in term %u or a later one",
                           decider->term);
     case HEARTBEAT_DUE:
-        return why_phrase("its heartbeat is due: %s leads or asks for votes, H = %s",
-                          decision->name, short_time(decision->timers->heartbeat_us).data);
+        return why_phrase(
+            "its heartbeat is due: as a leader or candidate, %s sends a heartbeat every %s",
+            decision->name, short_time(decision->timers->heartbeat_us).data);
     case HEARTBEAT_RETURNED:
-        return why_phrase("a quorum voted around the ring: not for the last heartbeat of %s",
+        return why_phrase("a quorum voted on the ring: the last heartbeat of %s did not bring the "
+                          "votes of a quorum",
                           decision->name);
     case LEASE_OVER:
         if (decider->lease_us == TIME_PAST)
-            return why_phrase("its lease is over: it had none");
-        return why_phrase("its lease is over: it ran out %s",
+            return why_phrase("its lease has expired: it had no lease");
+        return why_phrase("its lease has expired: its lease expired %s",
                           words_ago(time_minus(decision->t_us, decider->lease_us)).data);
     case LEASE_RENEWED:
         if (decider->lease_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("renewed in time: the last renewal was %s",
+        return why_phrase("renewed in time: the lease was last renewed %s",
                           words_ago(time_minus(decision->t_us, decider->leased_us)).data);
     case TIMED_OUT:
-        return why_phrase("L has passed since it first asked for votes: that was %s, L = %s",
-                          words_ago(time_minus(decision->t_us, decider->changed_us)).data,
-                          lease.data);
+        return why_phrase(
+            "its time is up: it first requested votes %s, and a candidate gives up after %s",
+            words_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
     case PROMISE_COVERED:
-        return why_phrase("a promise for term %u or an earlier one: %s's is for term %u",
+        return why_phrase("a vote that the resignation covers: the resignation is of term %u, and "
+                          "%s's vote is of term %u",
                           message->term, decision->name, decider->term);
     /* HAS_RESIGNED */
     default:
-        return why_phrase("it has resigned: %s has neither stood nor followed anybody since",
-                          decision->name);
+        return why_phrase(
+            "it has resigned: %s has resigned, and has neither started a pre-vote nor voted since",
+            decision->name);
     }
 }
 
@@ -523,23 +534,23 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
     const struct short_text promise = short_time(decision->timers->promise_us);
 
     if (what_ifs & IF_STILL_PROMISED) {
-        const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
+        const char *then = own ? "have ignored its own pre-vote" : "have ignored the pre-vote";
         if (heartbeat)
             then = "not have voted for it";
         /* free_us is how long ago the promise ended.  It is quoted only if that was within the
          * last P, and with 1 us more, since a node is free at the very end of its promise. */
         if (promised && free_us <= decision->timers->promise_us)
-            why_if(out, "had %s's promise to %s run %s longer, it would %s", decision->name,
+            why_if(out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
                    decider->voted == decision->node ? "itself" : node_name(decider->voted),
                    short_time(time_plus(free_us, 1)).data, then);
         else
-            why_if(out, "had %s promised another within the last P = %s, it would %s",
+            why_if(out, "had %s voted for another node within the last %s, it would %s",
                    decision->name, promise.data, then);
     }
 
     if (what_ifs & IF_FREE) {
         const struct short_text left = short_time(time_minus(decider->promise_us, decision->t_us));
-        const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
+        const char *then = own ? "request votes after such a pre-vote" : "pass the pre-vote on";
         /* The origin has a higher number, and so is the worse candidate. */
         if (decision->message.origin > decision->node)
             then = "still stop it, being the better candidate";
@@ -559,12 +570,12 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
         if (promised && decider->voted != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
             !rule_broken(decision->state->elect.broken, RULE_PROMISE))
-            why_if(
-                out,
-                "had a heartbeat of %s come before %s, it would have promised again and not stood",
-                node_name(decider->voted), words_moment(decider->promise_us).data);
+            why_if(out,
+                   "had a heartbeat of %s come before %s, it would have renewed its vote and "
+                   "started no pre-vote",
+                   node_name(decider->voted), words_moment(decider->promise_us).data);
         else
-            why_if(out, "had it promised its vote within the last P = %s, it would not have stood",
+            why_if(out, "had it voted within the last %s, it would have started no pre-vote",
                    promise.data);
     }
 }
@@ -576,7 +587,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
     const struct seen_message *message = &decision->message;
     const struct rule_set broken = decision->state->elect.broken;
     if ((what_ifs & IF_RENEWED) && decision->decider->lease_us != TIME_PAST)
-        why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
+        why_if(out, "a heartbeat that returned before %s with %u of %u votes would have renewed it",
                words_moment(decision->decider->lease_us).data, state_quorum_size(decision->state),
                set_count(state_voters(decision->state)));
     if (what_ifs & IF_TERM)
@@ -594,10 +605,10 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
         const int64_t left_us =
             time_minus(decision->timers->lease_us, time_minus(decision->t_us, message->sent_us));
         if (left_us > 0)
-            why_if(out, "had it come back %s later, the lease would have been over on arrival",
+            why_if(out, "had it returned %s later, the lease would have expired already",
                    short_time(left_us).data);
         else
-            why_if(out, "had it come back %s sooner, %s would have the lease",
+            why_if(out, "had it returned %s sooner, %s would have the lease",
                    short_time(time_plus(-left_us, 1)).data, decision->name);
     }
 
@@ -607,7 +618,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
         const int spare =
             state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (spare >= 0)
-            why_if(out, "with %d fewer it would have been ignored", spare + 1);
+            why_if(out, "had it been supported by %d fewer, it would have been ignored", spare + 1);
         else
             why_if(out, "%d more of %s would have been enough", -spare,
                    words_names(set_minus(state_voters(decision->state), message->votes)).data);
@@ -625,14 +636,14 @@ static void describe_after_pre_vote(const struct decision *decision, struct why 
     if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)why_broken(state, RULE_DIRECTLY, out);
     if (state_pre_votes_directly(state, decision->node))
-        why_so(out,
-               "the ring has elected nobody, so this time it asks the others directly (rule 8)");
+        why_so(
+            out,
+            "an earlier pre-vote on the ring has failed, so this time it asks the others directly");
     /* With this rule broken a pre-vote needs no quorum, so the sentence would be false. */
     if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
         return;
 
-    why_so(out,
-           "once a quorum (%u of %u) has passed its candidacy on it asks for votes, in term %u",
+    why_so(out, "if a quorum (%u of %u) supports its pre-vote, it will request votes in term %u",
            state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
 }
 
@@ -651,12 +662,12 @@ static void describe_after_vote(const struct decision *decision, const struct ev
         (void)why_broken(decision->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
-        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.data);
-        why_if(out, "without that promise it could vote in a higher term while it still leads "
+        why_so(out, "its own vote binds it, too: it votes for no other node for %s", left.data);
+        why_if(out, "were it not bound, it could vote in a higher term while it still leads "
                     "(--break own-vote-timeout)");
     } else {
-        why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
-               left.data);
+        why_so(out, "it stores its vote and term %u, and votes for no other node for %s",
+               event->term, left.data);
     }
 
     /* Where a lease may outlast a promise, the answer about any vote says so. */
@@ -670,34 +681,35 @@ static void describe_after_role(const struct decision *decision, const struct ev
     switch (event->why) {
     case WHY_PRE_VOTE_WON:
         why_so(out,
-               "it votes for itself in term %u, stored before it asks anybody; it leads only once "
-               "a quorum has voted",
+               "it votes for itself in term %u and stores that vote. It will lead once a quorum "
+               "has voted for it",
                event->term);
         break;
     case WHY_QUORUM_VOTED:
-        why_so(out, "it leads from now on, with fencing token %u", event->term);
+        why_so(out, "it leads from now on, and its writes carry term %u as their fencing token",
+               event->term);
         break;
     case WHY_TERM_NEEDED:
     case WHY_TERM_SPENT:
         if (!why_broken(state, RULE_TERM_AT_ONCE, out))
-            why_so(out, "it asks for votes in term %u at once", event->term);
+            why_so(out, "it requests votes in term %u at once", event->term);
         break;
     case WHY_LEASE_ENDED:
     case WHY_RESIGNED:
     case WHY_NEVER_LED:
         if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, decision->node))
-            why_so(out, "it could not be renewed: %s can talk to %s, %u needed", decision->name,
-                   words_votes(state, state_component(state, decision->node)).data,
+            why_so(out,
+                   "the lease could not be renewed, because %s can reach only %s nodes, and a "
+                   "quorum is %u",
+                   decision->name, words_votes(state, state_component(state, decision->node)).data,
                    state_quorum_size(state));
         /* Stepping down ends its promise to itself, unless the rule `release` is broken. */
         if (decision->decider->promise_us > decision->t_us && !why_broken(state, RULE_RELEASE, out))
-            why_so(out,
-                   "it may vote for another at once, but stands no sooner than its promise to "
-                   "itself would have ended, in %s",
+            why_so(out, "it may vote for another node at once, but it starts no pre-vote for %s",
                    short_time(time_minus(decision->decider->promise_us, decision->t_us)).data);
         break;
     case WHY_BETTER_LEADER:
-        why_so(out, "quorum none: votes are not counted, so two may lead at once");
+        why_so(out, "with quorum none, votes are not counted, so a split brain is possible");
         break;
     default:
         /* What remains is WHY_VOTED_FOR_ANOTHER. */
@@ -715,14 +727,14 @@ static void describe_after_send(const struct decision *decision, const struct ev
      * needs. */
     const bool own = event->origin == event->from, asks = event->need > decision->decider->term;
     if (event->message == MESSAGE_RELEASE) {
-        why_so(out, "it frees every node from its promise to %s, for term %u or earlier",
+        why_so(out, "the resignation ends every vote for %s in term %u or earlier",
                node_name(event->origin), event->term);
     } else if (own && event->direct) {
         why_so(out, "it asks all the others directly, and those that can answer do");
     } else if (own && event->message == MESSAGE_PRE_VOTE) {
         describe_after_pre_vote(decision, out);
     } else if (own) {
-        why_so(out, "back by %s with %u of %u votes it is worth a lease until then",
+        why_so(out, "if it returns before %s with %u of %u votes, it gives a lease until then",
                words_moment(time_plus(event->sent_us, decision->timers->lease_us)).data,
                state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
@@ -739,7 +751,8 @@ static void describe_after_send(const struct decision *decision, const struct ev
         if (event->why == WHY_PROMISED && asks)
             (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
         if (event->why != WHY_PROMISED && !why_broken(state, RULE_NEED, out) && asks)
-            why_so(out, "being free to vote it asks for term %u, in which it could", event->need);
+            why_so(out, "it is free to vote, so it asks for term %u, in which it could vote",
+                   event->need);
     }
 
     if (event->direct)
@@ -754,7 +767,7 @@ static void describe_after_send(const struct decision *decision, const struct ev
             break;
         const bool listed = set_has(state->members, node) || state->elect.policy != QUORUM_ACTIVE;
         why_so(out, "%s comes before it on the ring, but %s", node_name(node),
-               listed ? "did not answer (rule 7)" : "is off the active list");
+               listed ? "did not answer" : "is not in the membership");
     }
 }
 
@@ -775,29 +788,30 @@ static void describe_consequences(const struct decision *decision, const struct 
         describe_after_send(decision, event, out);
         break;
     case EVENT_FOLLOW:
-        why_so(out, "by its vote it acknowledges %s as leader of term %u", node_name(event->leader),
-               event->term);
+        why_so(out, "with its vote it accepts %s as the leader of term %u",
+               node_name(event->leader), event->term);
         break;
     case EVENT_RELEASE:
-        why_so(out, "it may vote for another at once, or stand itself");
+        why_so(out, "it may vote for another at once, or start a pre-vote itself");
         break;
     case EVENT_LEASE:
         why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).data,
                short_time(time_minus(event->lease_until_us, event->t_us)).data);
         if (!why_broken(decision->state, RULE_LEASE_FROM_SEND, out))
-            why_if(out, "L counts from the sending; counted from the arrival, the lease would "
-                        "outlast the promises it rests on (--break lease-from-send)");
+            why_if(out, "counted from the heartbeat's return and not from its sending, the lease "
+                        "would outlast the votes that it rests on (--break lease-from-send)");
         (void)why_broken(decision->state, RULE_GRANTED_TERM, out);
         break;
     case EVENT_DROP:
-        why_so(out, "it ends here: %s", drop_table[event->reason].words);
+        why_so(out, "the message ends here: %s", drop_table[event->reason].words);
         break;
     default: /* a message arrived, and no event followed */
         if (decision->message.origin == decision->node) {
-            why_so(out, "it ends here%s", event->direct ? "; other answers may still come" : "");
+            why_so(out, "the message ends here%s",
+                   event->direct ? "; other answers may still come" : "");
             break;
         }
-        why_so(out, event->direct ? "it does not answer" : "it goes no further");
+        why_so(out, event->direct ? "it does not answer" : "the message goes no further");
         /* A free node that refuses should have asked for a higher term. */
         if (decision->t_us >= decision->decider->promise_us)
             (void)why_broken(decision->state, RULE_NEED, out);

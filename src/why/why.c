@@ -1,5 +1,7 @@
-/* The kinds of line in an answer, and its short form. */
+/* The kinds of line in an answer, and its plain and short forms. */
 #include "why/why.h"
+
+#include <string.h>
 
 #include "base/text.h"
 
@@ -7,23 +9,47 @@
 const struct why_kind_info why_kind_info[] = { WHY_KINDS(X) };
 #undef X
 
-/* Appends the rule's number and, on the same line, the guards (conditions of the rule) that
- * decided and the rules broken on purpose.  Other kinds of line have no prefix and are left out. */
-void why_add_short(const struct why *why, struct text *out) {
-    static const char *const prefix[WHY_IS_COUNT] = {
-        [WHY_IS_HELD] = "", [WHY_IS_FAILED] = "not ", [WHY_IS_BROKEN] = "but "
-    };
-    /* The rule is -1 if the answer names none.  A `minor` line is a guard that did not decide,
-     * or that nearly always holds. */
-    const char *separator = why->rule >= 0 ? ": " : "";
-    if (why->rule >= 0)
-        text_addf(out, "rule %d", why->rule);
+/* Returns the text of a line.  Of a guard that is only its facts, which follow the condition and
+ * are a sentence by themselves. */
+static const char *facts_of(const struct why_line *line) {
+    const char *colon = strstr(line->text, ": ");
+    const bool is_guard = line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED;
+    return is_guard && colon != NULL ? colon + strlen(": ") : line->text;
+}
 
-    for (int i = 0; i < why->count; i++) {
-        const struct why_line *line = &why->line[i];
-        if (prefix[line->kind] == NULL || line->minor)
+void why_make_plain(struct why *self) {
+    const int count = self->count;
+    self->count = 0;
+
+    for (int i = 0; i < count; i++) {
+        struct why_line line = self->line[i];
+        if (line.on_request)
             continue;
-        text_addf(out, "%s%s%s", separator, prefix[line->kind], line->text);
+
+        if (line.kind != WHY_IS_SAYS) {
+            text_format(line.text, sizeof line.text, "%s.", facts_of(&self->line[i]));
+            if (line.text[0] >= 'a' && line.text[0] <= 'z')
+                line.text[0] = (char)(line.text[0] - 'a' + 'A');
+        }
+
+        self->line[self->count++] = line;
+    }
+}
+
+/* The guards are the conditions of a rule.  The rules that are broken on purpose are told, too. */
+void why_add_short(const struct why *why, struct text *out) {
+    const char *separator = "";
+    for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
+        const bool is_guard = line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED;
+        /* A `minor` line is a guard that did not decide, or that nearly always holds. */
+        if ((!is_guard && line->kind != WHY_IS_BROKEN) || line->minor)
+            continue;
+
+        text_addf(out, "%s%s%s", separator, is_guard ? "" : "but ", facts_of(line));
         separator = "; ";
     }
+
+    /* The rule is -1 if the answer names none. */
+    if (why->rule >= 0)
+        text_addf(out, separator[0] != '\0' ? " (rule %d)" : "of rule %d", why->rule);
 }

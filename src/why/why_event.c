@@ -25,7 +25,6 @@
 #include "why/why_event.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/node.h"
 #include "base/text.h"
@@ -69,16 +68,18 @@ static void describe_fixed(const struct fixed_lines *lines, struct why *out) {
 
 /* A command without a row here is explained by its help text alone. */
 static const struct fixed_lines by_command[COMMAND_COUNT] = {
-    [COMMAND_KILL] = { .what_if = "a stall would have kept its memory, and under quorum active "
-                                  "its place on the list" },
-    [COMMAND_REVIVE] = { .what_if = "left dead, it would be skipped" },
-    [COMMAND_STALL] = { .so = "its clock runs on; messages wait in its channel until that is full",
-                        .what_if = "a kill would lose promise and lease as well" },
-    [COMMAND_WAKE] = { .what_if = "left stalled, it would be skipped" },
-    [COMMAND_RESIGN] = { .what_if = "killed instead, it would leave the others bound until their "
-                                    "promises end" },
-    [COMMAND_CUT] = { .so = "messages or their acknowledgements are lost, so each skips the other "
-                            "(rule 7)" },
+    [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
+                                  "active its place in the membership" },
+    [COMMAND_REVIVE] = { .what_if = "left down, it would be skipped" },
+    [COMMAND_STALL] = { .so = "its clock keeps running, and messages wait for it until its queue "
+                              "is full",
+                        .what_if = "a killed node would also forget its lease, and when its vote "
+                                   "expires" },
+    [COMMAND_WAKE] = { .what_if = "left paused, it would be skipped" },
+    [COMMAND_RESIGN] = { .what_if = "had it been killed instead, the others would have to wait "
+                                    "until their votes expire" },
+    [COMMAND_CUT] = { .so = "messages or their acknowledgements are lost, so the two nodes skip "
+                            "each other" },
     [COMMAND_HEAL] = { .so = "messages get through again, and nodes that were skipped take part",
                        .what_if = "without it, only a group with a quorum can have a leader" },
 };
@@ -89,19 +90,19 @@ static void describe_side(const struct state *state, struct node_set side, struc
     if (set_is_empty(side))
         return;
     if (state->elect.policy == QUORUM_NONE) {
-        why_so(out, "%s: without a quorum rule each side may have a leader",
+        why_so(out, "the side of %s may have a leader of its own, because no quorum is required",
                words_names(side).data);
         return;
     }
 
-    const char *outlook = "no quorum, it can elect nobody";
+    const char *outlook = "it cannot elect a leader";
     if (state_is_quorum(state, side))
-        outlook = "can elect";
+        outlook = "it can elect a leader";
     else if (!set_is_empty(set_and(side, state_leaders(state, state->now_us))))
-        outlook = "no quorum, its leader's lease will run out";
+        outlook = "its leader's lease will expire";
 
-    why_so(out, "%s: %s, %u needed: %s", words_names(side).data, words_votes(state, side).data,
-           state_quorum_size(state), outlook);
+    why_so(out, "the side of %s has %s nodes and a quorum is %u, so %s", words_names(side).data,
+           words_votes(state, side).data, state_quorum_size(state), outlook);
 }
 
 /* Explains a command: what it does and how to undo it; for a partition or isolation the outlook
@@ -114,7 +115,7 @@ static void explain_command(const struct state *state, const struct command *com
 
     const enum command_shape shape = command_info[command->kind].shape;
     const char *word = command_word(command->kind);
-    why_so(out, "%s: %s", word, command_info[command->kind].help);
+    why_so(out, "what `%s` does: %s", word, command_info[command->kind].help);
     describe_fixed(&by_command[command->kind], out);
     /* `cuts` marks the commands that cut links.  Those with a duration or a percentage are the
      * faults of messages: delay, loss and the like. */
@@ -142,12 +143,17 @@ static void explain_command(const struct state *state, const struct command *com
     } else if (command->kind == COMMAND_DRIFT) {
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
         const unsigned rho = (unsigned)state->elect.timers.drift_ppm;
-        why_guard(out, ppm <= rho, "within rho: %u ppm %s at %s, rho = %u ppm", ppm,
-                  command->drift_ppm < 0 ? "slow" : "fast", words_names(command->who).data, rho);
-        why_so(out, ppm <= rho ? "promises still outlast leases"
-                               : "a lease may outlast the promises it rests on (S5), and then two "
-                                 "may lead (S2)");
-        why_if(out, "with --drift %u the promise would be long enough for it", ppm);
+        why_guard(out, ppm <= rho,
+                  "within the allowed drift: the clock is %u ppm %s at %s, and the timers allow "
+                  "for %u ppm",
+                  ppm, command->drift_ppm < 0 ? "slow" : "fast", words_names(command->who).data,
+                  rho);
+        why_so(
+            out,
+            ppm <= rho
+                ? "votes still outlast the leases that rest on them"
+                : "a lease may outlast the votes that it rests on, which can cause a split brain");
+        why_if(out, "with --drift %u the vote timeout would be long enough for it", ppm);
     }
 }
 
@@ -159,11 +165,12 @@ static void explain_loss(const struct state *state, const struct why_case *about
     const struct event *event = about->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
     const bool ack = event->message == MESSAGE_HOPACK;
-    why_add_plain(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
+    why_add_plain(out, WHY_IS_RULE,
+                  "no rule applies: the network lost the message before it arrived");
 
     switch (event->reason) {
     case DROP_PARTITION:
-        why_guard(out, false, "the link is open: %s > %s is cut", from, to);
+        why_guard(out, false, "the link is open: the link from %s to %s is cut", from, to);
         why_if(out, "`heal` (the key h) restores all links, `heal %s %s` this one", from, to);
         break;
     case DROP_DOWN:
@@ -171,22 +178,23 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_if(out, "`revive %s` (the key r) starts it from stable storage", to);
         break;
     case DROP_FULL:
-        why_guard(out, false, "the channel has room: that of %s is full", to);
-        why_if(out, "a receiver that is not stalled empties its channel");
+        why_guard(out, false, "the queue has room: the queue of %s is full", to);
+        why_if(out, "a receiver that is not paused empties its queue");
         break;
     /* Any other loss is by the fault `loss`. */
     default:
-        why_guard(out, false, "delivered: it was lost at random on the link %s > %s", from, to);
+        why_guard(out, false, "delivered: the message was lost at random on the link from %s to %s",
+                  from, to);
         why_if(out, "`loss 0` turns the fault off; the seed decides which are lost");
     }
 
     /* The node that waits is the sender of the message, and so the receiver of a lost
      * acknowledgement. */
     if (!ack && about->sent != NULL && about->sent->direct)
-        why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
+        why_so(out, "nobody waits for this message, because all nodes were asked at once");
     else
-        why_so(out, "without an answer %s skips %s after TH = %s (rule 7)", ack ? to : from,
-               ack ? from : to, short_time(state->elect.timers.hop_timeout_us).data);
+        why_so(out, "without an answer %s skips %s after %s", ack ? to : from, ack ? from : to,
+               short_time(state->elect.timers.hop_timeout_us).data);
 
     why_see(out, "ringleader list drops; ringleader list statements");
 }
@@ -200,11 +208,11 @@ static void explain_skip(const struct state *state, const struct why_case *about
     const int64_t waited_us =
         about->sent != NULL ? time_minus(about->event->t_us, about->sent->t_us) : 0;
     why_rule(PROTOCOL_HOP, out);
-    why_guard(out, false, "answered: nothing came back from %s within TH = %s", to,
+    why_guard(out, false, "answered: no answer came from %s within the hop timeout of %s", to,
               short_time(timeout_us).data);
     /* A node doubles its timeout when acknowledgements come late. */
     if (waited_us >= 2 * timeout_us)
-        why_so(out, "nor within %s: it waits longer because other answers came late",
+        why_so(out, "it even waited %s, because other answers had come late",
                short_time(waited_us).data);
     /* A foreign trace may name a skipped node that does not exist. */
     if (next >= state->elect.nodes)
@@ -212,22 +220,24 @@ static void explain_skip(const struct state *state, const struct why_case *about
 
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,
-               state->elect.policy == QUORUM_ACTIVE ? ", and still on the active list" : "");
+               state->elect.policy == QUORUM_ACTIVE ? ", but still in the membership" : "");
     else if (state->node[next].stalled)
-        why_so(out, "%s is stalled: it reads nothing", to);
+        why_so(out, "%s is paused and reads no messages", to);
     else if (!state_reaches(state, node, next))
-        why_so(out, "the link %s > %s is cut: the message is lost", me, to);
+        why_so(out, "the link from %s to %s is cut, so the message is lost", me, to);
     else if (!state_reaches(state, next, node))
-        why_so(out, "the link %s > %s is cut: its answer is lost", to, me);
+        why_so(out, "the link from %s to %s is cut, so the answer is lost", to, me);
     else if (state->delay_us[node][next] > 0 || state->delay_us[next][node] > 0)
-        why_so(out, "the link is slow: %s there, %s back, beyond the hop's %s",
+        why_so(out, "the link is slow: it adds %s there and %s back to the usual %s",
                short_time(state->delay_us[node][next]).data,
                short_time(state->delay_us[next][node]).data,
                short_time(state->elect.timers.hop_us).data);
     else
-        why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
+        why_so(out, "%s is running and reachable, so the message or its answer was lost or late",
+               to);
 
-    why_so(out, "the node after %s is tried; the next message tries %s again", to, to);
+    why_so(out, "the message goes to the node after %s. The next message will try %s again", to,
+           to);
     why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
 }
 
@@ -236,7 +246,7 @@ static void explain_skip(const struct state *state, const struct why_case *about
 static void explain_message(const struct state *state, const struct why_case *about,
                             struct why *out) {
     static const struct fixed_lines duplicate = {
-        "no rule: the fault `duplicate` doubled a message",
+        "no rule applies: the fault `duplicate` doubled a message",
         "a repeated vote counts once, and every copy ends at its origin",
         "`duplicate 0` turns it off", "ringleader list statements: duplicate"
     };
@@ -255,27 +265,30 @@ static void explain_message(const struct state *state, const struct why_case *ab
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "a newer one: another %s of %s is to be sent from here",
                   message_table[event->message].words, node_name(event->origin));
-        why_so(out, "one attempt per kind and origin: the older, unanswered one is given up");
+        why_so(out, "the older message, which has not been acknowledged, is given up");
         why_if(out, "had its acknowledgement come first, both would have travelled on");
     } else if (drops && (event->reason == DROP_UNANSWERED || event->message == MESSAGE_HOPACK)) {
         why_rule(PROTOCOL_HOP, out);
-        why_guard(out, false, "somebody answered: nobody between %s and its origin %s did",
+        why_guard(out, false,
+                  "somebody answered: no node between %s and the message's origin %s answered",
                   node_name(event->node), node_name(event->origin));
-        why_if(out, "one answer within TH = %s would have carried it on", timeout.data);
+        why_if(out, "one answer within %s would have carried it on", timeout.data);
     } else if (sends && event->copy_of != 0) {
         /* copy_of is not 0 for a duplicate that the network made. */
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_HOPACK) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
-        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout.data);
+        why_if(out, "without it %s would skip %s after %s", to, from, timeout.data);
     } else if (sends && (event->why == WHY_SILENCE || skipped)) {
         /* The next attempt after a skip.  The SEND says so itself (WHY_SILENCE), but only the
          * SKIP, if it is known, names the silent node. */
         const char *silent = skipped ? node_name(about->cause->skipped) : "the node before";
         why_rule(PROTOCOL_HOP, out);
-        why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
-                  silent, timeout.data);
+        why_guard(
+            out, false,
+            "answered: %s did not answer within the hop timeout of %s, so the next node is tried",
+            silent, timeout.data);
         why_if(out, "had %s answered, the message would be past it by now", silent);
     } else {
         decision_explain(state, about, out);
@@ -285,47 +298,49 @@ static void explain_message(const struct state *state, const struct why_case *ab
 /* ---- other events of the built-in election --------------------------------------------------- */
 
 static const struct fixed_lines by_kind[EVENT_COUNT] = {
-    [EVENT_COMMAND] = { "none: this is a command", .see = "ringleader list statements" },
-    [EVENT_STOP] = { "a statement, not the protocol: kill ends the node's thread", NULL,
-                     "a stalled node keeps its promise and its lease; a killed one forgets both, "
-                     "hence rule 0",
+    [EVENT_COMMAND] = { "no rule applies: this is a command", .see = "ringleader list statements" },
+    [EVENT_STOP] = { "no rule applies: `kill` ends the node's thread", NULL,
+                     "a paused node would remember its lease and when its vote expires. A killed "
+                     "one forgets both, which is the reason for rule 0",
                      "ringleader list statements: kill, revive" },
-    [EVENT_STALL] = { "a statement, not the protocol: the node freezes where it is",
-                      "its clock runs on: promise and lease run out while it sleeps",
-                      "had it been killed, its promise and lease would be forgotten",
-                      "ringleader list statements: stall" },
-    [EVENT_WAKE] = { "a statement, not the protocol: the node continues where it stopped",
-                     "rule 6 comes first in its next step: if its lease is over it steps down "
-                     "before it reads any message",
-                     "were a message read first, it could renew an expired lease while a new "
-                     "leader is in office",
-                     "ringleader list statements: wake" },
-    [EVENT_LEADER_WRITE] = { "a leader's write: sent only if the lease runs at that very instant",
+    [EVENT_STALL] = { "no rule applies: `pause` stops the node where it is",
+                      "its clock keeps running, so its vote and any lease can expire during the "
+                      "pause",
+                      "had it been killed, it would forget its lease and when its vote expires",
+                      "ringleader list statements: pause" },
+    [EVENT_WAKE] = { "no rule applies: `resume` lets the node continue where it stopped",
+                     "if it was the leader and its lease has expired, it steps down before it "
+                     "reads any message",
+                     "were a message read first, it could renew an expired lease while another "
+                     "node leads",
+                     "ringleader list statements: resume" },
+    [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
                              NULL,
-                             "with its lease over it must not act: single leader (S2), fencing "
-                             "(S8)",
+                             "with an expired lease it must not write: see S2 (single leader) and "
+                             "S8 (fencing)",
                              "src/election/leader_write.c" },
-    [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
-                      "the greatest it has seen",
+    [EVENT_WRITE] = { "the shared resource refuses a write whose fencing token is lower than the "
+                      "highest that it has seen",
                       NULL,
-                      "without the fence, a leader that stalled between test and write would "
+                      "without fencing, a leader that was paused between checking its lease and "
+                      "writing would "
                       "overwrite its successor's work",
-                      "ringleader list properties: fencing (S8); src/election/leader_write.c" },
-    [EVENT_MEMBERSHIP] = { "the active list: who counts under quorum active. A killed node leaves "
-                           "it, a "
-                           "revived one joins it",
+                      "ringleader list properties: S8 (fencing); src/election/leader_write.c" },
+    [EVENT_MEMBERSHIP] = { "under quorum active, a quorum is a majority of the membership. A "
+                           "killed node leaves it, and a revived one joins it",
                            NULL,
-                           "were it always to change at once, a quorum of the old list and one of "
-                           "the "
-                           "new could have no node in common (--break membership-delay)",
-                           "README: Quorum policies; src/election/active.c" },
+                           "were it always to change at once, a quorum of the old membership and "
+                           "one of the new could have no node in common (--break membership-delay)",
+                           "ringleader help protocol; src/election/active.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
-    [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
-                                     "`ringleader check` finds no such case",
+    [EVENT_VIOLATION] = { .what_if =
+                              "with a quorum, no broken rule and clocks within the allowed drift, "
+                              "`ringleader check` finds no such case",
                           .see = "ringleader list properties; tests/prove/README.md" },
-    [EVENT_CLOCK] = { "no rule: the whole process did not run (suspended, lid closed)",
-                      "that time is left out of the cluster's clock, so no lease runs out by it",
-                      "by the wall clock every lease and promise would have ended at once",
+    [EVENT_CLOCK] = { "no rule applies: the whole process was suspended",
+                      "that time is left out of the cluster's clock, so that no lease expires "
+                      "because of it",
+                      "by the wall clock every lease and vote would have expired at once",
                       "src/DECISIONS.md: D6" },
 };
 
@@ -340,18 +355,22 @@ static void explain_start(const struct state *state, const struct event *event, 
         if (state->node[event->node].term > event->term)
             (void)why_broken(state, RULE_STABLE_STORAGE, out);
 
-        why_so(out, "it is free to vote at once, in term %u, and stands by rule 1", event->term);
-        why_if(out, "had it ever voted, it would vote for nobody else for P = %s first",
+        why_so(
+            out,
+            "it is free to vote at once, in term %u, and will start a pre-vote when it is its turn",
+            event->term);
+        why_if(out, "had it ever voted, it would vote for no other node for the first %s",
                short_time(state->elect.timers.promise_us).data);
         return;
     }
 
-    why_guard(out, true, "a vote on stable storage: for %s, in term %u",
+    why_guard(out, true,
+              "a vote on stable storage: its stable storage holds a vote for %s in term %u",
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
     if (!why_broken(state, RULE_ABSTAIN, out))
         why_so(out,
-               "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
-               "promised is over by then",
+               "it has forgotten when that vote expires, so it votes for no other node for a whole "
+               "vote timeout, %s",
                short_time(time_minus(event->promise_until_us, event->t_us)).data);
 
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
@@ -365,23 +384,25 @@ static void explain_list(const struct state *state, const struct event *event, s
     /* Each change of the list raises its version; `state` has the one before the event. */
     const bool changed = event->membership_version != state->version;
     why_guard(out, changed,
-              changed ? "the list changes: version %u is now %s"
-                      : "the list changes: not yet, version %u stays %s",
+              changed ? "the membership changes: version %u of the membership is %s"
+                      : "the membership changes: version %u of the membership remains %s for now",
               event->membership_version, words_names(event->members).data);
     if (elect->policy != QUORUM_ACTIVE)
-        why_so(out, "it does not matter: the quorum of this run is %s",
+        why_so(out, "the membership does not matter in this run, which has quorum %s",
                quorum_table[elect->policy].name);
     else
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
     /* `leaving` and `joining` are the changes that are still queued. */
     if (!set_is_empty(event->leaving))
-        why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart",
+        why_so(out,
+               "the removal of %s must wait: two changes are at least %s apart, so that any lease "
+               "can expire in between",
                words_names(event->leaving).data,
                short_time(timers_hold_off_us(&elect->timers)).data);
     if (!set_is_empty(event->joining))
         why_so(out,
-               "%s joins P+H+R = %s after its revival, when it is free to vote and has voted for "
+               "%s can join %s after being revived, when it is free to vote and has voted for "
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
 
@@ -389,27 +410,26 @@ static void explain_list(const struct state *state, const struct event *event, s
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
-/* Explains a violation: what the property demands, how it failed (the event's detail, without
- * the property's name in front), and settings of the run that allow it. */
+/* Explains a violation: what the property demands, and settings of the run that allow it. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct why *out) {
     if (event->property < PROPERTY_COUNT) {
         const enum property property = (enum property)event->property;
         const char *name = property_name(property), *title = property_info[property].title;
-        const char *head = text_temp("%s %s: ", name, title);
-        why_add_plain(out, WHY_IS_RULE, "property %s, %s: %s", name, title,
-                      property_info[property].help);
-        why_guard(out, false, "%s holds: %s", name,
-                  event->detail + (text_starts(event->detail, head) ? strlen(head) : 0));
+        why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
+        why_guard(out, false, "the property holds: %s (%s) is violated. It requires: %s", name,
+                  title, property_info[property].help);
     } else {
         why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
     }
 
     if (state->elect.policy == QUORUM_NONE)
-        why_add_plain(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
+        why_add_plain(out, WHY_IS_NOTE,
+                      "with quorum none, as in the textbook ring election, nothing prevents this");
     /* timers_hold() tests one inequality of the timers: here, that a promise covers a lease. */
     if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
-        why_add_plain(out, WHY_IS_NOTE, "the timers of this run let a lease outlast its promises");
+        why_add_plain(out, WHY_IS_NOTE,
+                      "the timers of this run let a lease outlast the votes that it rests on");
 }
 
 /* A trace may come from anywhere: does this ring have the nodes that the event is about? */
@@ -474,32 +494,36 @@ static void explain_election(const struct state *state, const struct why_case *a
         break;
     case EVENT_EXPECT:
         /* `met`: what the scenario's statement expects came true before its deadline. */
-        why_guard(out, event->met, "true in time: %s", event->statement);
+        why_guard(out, event->met, "true in time: the expectation was %s",
+                  event->met ? "met in time" : "not met");
         break;
     case EVENT_STOP:
         if (state_leads(state, event->node, event->t_us))
-            why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
+            why_so(out, "it was the leader, and its lease would have been valid for another %s",
                    short_time(lease_us).data);
         if (why_broken(state, RULE_STABLE_STORAGE, out))
-            why_so(out, "all that it knew is lost");
+            why_so(out, "it forgets everything, including its term and its vote");
         else
-            why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
+            why_so(out,
+                   "term %u and its vote for %s stay on stable storage. It forgets everything else",
                    node_state->term, node_name(node_state->voted));
         break;
     case EVENT_LEADER_WRITE:
         if (lease_us <= 0)
-            why_guard(out, false, "its lease runs: by the events, it is over");
+            why_guard(out, false, "a valid lease: according to the trace, its lease has expired");
         else
-            why_guard(out, true, "its lease runs: in term %u, for another %s", event->term,
-                      short_time(lease_us).data);
+            why_guard(out, true, "a valid lease: its lease of term %u is valid for another %s",
+                      event->term, short_time(lease_us).data);
         break;
     case EVENT_WRITE:
         /* The fence accepts a write unless its term, the fencing token, is below highest_token. */
-        why_guard(out, event->accepted,
-                  "its number is high enough: it writes with %u, seen so far: %u", event->term,
-                  event->highest_token);
+        why_guard(
+            out, event->accepted,
+            "a current fencing token: the write has fencing token %u, and the highest so far is %u",
+            event->term, event->highest_token);
         if (!event->accepted)
-            why_so(out, "a leader of a later term has written: this one is late, and does no harm");
+            why_so(out, "a leader of a later term has written already, so this late write is "
+                        "refused and does no harm");
         break;
     default:
         /* A kind with a fixed rule is explained already; the rest are decisions, or the effect
@@ -510,11 +534,27 @@ static void explain_election(const struct state *state, const struct why_case *a
             decision_explain(state, about, out);
             break;
         }
-        why_add_plain(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");
-        why_so(out, "its promise or lease is the same, but ends at another moment of cluster time");
-        why_if(out, "beyond rho = %d ppm leases may outlast promises",
+        why_add_plain(out, WHY_IS_RULE, "no rule applies: the rate of its clock has changed");
+        why_so(
+            out,
+            "its vote or lease lasts as long on its own clock, but expires at another real time");
+        why_if(out, "beyond a drift of %d ppm, a lease may outlast the votes that it rests on",
                (int)state->elect.timers.drift_ppm);
         why_see(out, "ringleader list statements: drift");
+    }
+}
+
+/* Marks the lines that the first answer leaves out: the rule, the what-ifs, the sources, and the
+ * guards that did not decide.  If no guard is known to have decided, all of them stay. */
+static void mark_on_request(struct why *out) {
+    bool has_decisive = false;
+    for (const struct why_line *line = out->line; line < out->line + out->count; line++)
+        has_decisive |= (line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED) && !line->minor;
+
+    for (struct why_line *line = out->line; line < out->line + out->count; line++) {
+        line->on_request = line->kind == WHY_IS_RULE || line->kind == WHY_IS_WHEN ||
+                           line->kind == WHY_IS_WHAT_IF || line->kind == WHY_IS_SOURCE ||
+                           (line->minor && has_decisive);
     }
 }
 
@@ -534,7 +574,7 @@ static void explain_program(const struct state *state, const struct why_case *ab
     /* What the program responded to; an arrival is itself such an input.  An ALARM is a program
      * being woken at the time that it had asked for. */
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
-        why_fact(out, "answers", "the wake that it had asked for");
+        why_fact(out, "answers", "its own timer");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
         why_fact(out, "answers", "%s from %s%s%s", cause->message_type, node_name(cause->from),
                  sent != NULL ? ": " : "", sent != NULL ? sent->body : "");
@@ -547,7 +587,8 @@ static void explain_program(const struct state *state, const struct why_case *ab
 
     /* HANG: the node waits for a disk that hangs, in the middle of storing a value. */
     if (event->kind == EVENT_HANG)
-        why_so(out, "it hears and says nothing until its disk is freed; a kill loses the value");
+        why_so(out, "it neither receives nor sends until its disk is freed. If it is killed first, "
+                    "the value is lost");
     if (event->kind == EVENT_COMMAND && event->command.kind < COMMAND_COUNT)
         why_so(out, "%s", command_means(&event->command));
 }
@@ -563,13 +604,16 @@ void why_event(const struct state *before, const struct why_case *about, struct 
      * election has known rules. */
     event_describe_in(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
-    if (subject_info[before->subject].has_known_rules)
+    if (subject_info[before->subject].has_known_rules) {
         explain_election(before, about, out);
-    else
+        mark_on_request(out);
+    } else {
         explain_program(before, about, out);
+    }
+
     /* cause_seq is the number of the event that broke the property; 0 if there is none. */
     if (violation && event->cause_seq > 0)
-        why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);
+        why_so(out, "the cause is event %u of the trace", event->cause_seq);
 
     /* Rules that are switched off and may have to do with it, unless they are named already. */
     for (unsigned i = 0; i < RULE_COUNT; i++) {

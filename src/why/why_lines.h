@@ -18,7 +18,8 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
 #define why_if(out, ...) why_add_plain(out, WHY_IS_WHAT_IF, __VA_ARGS__)
 #define why_see(out, ...) why_add_plain(out, WHY_IS_SOURCE, __VA_ARGS__)
 #define why_fact(out, label, ...) why_add(out, WHY_IS_NOTE, label, __VA_ARGS__)
-/* A guard is the condition, worded as if it held, then a colon and the facts. */
+/* A guard is the condition, worded as if it held, then a colon and the facts.  The facts are a
+ * sentence that can stand alone, for the first answer shows nothing else. */
 #define why_guard(out, held, ...)                                                                  \
     why_add_plain(out, (held) ? WHY_IS_HELD : WHY_IS_FAILED, __VA_ARGS__)
 

@@ -4,10 +4,10 @@
  * (why_guard: a condition for leading, worded as if it held, whether it does, and the facts),
  * consequences (why_so), what-ifs (why_if) and plain facts (why_fact).
  *
- * In the built-in election a node first sends a pre-vote ("candidacy", "stands" in the text) round
- * the ring, which takes at most R; a lower node number is the better candidate.  As a candidate it
+ * In the built-in election a node first sends a pre-vote round
+ * the ring; a lower node number is the better candidate.  As a candidate it
  * collects votes with a heartbeat, and a quorum grants it a lease.  A voter promises to vote for
- * nobody else for P.
+ * nobody else until the vote expires, after the vote timeout.
  *
  * From other files:
  *   - The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 6 step down.
@@ -52,7 +52,7 @@ static void guard_reach(const struct state *state, uint8_t node, struct why *out
     if (state->elect.policy == QUORUM_NONE)
         return;
     why_guard(out, state_reaches_quorum(state, node),
-              "a quorum in reach: it can talk to %s (%s), %u needed",
+              "a quorum in reach: it can reach %s nodes (%s), and a quorum is %u",
               words_votes(state, reach).data, words_names(reach).data, state_quorum_size(state));
 }
 
@@ -65,19 +65,22 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
               node_state->started ? "is down" : "has not started");
     if (!node_state->started) {
         why_answer(out, "%s does not lead: it waits for the common start", name);
-        why_if(out, "once all are ready the clock leaves 0 and all start at once");
+        why_if(out, "all nodes start together as soon as all are ready");
         return;
     }
 
     why_answer(out, "%s does not lead: it went down %s", name,
                words_ago(time_minus(now_us, node_state->changed_us)).data);
-    why_so(out, "on its stable storage: term %u, its vote for %s", node_state->term,
+    why_so(out, "its stable storage holds term %u and its vote for %s", node_state->term,
            node_name(node_state->voted));
     if (node_state->voted == NODE_NONE)
-        why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
+        why_if(out,
+               "`revive %s` (the key r) starts it again. It has never voted, so it is free to vote "
+               "at once",
                name);
     else
-        why_if(out, "`revive %s` (the key r): it then votes for nobody else for P = %s (rule 0)",
+        why_if(out,
+               "`revive %s` (the key r) starts it again. It then votes for no other node for %s",
                name, short_time(state->elect.timers.promise_us).data);
 }
 
@@ -89,20 +92,25 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     const char *name = node_name(node);
     const bool leads = state_leads(state, node, now_us);
     if (leads)
-        why_answer(out, "%s still leads in term %u, though stalled: its lease runs for another %s",
-                   name, node_state->lease_term,
-                   short_time(time_minus(node_state->lease_us, now_us)).data);
+        why_answer(
+            out,
+            "%s still leads in term %u, although it is paused: its lease is valid for another %s",
+            name, node_state->lease_term,
+            short_time(time_minus(node_state->lease_us, now_us)).data);
     else
-        why_answer(out, "%s does not lead: it was stalled %s", name,
+        why_answer(out, "%s does not lead: it was paused %s", name,
                    words_ago(time_minus(now_us, node_state->changed_us)).data);
 
-    why_guard(out, false, "running: %s is stalled", name);
+    why_guard(out, false, "running: %s is paused", name);
     if (node_state->role == ROLE_LEADER)
-        why_guard(out, leads, "its lease runs: %s",
-                  leads ? "even while it sleeps, so nobody else can lead" : "it is over");
+        why_guard(out, leads, "a valid lease: %s",
+                  leads ? "its lease stays valid during the pause" : "its lease has expired");
     why_guard(out, now_us >= node_state->promise_us, "%s",
               decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
-    why_if(out, "`resume %s` (the key s): rule 6 comes first, then the messages that wait", name);
+    why_if(
+        out,
+        "`resume %s` (the key s) lets it continue. It checks its lease before it reads any message",
+        name);
 }
 
 /* Explains a node that calls itself leader: on whose votes its lease rests, or that it has run
@@ -113,14 +121,15 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     const int64_t left_us = time_minus(node_state->lease_us, now_us);
     const struct node_set rivals = set_without(state_leaders(state, now_us), node);
     if (!state_leads(state, node, now_us)) {
-        why_answer(out, "%s does not lead: its lease of term %u ran out %s", node_name(node),
+        why_answer(out, "%s does not lead: its lease of term %u expired %s", node_name(node),
                    node_state->term, words_ago(time_minus(now_us, node_state->lease_us)).data);
-        why_guard(out, false, "its lease runs: it ended at %s",
+        why_guard(out, false, "a valid lease: its lease expired at %s",
                   words_moment(node_state->lease_us).data);
         guard_reach(state, node, out);
-        why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
-                    "first. It steps down in its next step (rule 6)");
-        why_if(out, "a heartbeat back before %s would have renewed it",
+        why_so(out, "it still calls itself leader, but it cannot write, for each write checks the "
+                    "lease first. It will step down next");
+        why_if(out,
+               "a heartbeat that returned with a quorum before %s would have renewed the lease",
                words_moment(node_state->lease_us).data);
         return;
     }
@@ -128,15 +137,16 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
                node_state->lease_term, short_time(left_us).data,
                words_names(node_state->votes).data);
-    why_guard(out, true, "its lease runs: until %s", words_moment(node_state->lease_us).data);
+    why_guard(out, true, "a valid lease: its lease is valid until %s",
+              words_moment(node_state->lease_us).data);
     why_guard(out, state_is_quorum(state, node_state->votes), "%s",
               decision_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes).data);
     guard_reach(state, node, out);
     if (!set_is_empty(rivals))
-        why_guard(out, false, "the only leader: %s holds a lease, too (S2)",
+        why_guard(out, false, "the only leader: a lease is also held by %s, which is a split brain",
                   words_names(rivals).data);
 
-    why_if(out, "no quorum voted again within %s: it would step down (rule 6)",
+    why_if(out, "unless a quorum votes for it again within %s, it steps down",
            short_time(left_us).data);
 }
 
@@ -156,16 +166,16 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
         return;
     }
 
-    why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
+    why_answer(out, "%s does not lead yet: it requests votes in term %u, has %s and needs %u",
                node_name(node), node_state->term, words_votes(state, votes).data,
                state_quorum_size(state));
-    why_guard(out, true, "asking for votes: its candidacy came back %s",
+    why_guard(out, true, "a candidate: its pre-vote succeeded %s",
               words_ago(time_minus(now_us, node_state->changed_us)).data);
     why_guard(out, state_is_quorum(state, votes), "%s",
               decision_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
-    why_guard(out, false, "its heartbeat is back: not with enough votes yet");
+    why_guard(out, false, "elected: its request has not yet returned with enough votes");
     guard_reach(state, node, out);
-    why_if(out, "no heartbeat comes back with a quorum: it gives up in %s (rule 6)",
+    why_if(out, "unless its request returns with a quorum, it gives up in %s",
            short_time(time_minus(until_us, now_us)).data);
 }
 
@@ -178,25 +188,27 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
     const bool can_win =
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
-    why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
-               short_time(time_minus(now_us, node_state->pre_vote_us)).data);
+    why_answer(out, "%s does not lead yet: it started a pre-vote %s", node_name(node),
+               words_ago(time_minus(now_us, node_state->pre_vote_us)).data);
     why_guard(out, now_us >= node_state->promise_us, "%s",
               decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
     guard_reach(state, node, out);
-    why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
+    why_guard(out, false,
+              "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
+              "takes at most %s",
               short_time(state->elect.timers.ring_us).data);
     if (best < node)
         why_so(out,
-               "%s is the better candidate: if free to vote it ends this candidacy (rule 2), and "
-               "stands itself",
+               "%s is the better candidate. If it is free to vote, it stops this pre-vote and "
+               "starts its own",
                node_name(best));
 
     /* state_next_pre_vote_us() is when it tries again if nothing happens.  It then asks directly
      * if an earlier try round the ring has brought no leader. */
-    why_if(out, "%s %s %s in %s (rule 1)",
-           can_win ? "it does not come back:" : "back without a quorum it is ignored;",
+    why_if(out, "%s %s %s in %s",
+           can_win ? "unless the pre-vote succeeds," : "the pre-vote cannot find a quorum, so",
            node_name(node),
-           state_pre_votes_directly(state, node) ? "asks the others directly" : "stands again",
+           state_pre_votes_directly(state, node) ? "asks the others directly" : "tries again",
            short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data);
 }
 
@@ -213,49 +225,50 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     /* How long until it sends a pre-vote, if nothing happens before. */
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
-    struct phrase reason = why_phrase("stands in a moment");
+    struct phrase reason = why_phrase("is about to start a pre-vote");
     if (promised && leader != NODE_NONE)
-        reason = why_phrase("it has promised its vote to %s, leader of term %u, for another %s",
-                            node_name(leader), node_state->follows_term, left.data);
+        reason =
+            why_phrase("it follows %s, the leader of term %u, and its vote is valid for another %s",
+                       node_name(leader), node_state->follows_term, left.data);
     else if (!reach)
-        reason = why_phrase("no quorum, %s reachable, %u needed",
+        reason = why_phrase("it can reach only %s nodes, and a quorum is %u",
                             words_votes(state, state_component(state, node)).data,
                             state_quorum_size(state));
     else if (promised && node_state->voted == node)
-        reason = why_phrase("it has promised its vote to itself for another %s", left.data);
+        reason = why_phrase("its vote for itself is valid for another %s", left.data);
     else if (promised)
         /* Promised to another that it does not follow: that is the wait after a revival. */
-        reason = why_phrase("its vote may still be promised to %s, from before it died, for "
-                            "another %s",
-                            node_name(node_state->voted), left.data);
-    else if (node_state->tried_us != TIME_PAST && pre_vote_in_us > 0)
         reason =
-            why_phrase("lets others try before it stands, in %s", short_time(pre_vote_in_us).data);
+            why_phrase("its vote for %s, from before it was killed, may be valid for another %s",
+                       node_name(node_state->voted), left.data);
+    else if (node_state->tried_us != TIME_PAST && pre_vote_in_us > 0)
+        reason = why_phrase("lets others try first; its own pre-vote starts in %s",
+                            short_time(pre_vote_in_us).data);
     if (promised || !reach)
         why_answer(out, "%s does not lead: %s", name, reason.data);
     else
-        why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
-                   reason.data);
+        why_answer(out, "%s does not lead yet: it is free to vote, and %s", name, reason.data);
 
-    why_guard(out, true, "running: %s is neither down nor stalled", name);
+    why_guard(out, true, "running: %s is neither down nor paused", name);
+    out->line[out->count - 1].on_request = true;
     why_guard(out, !promised, "%s", decision_free_guard(state, node, now_us, !promised).data);
     guard_reach(state, node, out);
-    why_guard(out, false, "a candidate: it does not stand for election");
+    why_guard(out, false, "a candidate: it has not started a pre-vote");
     /* With RULE_PROMISE broken, a vote for another is no promise that could be renewed. */
     if (promised && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))
-        why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
+        why_so(out, "each heartbeat of %s renews the vote for %s", node_name(leader),
                short_time(state->elect.timers.promise_us).data);
 
     if (promised)
-        why_if(
-            out,
-            "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
-            node_name(node_state->voted), left.data, reach ? "" : ", but find no quorum");
+        why_if(out,
+               "without another heartbeat of %s, its vote expires in %s, and it can then start a "
+               "pre-vote%s",
+               node_name(node_state->voted), left.data, reach ? "" : ", which will find no quorum");
     else if (reach)
-        why_if(out, "it would vote for the first node that asks");
+        why_if(out, "it would vote for the first node that requests its vote in a higher term");
     else
-        why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
+        why_if(out, "it will keep trying, but it cannot win without a quorum");
 }
 
 static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
@@ -286,16 +299,16 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         status = node_state->started ? "is down" : "has not started";
         break;
     case STATUS_STALLED:
-        status = node_state->hung ? "waits for its disk" : "is stalled";
+        status = node_state->hung ? "waits for its disk" : "is paused";
         break;
     case STATUS_LEADER:
         status = "leads";
         break;
     case STATUS_LAPSED:
-        status = "leads nobody: its lease is over";
+        status = "no longer leads: its lease has expired";
         break;
     case STATUS_CANDIDATE:
-        status = "wants to lead";
+        status = "is a candidate";
         break;
     default:
         break;
@@ -323,7 +336,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         why_fact(out, "disk", "hangs");
     /* The clients of a real system write to each member, and read back what it has confirmed. */
     if (state->has_clients)
-        why_fact(out, "writes", "%s confirmed, %s found gone",
+        why_fact(out, "writes", "%s acknowledged, %s lost",
                  short_count(state->writes.node[node].acknowledged).data,
                  short_count(state->writes.node[node].lost).data);
 
@@ -332,15 +345,15 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
         !set_is_empty(rivals))
         why_so(out,
-               "it leads along with %s: an old leader goes on until it learns of a new "
-               "one, or gives up. What it confirms until then may be lost",
+               "it leads at the same time as %s. An old leader continues until it learns of a new "
+               "one or steps down, and the writes that it acknowledges until then may be lost",
                words_names(rivals).data);
 
     /* When it last heard from its leader.  In a real system (sends_packets) only a few
      * heartbeats have events, so it is left out there. */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
         (node_state->live || node_state->heartbeat_us != TIME_PAST))
-        why_fact(out, "heard it", "%s",
+        why_fact(out, "heard", "%s",
                  node_state->heartbeat_us == TIME_PAST
                      ? "never; another node told it"
                      : words_ago(time_minus(now_us, node_state->heartbeat_us)).data);
@@ -348,8 +361,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     if (node_state->live && node_state->role == ROLE_LEADER && node_state->lease_us != TIME_NEVER)
         why_fact(out, "lease", "until %s", words_moment(node_state->lease_us).data);
     if (report->woken_us != TIME_PAST)
-        why_fact(out, "woken", "%s, as it had asked",
-                 words_ago(time_minus(now_us, report->woken_us)).data);
+        why_fact(out, "timer", "fired %s", words_ago(time_minus(now_us, report->woken_us)).data);
     if (report->stored_us != TIME_PAST)
         why_fact(out, "stored", "%s, %s", report->stored,
                  words_ago(time_minus(now_us, report->stored_us)).data);

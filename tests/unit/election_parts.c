@@ -346,19 +346,21 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
         const char *text;
     } rows[] = {
         { INEQUALITY_PROMISE_COVERS_LEASE, offsetof(struct timers, promise_us), 280556, 280555,
-          "P*(1-rho) >= L*(1+rho) does not hold: P = 280555us, L = 275ms, rho = 10000 ppm (safety: "
-          "a lease ends before its promises)" },
+          "the vote timeout must outlast the lease, even if clocks drift: "
+          "vote-timeout 280555us, lease 275ms, drift 10000 ppm" },
         { INEQUALITY_TIMEOUT_COVERS_HOP, offsetof(struct timers, hop_timeout_us), 2001, 2000,
-          "TH > 2*d does not hold: TH = 2ms, d = 1ms (a healthy node must not be skipped)" },
+          "the hop timeout must be longer than two hops: "
+          "hop-timeout 2ms, hop 1ms" },
         { INEQUALITY_LEASE_COVERS_HEARTBEAT, offsetof(struct timers, lease_us), 165001, 165000,
-          "L > H + R does not hold: L = 165ms, H = 110ms, R = 55ms (a leader must renew before its "
-          "lease runs out)" },
+          "the lease must outlast a heartbeat interval and a round of the ring: "
+          "lease 165ms, heartbeat 110ms, round 55ms" },
         { INEQUALITY_PRE_VOTE_COVERS_RING, offsetof(struct timers, pre_vote_interval_us), 55001,
           55000,
-          "E > R does not hold: E = 55ms, R = 55ms (a pre-vote must return before its node starts "
-          "another)" },
+          "the pre-vote interval must be longer than a round of the ring: "
+          "pre-vote-interval 55ms, round 55ms" },
         { INEQUALITY_HEARTBEAT_COVERS_RING, offsetof(struct timers, heartbeat_us), 55000, 54999,
-          "H >= R does not hold: H = 54999us, R = 55ms (one heartbeat under way at a time)" },
+          "the heartbeat interval must be at least a round of the ring: "
+          "heartbeat 54999us, round 55ms" },
     };
     assert_int_equal(COUNT_OF(rows), INEQUALITY_COUNT);
     for (size_t i = 0; i < INEQUALITY_COUNT; i++) {
@@ -381,12 +383,11 @@ TEST(in_ticks_an_inequality_names_no_duration) {
     const struct timers t = { .promise_us = 36, .lease_us = 66, .drift_ppm = 0 };
     struct text text = text_in(buffer, sizeof buffer);
     timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 12, &text);
-    assert_string_equal(buffer,
-                        "P*(1-rho) >= L*(1+rho) does not hold: P = 3 ticks, L = 5.5 ticks, "
-                        "rho = 0 ppm (for safety, a lease must expire before its votes do)");
+    assert_string_equal(buffer, "the vote timeout must outlast the lease, even if clocks drift: "
+                                "vote-timeout 3 ticks, lease 5.5 ticks, drift 0 ppm");
     text = text_in(buffer, sizeof buffer);
     timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 36, &text);
-    assert_non_null(strstr(buffer, "P = 1 tick, L = 1.8 ticks"));
+    assert_non_null(strstr(buffer, "vote-timeout 1 tick, lease 1.8 ticks"));
 }
 
 /* ---- the leader's duty ---- */

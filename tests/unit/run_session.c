@@ -69,7 +69,7 @@ static bool set_up(const char *text) {
 TEST(a_warning_is_not_the_reason_for_a_refusal) {
     assert_false(set_up("nodes 3\nlease 1ms\n0s drift A 50000\n"));
     EXPECT_TEXT(complaints.lines, "t.ring:3:4: warning: [...]");
-    EXPECT_TEXT(complaints.first.text, "t.ring:2:1: L > H + R does not hold[...]");
+    EXPECT_TEXT(complaints.first.text, "t.ring:2:1: the lease must outlast[...]");
     assert_int_equal(complaints.exit, EXIT_USAGE);
 }
 
@@ -406,7 +406,7 @@ TEST(a_second_world_derives_its_own_timers_and_refuses_what_cannot_work) {
                        "quorum none, nodes 10 => follows\n"
                        "nodes=3               => it needs the nodes A to E, too: [...]\n"
                        "engine=threads        => the second cluster is always simulated\n"
-                       "lease=1ms             => L > H + R does not hold: L = 1ms, [...]\n");
+                       "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");
 }
 
 TEST(a_second_world_follows_another_history_from_its_beginning) {

@@ -129,7 +129,7 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
 
 TEST(every_key_changes_the_screen_on_each_of_its_pages) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
-        const int rows = way->page == &why_page ? 16 : 30; /* so that it has to scroll */
+        const int rows = way->page == &why_page ? 12 : 30; /* so that it has to scroll */
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))

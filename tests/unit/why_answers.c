@@ -1,5 +1,6 @@
 /* Every event and every state of a node has an answer to "why?", with its numbers.  trace_rig.h
  * explains the notation.  With five nodes and quorum majority L is 275 and P 280.556. */
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "election/elect.h"
@@ -89,39 +90,40 @@ static void step(const char *line, struct text *out) {
 
 TEST(a_node_has_an_answer_at_each_stage_of_an_election) {
     unstarted(5, QUORUM_MAJORITY);
-    STORY(step, "0 why A => A does not lead: it waits for the common start\n"
-                "0 ABCDE start\n"
-                "0 why B => B does not lead yet: it is free to vote, and stands in a moment "
-                "(rule 1)\n"
-                "0 A campaigns\n"
-                "0 A sends pre-vote to B\n"
-                "40 why A => A does not lead yet: it stands for election, for 40 ms so far\n"
-                "40 A is elected in term 1\n"
-                "40 AB vote for A in term 1\n"
-                "40 why A => A does not lead yet: it asks for votes in term 1, has 2 of 5 and "
-                "needs 3\n"
-                "50 A wins term 1 by ABC until 300, promised 320\n"
-                "61 why A => A leads in term 1 for another 239 ms, by the votes of A, B and C\n"
-                "200 why B => B does not lead: it has promised its vote to A, leader of term 1, "
-                "for another 120 ms\n"
-                "307 why A => A does not lead: its lease of term 1 ran out 7.0 ms ago\n"
-                "307 A is follower in term 1\n"
-                "315 why A => A does not lead yet: it is free to vote, and lets others try "
-                "before it stands, in 5.0 ms (rule 1)\n");
+    STORY(step,
+          "0 why A => A does not lead: it waits for the common start\n"
+          "0 ABCDE start\n"
+          "0 why B => B does not lead yet: it is free to vote, and is about to start a pre-vote\n"
+          "0 A campaigns\n"
+          "0 A sends pre-vote to B\n"
+          "40 why A => A does not lead yet: it started a pre-vote 40 ms ago\n"
+          "40 A is elected in term 1\n"
+          "40 AB vote for A in term 1\n"
+          "40 why A => A does not lead yet: it requests votes in term 1, has 2 of 5 and "
+          "needs 3\n"
+          "50 A wins term 1 by ABC until 300, promised 320\n"
+          "61 why A => A leads in term 1 for another 239 ms, by the votes of A, B and C\n"
+          "200 why B => B does not lead: it follows A, the leader of term 1, and its vote is valid "
+          "for another 120 ms\n"
+          "307 why A => A does not lead: its lease of term 1 expired 7.0 ms ago\n"
+          "307 A is follower in term 1\n"
+          "315 why A => A does not lead yet: it is free to vote, and lets others try first; its "
+          "own pre-vote starts in 5.0 ms\n");
 }
 
 TEST(so_has_one_that_is_stalled_dead_or_revived) {
     five(QUORUM_MAJORITY);
-    STORY(step, "50 A wins term 1 by ABCDE until 300\n"
-                "60 A stalls\n"
-                "270 why A => A still leads in term 1, though stalled: its lease runs for "
-                "another 30 ms\n"
-                "270 B stops\n"
-                "520 why A => A does not lead: it was stalled 460 ms ago\n"
-                "520 why B => B does not lead: it went down 250 ms ago\n"
-                "520 B starts in term 1, voted A, until 800\n"
-                "740 why B => B does not lead: its vote may still be promised to A, from before "
-                "it died, for another 60 ms\n");
+    STORY(step,
+          "50 A wins term 1 by ABCDE until 300\n"
+          "60 A stalls\n"
+          "270 why A => A still leads in term 1, although it is paused: its lease is valid for "
+          "another 30 ms\n"
+          "270 B stops\n"
+          "520 why A => A does not lead: it was paused 460 ms ago\n"
+          "520 why B => B does not lead: it went down 250 ms ago\n"
+          "520 B starts in term 1, voted A, until 800\n"
+          "740 why B => B does not lead: its vote for A, from before it was killed, may be valid "
+          "for another 60 ms\n");
 }
 
 /* ---- why something happened ---- */
@@ -133,7 +135,7 @@ TEST(a_bound_node_does_not_vote_and_says_when_it_would_have) {
     struct event on = event("296 D sends C's heartbeat to E, term 2");
     on.why = WHY_PROMISED;
     why_event(&ring, &(struct why_case){ .event = &came, .sent = &came, .answer = &on }, &why);
-    says(WHY_IS_FAILED, "free to vote: D has promised its vote to A for another 4.0 ms");
+    says(WHY_IS_FAILED, "free to vote: D's vote for A is valid for another 4.0 ms");
     says(WHY_IS_WHAT_IF, "4.0 ms later D would be free to vote, and would have voted for it");
     says(WHY_IS_SO, "it does not vote for it, but still passes it on");
 }
@@ -144,11 +146,11 @@ TEST(a_skip_names_what_is_in_the_way) {
     put_line("cut B > C");
     skip.skipped = C;
     ask(&skip, NULL, NULL);
-    says(WHY_IS_SO, "the link B > C is cut: the message is lost");
+    says(WHY_IS_SO, "the link from B to C is cut, so the message is lost");
     skip.node = C;
     skip.skipped = B;
     ask(&skip, NULL, NULL);
-    says(WHY_IS_SO, "the link B > C is cut: its answer is lost");
+    says(WHY_IS_SO, "the link from B to C is cut, so the answer is lost");
     put_line("B stops");
     ask(&skip, NULL, NULL);
     says(WHY_IS_SO, "B is down");
@@ -160,7 +162,7 @@ TEST(a_candidacy_long_after_the_last_promise_blames_no_single_heartbeat) {
     struct event candidacy = event("17000 B campaigns");
     candidacy.why = WHY_TURN;
     ask(&candidacy, NULL, NULL);
-    says(WHY_IS_WHAT_IF, "had it promised its vote within the last P = 280 ms, [...]");
+    says(WHY_IS_WHAT_IF, "had it voted within the last 280 ms, [...]");
 }
 
 static void five_without(enum rule rule) {
@@ -177,14 +179,15 @@ TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
     role.why = WHY_PRE_VOTE_WON;
     ask(&role, &home, &sent);
     assert_null(strstr(why.line[0].text, "with a quorum"));
-    says(WHY_IS_FAILED, "passed on by a quorum: 1 of 5 (B), 3 needed");
+    says(WHY_IS_FAILED,
+         "passed on by a quorum: 1 of 5 nodes (B) support the pre-vote, and a quorum is 3");
     says(WHY_IS_BROKEN, "rule pre-vote-quorum is broken: a pre-vote succeeds without a quorum");
 
     five_without(RULE_RETURNED_QUORUM);
     struct event lease = event("500 B leases term 1 by B");
     lease.why = WHY_QUORUM_VOTED;
     ask(&lease, NULL, NULL);
-    says(WHY_IS_FAILED, "the votes of a quorum: 1 of 5 (B), 3 needed");
+    says(WHY_IS_FAILED, "the votes of a quorum: it has 1 of 5 votes (B), and a quorum is 3");
     says(WHY_IS_BROKEN, "rule reply-quorum is broken: a candidate leads with too few votes");
 }
 
@@ -237,6 +240,24 @@ TEST(every_broken_rule_is_named_in_some_answer) {
 
 /* ---- no event is without an answer ---- */
 
+/* The first answer has no rule, no formula, no letter for a timer and no bare code of a property,
+ * and it still gives a reason. */
+static void check_first_answer(bool has_reasons) {
+    static const char *const unwanted[] = { "(rule ", "rule 0", " = ", "rho", "TH", "(S", "src/" };
+    static struct why plain;
+    plain = why;
+    why_make_plain(&plain);
+    assert_true(plain.count > 1 || !has_reasons);
+
+    for (const struct why_line *line = plain.line + 1; line < plain.line + plain.count; line++) {
+        assert_true(line->kind != WHY_IS_RULE && line->kind != WHY_IS_WHEN);
+        for (size_t i = 0; i < COUNT_OF(unwanted); i++) {
+            if (strstr(line->text, unwanted[i]) != NULL)
+                fail_with_answer(text_temp("`%s` is in the first answer", unwanted[i]));
+        }
+    }
+}
+
 /* Of an event that names no node of the ring there is not much to say. */
 static void check_answer(const struct event *about, const struct event *cause,
                          const struct event *sent) {
@@ -255,6 +276,7 @@ static void check_answer(const struct event *about, const struct event *cause,
         }
     }
     const bool has_reasons = has(WHY_IS_HELD) || has(WHY_IS_FAILED) || has(WHY_IS_SO);
+    check_first_answer(has_reasons);
     if (has(WHY_IS_RULE) && has(WHY_IS_SOURCE) && (has_reasons || is_strange))
         return;
     fail_with_answer("the rule, the source or the reasons are missing");

@@ -168,7 +168,7 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
 
     /* state_lapsed() are the nodes whose role is leader although their lease is over. */
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {
-        text_add(out, "over");
+        text_add(out, "expired");
         return STYLE_WARN;
     }
 
@@ -281,8 +281,8 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     row = draw_lines(cells, rect, row, STYLE_TITLE, touch_hint(link.data));
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
-                            reports_roles ? "★ follows  ☆ follows, though that leads no more"
-                                          : "★ acknowledges  ☆ its lease is over  v vote"));
+                            reports_roles ? "★ follows  ☆ follows a former leader"
+                                          : "★ follows  ☆ lease expired  v vote"));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows)
@@ -302,7 +302,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
 /* Draws the page: the table and below it the explanation, or only that if the table does not
  * fit. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    static const char *const headings[FIELDS] = { "leader", "heard", "promise", "lease", "vote" };
+    static const char *const headings[FIELDS] = { "leader", "heard", "vote", "lease", "voted" };
     const int table_rows = d->view->nodes + 1;
     struct rect rect = layout->body;
     if (rect.rows < table_rows) {

@@ -65,8 +65,8 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     } else {
         /* Only two kinds are sent directly: a pre-vote, and a heartbeat (the ring's token). */
         text_addf(out, "%s asks the others directly: %s", node_name(event->from),
-                  event->message == MESSAGE_PRE_VOTE ? "round the ring nobody was elected"
-                                                     : "the ring has failed its last token");
+                  event->message == MESSAGE_PRE_VOTE ? "a pre-vote on the ring has failed"
+                                                     : "its last heartbeat on the ring has failed");
     }
 }
 

@@ -509,9 +509,8 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
     if (event.kind != EVENT_VIOLATION)
         event_describe(&event, &text);
     else
-        text_addf(&text, "%s: %s %s", property_info[event.property].breach,
-                  property_name((enum property)event.property),
-                  event.expected ? "broken, as expected" : "BROKEN");
+        text_addf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
+                  property_info[event.property].breach);
 
     /* The line passes behind the lanes and behind all that is drawn already. */
     for (int col = GUTTER - 1; col <= end; col++) {
@@ -586,7 +585,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
     /* Only the quorum `active`, which strikes off dead nodes, has versions of its membership. */
     if (event->membership_version > 0)
-        text_addf(&when, ", active list %u", event->membership_version);
+        text_addf(&when, ", membership version %u", event->membership_version);
 
     /* A message that was discarded has arrived too.  drop_table[] has the words for why a
      * message was lost or discarded. */
@@ -630,12 +629,12 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (diagram.crowded)
         text_add(&heading, ", not all shown");
     if (state.held)
-        text_add(&heading, ", held: End follows");
+        text_add(&heading, ", scrolled: End follows the run");
     else if (canvas.stays)
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || sends_packets ? "the last election" : "nothing since");
     else if (d->playhead->past)
-        text_add(&heading, ", up to the playhead");
+        text_add(&heading, ", up to the moment shown");
 
     draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
     if (canvas.rect.rows == 0)
@@ -712,7 +711,8 @@ static void zoom(struct dashboard *d) {
         clamp(state.zoom + (d->key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
     int64_t middle_us = canvas.top_us + canvas.rect.rows * canvas.row_us / 2;
     if (wanted == state.zoom) {
-        answer_refuse(d, d->key == 'X' ? "as far as it goes" : "as near as it goes");
+        answer_refuse(d, d->key == 'X' ? "the diagram cannot zoom out further"
+                                       : "the diagram cannot zoom in further");
         return;
     }
 
@@ -854,9 +854,9 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
 static const struct key keys[] = {
     { "Up Down", pick_next, "pick",
       .help = "the event before or after, on the selected node's line" },
-    { "Enter", go_there, "go there", "look at the ring as it was at the picked event",
+    { "Enter", go_there, "go there", "look at the cluster as it was at the picked event",
       .useful = is_picked },
-    { "Z X", zoom, "zoom", "less time on the screen, or more", .also = "x" },
+    { "Z X", zoom, "zoom", "zoom in or out", .also = "x" },
     { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",
       .also = "WheelUp WheelDown Home" },
     { "End", follow, "follow", .help = "follow what happens; pick nothing" },

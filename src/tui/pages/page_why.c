@@ -42,7 +42,8 @@
 
 static struct {
     uint8_t node;
-    bool split;       /* the question is why two lead */
+    bool split;       /* the question is about a split brain */
+    bool shows_rule;  /* the user has asked for the rule and all of its conditions */
     int64_t shown_us; /* when it was asked */
     size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
     char question[64], event_heading[96];
@@ -132,6 +133,8 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
  * selected node.  Returns true: the sheet always opens. */
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
+    state.shows_rule = false;
+
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
@@ -153,15 +156,23 @@ static void write_link(const struct dashboard *d, struct text *out) {
     actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
     /* This adds nothing if there is no such event. */
     actions_add_event(d, state.number, out);
+    if (state.shows_rule)
+        actions_add(out, "rule");
     if (earlier)
         actions_add_now(d, out);
 }
 
-/* Opens the sheet for a link's action "why [NODE] [MOMENT]", whose arguments are in `in`.
+/* Opens the sheet for a link's action "why [NODE] [MOMENT]", whose arguments are in `in`,
+ * or shows the rule for the action "rule".
  * Returns false if the moment names no event. */
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
+    if (text_equal(word, "rule")) {
+        state.shows_rule = true;
+        return true;
+    }
+
     /* The node is optional.  Opening the sheet asks the first question, as its key does. */
     reader_node(in, &node);
     if (reader_more(in) && !actions_read_event(d, in, &number))
@@ -210,15 +221,53 @@ void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char
     }
 }
 
+/* Adds an answer about the built-in election as plain sentences, below `heading`.  A mark shows
+ * which of them speak for what was asked, and which against. */
+static void add_plain(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                      const struct why *whole) {
+    static struct why why; /* large */
+    why = *whole;
+    why_make_plain(&why);
+    sheet->label_cols = 2;
+    sheet->shrinks = d->cols > SHEET_COLS;
+    sheet_line(sheet, STYLE_DIM, heading);
+
+    for (const struct why_line *line = why.line; line < why.line + why.count; line++) {
+        if (line->kind == WHY_IS_SAYS)
+            sheet_line(sheet, STYLE_TITLE, line->text);
+        else if (line->kind == WHY_IS_HELD)
+            sheet_add(sheet, STYLE_GOOD, d->ascii ? "+" : "✓", STYLE_PLAIN, line->text);
+        else if (line->kind == WHY_IS_FAILED || line->kind == WHY_IS_BROKEN)
+            sheet_add(sheet, STYLE_BAD, d->ascii ? "x" : "✗", STYLE_PLAIN, line->text);
+        else
+            sheet_add(sheet, STYLE_DIM, "", STYLE_PLAIN, line->text);
+    }
+}
+
 /* Adds the stored answers to the sheet: first about the node, then about the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
+    const bool is_plain =
+        subject_info[d->view->header.subject].has_known_rules && !state.shows_rule;
+    void (*const add)(const struct dashboard *, struct sheet *, const char *, const struct why *) =
+        is_plain ? add_plain : why_add_to_sheet;
     sheet->title = state.question;
-    why_add_to_sheet(d, sheet,
-                     text_temp("at %s, when you asked", words_moment(state.shown_us).data),
-                     &state.of_node);
+    add(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).data),
+        &state.of_node);
+
     /* An empty line between the two answers. */
     sheet->row++;
-    why_add_to_sheet(d, sheet, state.event_heading, &state.of_event);
+    add(d, sheet, state.event_heading, &state.of_event);
+}
+
+/* Shows the rule behind the answers with all of its conditions, or hides it again. */
+static void toggle_rule(struct dashboard *d) {
+    if (!subject_info[d->view->header.subject].has_known_rules) {
+        answer_refuse(d, "only the rules of the built-in election are known");
+        return;
+    }
+
+    state.shows_rule = !state.shows_rule;
+    page_sheet_state(d, &why_page)->top = 0;
 }
 
 /* Is there an event that was asked about?  If not, it tells the user so. */
@@ -264,7 +313,9 @@ static void go_there(struct dashboard *d) {
 }
 
 static const struct key keys[] = {
-    { "Enter", go_there, "go there", .help = "look at the ring as it was then" },
+    { "v", toggle_rule, "the rule",
+      "show or hide the rule that decided, with all of its conditions", .when = IF_BUILTIN },
+    { "Enter", go_there, "go there", .help = "look at the cluster as it was then" },
     { "Left Right", other_event, "earlier, later",
       "the event before or after; , and . stop at each message, too", .also = ", ." },
     { "Tab 1-9", other_node, "node", "ask about another node", .also = "0 S-Tab" },
@@ -283,5 +334,5 @@ const struct page why_page = {
     .open = open_why,
     .write_link = write_link,
     .read_link = read_link,
-    .link_words = (const char *const[]){ "why", NULL },
+    .link_words = (const char *const[]){ "why", "rule", NULL },
 };

@@ -67,7 +67,7 @@ static bool open_wrong(struct dashboard *d) {
     if (subject_info[d->session->header.subject].runs_in_real_time)
         return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
     if (d->session->header.engine == ENGINE_CHECK)
-        return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
+        return answer_refuse(d, "a trace from `check` cannot be continued: run `check` again");
     /* The first returns why the run cannot fork here, or NULL; the second tells the user itself
      * if no key may act. */
     if (dashboard_why_no_branch(d) != NULL)
@@ -77,7 +77,7 @@ static bool open_wrong(struct dashboard *d) {
 
     struct fault_search *search = calloc(1, sizeof *search);
     if (search == NULL)
-        return answer_refuse(d, "no search: out of memory");
+        return answer_refuse(d, "there is not enough memory for the search");
 
     search->parent = d->session;
     search->past = &d->playhead->history;
@@ -153,13 +153,13 @@ static void make_branch(struct dashboard *d, const struct fault_search *search) 
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (d->view->property[i].first_us == TIME_PAST || (search->ignored >> i & 1) != 0)
             continue;
-        text_addf(&plan, ": %s (%s)", property_info[i].breach, property_info[i].name);
+        text_addf(&plan, ": %s", property_info[i].breach);
         text_copy(state.detail, sizeof state.detail, d->view->property[i].detail);
         answer_with(d, "branch %d: %s", d->branches.count, plan.data);
         return;
     }
 
-    answer_refuse(d, "the programs did not do the same on the branch");
+    answer_refuse(d, "the programs behaved differently on the new branch");
 }
 
 /* Searches for one turn of the loop.  When the search ends or its time is up, a plan that was
@@ -199,7 +199,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (search->stage == FAULT_SEARCH_FAILED)
         text_addf(&says, "No answer: %s", search->session.info.text);
     else if (search->stage != FAULT_SEARCH_SEARCHING)
-        text_addf(&says, "Yes: %s", state.over ? state.plan : "looking for a shorter way...");
+        text_addf(&says, "Yes: %s", state.over ? state.plan : "looking for a shorter sequence...");
     else if (!state.over)
         text_addf(&says, "Searching at depth %d... Esc cancels.", search->depth);
     else if (steps > 0)
@@ -214,7 +214,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (search->stage == FAULT_SEARCH_FAILED)
         return;
     if (search->ignored != 0)
-        sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
+        sheet_line(sheet, STYLE_WARN,
+                   "A property was violated already, so the search looks only for others.");
 
     /* make_branch() has set `detail` if the branch shows the violation. */
     if (state.detail[0] != '\0') {
@@ -226,14 +227,15 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     }
 
     sheet_line(sheet, STYLE_PLAIN,
-               text_temp("Ways tried from %s: %s, of them long and random: %s.",
+               text_temp("Sequences of faults tried from %s: %s (%s of them long and random).",
                          words_moment(search->t_us).data, short_count(search->tried).data,
                          short_count(search->drawn).data));
-    sheet_line(sheet, STYLE_DIM,
-               "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "
-               "leader resign, repairs, or waits. `ringleader check` and `sweep` go further.");
+    sheet_line(
+        sheet, STYLE_DIM,
+        "A step kills, pauses or isolates a node, cuts a link, partitions the network, makes the "
+        "leader resign, repairs a fault, or waits. `ringleader check` and `sweep` go further.");
     if (subject_info[d->view->header.subject].runs_command)
-        sheet_line(sheet, STYLE_DIM, "Here each way starts the programs again, which is slow.");
+        sheet_line(sheet, STYLE_DIM, "Each try starts the programs again, so the search is slow.");
 }
 
 const struct page wrong_page = {
