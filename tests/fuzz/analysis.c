@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "logs/analyse/analysis.h"
+#include "logs/analyse/findings.h"
 #include "logs/read/input.h"
 #include "logs/read/reader.h"
 #include "logs/report/account.h"

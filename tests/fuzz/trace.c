@@ -1,6 +1,6 @@
-/* Goal: no trace, whoever wrote it, breaks its reader or the judges, and what was read is written
- * as it was understood.  Method: every line is read, written, read and written again; its event
- * goes into a monitor. */
+/* Goal: no trace, whoever wrote it, breaks its reader, the judges or `outage`, and what was read is
+ * written as it was understood.  Method: every line is read, written, read and written again; its
+ * event goes into a monitor and into a chronicle. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,9 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "judge/monitor.h"
+#include "logs/report/account.h"
+#include "logs/report/chronicle.h"
+#include "logs/report/from_trace.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
 
@@ -45,7 +48,8 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     must(strcmp(first, second) == 0, "writing twice differs");
 }
 
-int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+/* Reads as far as the trace is valid.  *reader is set once there is a header. */
+static void read_trace(const uint8_t *data, size_t size, struct from_trace **reader) {
     static struct trace_line record;
     struct trace_header header = { .elect.nodes = 0 };
     int64_t t_us = 0;
@@ -60,18 +64,34 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");
         must(column >= 1 && (size_t)column <= end - at + 1, "the column is outside the line");
         if (err != ERR_NONE || begun == (record.kind == LINE_HEADER))
-            return 0;
+            return;
         if (!begun) {
             header = record.header;
             monitor_init(&monitor, &header, NULL);
+            *reader = from_trace_begin(&header);
+            must(*reader != NULL, "no reader");
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT)
             continue;
         if (record.event.t_us < t_us)
-            return 0; /* run/trace_source.c refuses it */
+            return; /* run/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
+        from_trace_event(*reader, &record.event);
     }
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct from_trace *reader = NULL;
+    read_trace(data, size, &reader);
+    if (reader == NULL)
+        return 0;
+
+    struct account account;
+    struct chronicle *chronicle = from_trace_end(reader, false);
+    must(chronicle != NULL && account_make(&account, chronicle, false) == ERR_NONE, "no account");
+    account_free(&account);
+    chronicle_free(chronicle);
     return 0;
 }

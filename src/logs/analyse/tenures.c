@@ -675,7 +675,7 @@ static bool track_to_successor(struct tracker *self) {
         own_report = quit;
 
     /* With coarse stamps, the line that it is asked to stop may come after the other's win.
-     * Case: etcd, tests/transcripts/logs_story.txt "With whole seconds a hand-over is". */
+     * Case: etcd, tests/transcripts/logs_story.txt "With whole seconds a switchover is". */
     const bool in_time = stepped_down_in_time(self, step_down, won);
     const bool stops_late =
         in_time && self->stopping == NULL && find_stopping(self, self->unread, quit);
