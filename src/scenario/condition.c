@@ -639,9 +639,9 @@ void condition_explain(const struct condition *self, const struct condition_watc
             node_state->lease_us != TIME_NEVER)
             text_addf(out, "; its lease lasts %s", short_time(node_state->lease_us - now_us).data);
         else if (self->kind == CONDITION_ROLE)
-            text_addf(out, "; %s is %s", name, status_word(status_of(state, node, now_us)));
+            text_addf(out, "; %s is %s", name, status_name(status_of(state, node, now_us)));
         else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
-            text_addf(out, "; %s tells no term", name);
+            text_addf(out, "; %s reports no term", name);
         else if (self->kind == CONDITION_TERM)
             text_addf(out, "; %s is in term %s", name, short_term(node_state->term).data);
     }

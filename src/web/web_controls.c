@@ -401,7 +401,7 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     const uint8_t leader = state_acknowledged(state, node, d->now_us);
     struct node_set unreached = SET_EMPTY;
     text_addf(out, "%s: %s, term %u", node_name(node),
-              status_word(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
+              status_name(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
     if (leader != NODE_NONE && leader != node)
         text_addf(out, ", follows %s", node_name(leader));
 

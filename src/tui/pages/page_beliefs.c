@@ -48,7 +48,7 @@
 
 enum {
     NAME_COLS = 5, /* "▸A ● " */
-    WORD_COLS = 9, /* "follower " */
+    WORD_COLS = 9, /* "candidate"; the columns of links begin with a blank */
     FIELD_COLS = 8,
     LINK_COLS_MIN = 3,
     LINK_COLS_MAX = 6,

@@ -256,8 +256,8 @@ static void draw_lane(const struct canvas *canvas, int lane) {
         cells_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
-        /* 11 columns hold name, glyph, a word of up to 8 letters, and a blank. */
-        const char *word = canvas->spacing >= 11 ? status_word(status) : "";
+        /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
+        const char *word = canvas->spacing >= 12 ? status_word(status) : "";
         if (selected)
             cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
 

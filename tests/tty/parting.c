@@ -1,0 +1,33 @@
+/* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of its run. */
+#include <stdio.h>
+
+#include "tty/lib_pty.h"
+
+static struct pty pty;
+
+/* Opens the dashboard with these arguments, waits until it shows `ready`, and quits. */
+static void visit(const char *const *args, const char *ready) {
+    pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
+    ok(pty_shows(&pty, ready), "the dashboard shows `%s`", ready);
+    pty_type(&pty, "q");
+    ok(pty_end(&pty) == 0, "q ends it");
+}
+
+int main(void) {
+    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--do", "1s kill A",
+                                 "--at", "3s", NULL },
+          "B leads");
+    ok(pty_has(&pty, 0, "PASS  after 3.0 s: no violation\r\n      failover "),
+       "the verdict is printed, and below it the numbers");
+    pty_close(&pty);
+
+    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--quorum", "none",
+                                 "--beside", "quorum majority", "--do", "1s isolate A", "--at",
+                                 "3s", NULL },
+          "SPLIT BRAIN");
+    ok(pty_has(&pty, 0, "FAIL  quorum none, after 3.0 s: split brain of A and B\r\n") &&
+           pty_has(&pty, 0, "PASS  quorum majority, after "),
+       "each of two clusters has its own verdict");
+    pty_close(&pty);
+    return tap_end();
+}

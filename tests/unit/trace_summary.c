@@ -1,0 +1,197 @@
+/* The four numbers of traces that are written by hand, and the intervals behind them. */
+#include "trace/summary.h"
+
+#include "trace/state.h"
+
+#include "test.h"
+#include "trace_rig.h"
+
+static struct state state;
+static struct summary_intervals intervals;
+static char told[400];
+static struct text told_text;
+static int64_t sum_us[SUMMARY_TIMES];
+
+static void on_interval(struct summary_intervals *self, const struct summary_interval *interval) {
+    sum_us[interval->number] += interval->until_us - interval->from_us;
+    text_addf(&told_text, "%s%s %d-%d", told_text.length > 0 ? ", " : "",
+              summary_info[interval->number].name, (int)(interval->from_us / US_PER_MS),
+              (int)(interval->until_us / US_PER_MS));
+}
+
+static void fold(const struct event *event) {
+    summary_intervals_advance(&intervals, &state, event->t_us);
+    state_event(&state, event);
+}
+
+/* Three nodes of this kind, of which none runs yet. */
+static void begin(enum subject subject, bool has_clients) {
+    trace_begin_programs(fold);
+    trace.header.subject = subject;
+    trace.header.has_clients = has_clients;
+    trace.header.elect.timers.promise_us = MS(100);
+    state_init(&state, &trace.header);
+
+    intervals = (struct summary_intervals){ .put = on_interval };
+    told_text = text_in(told, sizeof told);
+    memset(sum_us, 0, sizeof sum_us);
+}
+
+/* Writes from one millisecond to another, which `node` has acknowledged or lost. */
+static void put_writes(enum event_kind kind, uint8_t node, bool by_leader, int from_ms,
+                       int until_ms) {
+    struct event event = blank_event(kind, node);
+    event.by_leader = by_leader;
+    event.write_count = 10;
+    event.first_write_us = MS(from_ms);
+    event.last_write_us = MS(until_ms) - 1;
+    fold(&event);
+}
+
+/* Beside the lines of the rig: `numbers`, `intervals` (which ends the run), `ready` and `checked`.
+ */
+static void play(const char *line, struct text *out) {
+    line = take_time(line);
+    if (text_equal(line, "numbers")) {
+        const struct summary summary = summary_of(&state, trace.now_us);
+        summary_describe(&summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, out);
+    } else if (text_equal(line, "intervals")) {
+        summary_intervals_end(&intervals, &state, trace.now_us);
+        text_add(out, told);
+    } else if (text_equal(line, "ready") || text_equal(line, "checked")) {
+        struct event event = blank_event(line[0] == 'r' ? EVENT_READY : EVENT_READ, NODE_NONE);
+        event.checked_until_us = trace.now_us;
+        fold(&event);
+    } else if (*line != '\0') {
+        put_line(line);
+    }
+}
+
+TEST(the_first_election_is_no_downtime_and_a_lost_leader_is_told_from_one_that_stayed) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "90 numbers  => no leader was elected\n"
+                "100 A leads term 1\n"
+                "200 numbers => no failover, no downtime, no split brain\n"
+                "200 A stops\n"
+                "250 numbers => no new leader, downtime 50 ms, no split brain\n"
+                "260 A starts\n"
+                "270 A leads term 2\n"
+                "300 numbers => no failover, downtime 70 ms, no split brain\n");
+}
+
+TEST(downtime_is_the_total_and_failover_the_longest) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads term 1\n"
+                "100 A stops\n"
+                "180 B leads term 2\n"
+                "190 A starts\n"
+                "300 B stalls\n"
+                "330 C leads term 3\n"
+                "400 numbers   => failover 80 ms, downtime 110 ms, no split brain\n"
+                "400 intervals => failover 100-180, downtime 100-180, failover 300-330, "
+                "downtime 300-330\n");
+}
+
+TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads term 1\n"
+                "100 isolate A\n"
+                "160 B leads term 2\n"
+                "500 numbers => failover 60 ms, downtime 60 ms, no split brain\n");
+    assert_int_equal(summary_of(&state, MS(500)).claimed_us, MS(340));
+}
+
+TEST(a_leader_with_a_lease_serves_until_that_expires) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads term 1 until 200\n"
+                "100 isolate A\n"
+                "170 B leads term 2 until 300\n"
+                "350 numbers   => failover 70 ms, downtime 50 ms, split brain 30 ms\n"
+                "350 intervals => failover 100-170, downtime 300-350, split brain 170-200\n");
+}
+
+TEST(a_fault_that_the_leader_survived_does_not_begin_a_later_failover) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads term 1\n"
+                "20 isolate A\n"
+                "30 heal\n"
+                "40 isolate C\n"
+                "900 A is follower in term 1\n"
+                "925 B leads term 2\n"
+                "950 numbers => failover 25 ms, downtime 35 ms, no split brain\n");
+}
+
+TEST(the_end_of_a_split_brain_is_no_failover) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads\n"
+                "100 isolate A\n"
+                "150 B leads\n"
+                "900 heal\n"
+                "910 B is follower\n"
+                "999 intervals => failover 100-150, split brain 150-910\n");
+}
+
+TEST(without_clients_it_is_unknown_whether_two_claimants_of_a_real_system_act) {
+    begin(SUBJECT_SYSTEM, false);
+    STORY(play, "0 ABC starts\n"
+                "10 A leads\n"
+                "20 numbers  => no leader was elected\n"
+                "50 ready\n"
+                "100 isolate A\n"
+                "140 numbers => no failover, no downtime, no split brain\n"
+                "150 B leads\n"
+                "200 numbers => failover 50 ms, no downtime, split brain not measured\n");
+}
+
+/* A is isolated at 1 s, and B leads from 3 s on.  The clients cannot name a leader. */
+static void partition_a_system(int a_writes_until_ms) {
+    begin(SUBJECT_SYSTEM, true);
+    STORY(play, "0 ABC starts\n0 A leads\n0 ready\n1000 isolate A\n3000 B leads\n6000\n");
+    put_writes(EVENT_ACKNOWLEDGED, 0, false, 0, a_writes_until_ms);
+    put_writes(EVENT_ACKNOWLEDGED, 1, false, 3500, 6000);
+}
+
+TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
+    partition_a_system(1000);
+    STORY(play, "6000 numbers => failover 2.0 s, downtime 2.5 s, no split brain, "
+                "lost writes not measured\n"
+                "6000 checked\n"
+                "6000 numbers => failover 2.0 s, downtime 2.5 s, no split brain, no lost writes\n"
+                "6000 isolate B\n"
+                "6001 heal\n"
+                "6001 numbers => failover 2.0 s, downtime 2.5 s, no split brain, "
+                "lost writes not measured\n");
+}
+
+TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
+    partition_a_system(6000);
+    STORY(play, "6000 numbers => failover 2.0 s, no downtime, split brain 2.5 s, "
+                "lost writes not measured\n");
+    put_writes(EVENT_LOST, 0, false, 1000, 6000);
+    STORY(play,
+          "6000 numbers => failover 2.0 s, downtime 2.5 s, split brain 2.5 s, 10 lost writes\n"
+          "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
+}
+
+TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
+    begin(SUBJECT_SYSTEM, true);
+    STORY(play, "0 ABC starts\n0 A leads\n0 ready\n");
+    for (int i = 0; i < 3 * WRITE_SPANS_MAX; i++) {
+        trace.now_us = MS(2000 * i + 1000);
+        put_writes(EVENT_ACKNOWLEDGED, 0, true, 2000 * i, 2000 * i + 1000);
+        put_writes(EVENT_ACKNOWLEDGED, 1, true, 2000 * i + 900, 2000 * i + 1000);
+    }
+
+    const struct summary summary = summary_of(&state, trace.now_us);
+    summary_intervals_end(&intervals, &state, trace.now_us);
+    assert_int_equal(summary.split_brain_us, 3 * WRITE_SPANS_MAX * MS(100));
+    assert_int_equal(sum_us[SUMMARY_SPLIT_BRAIN], summary.split_brain_us);
+    assert_true(summary.downtime_us >= (3 * WRITE_SPANS_MAX - 1) * MS(1000));
+    assert_int_equal(sum_us[SUMMARY_DOWNTIME], summary.downtime_us);
+}
