@@ -134,6 +134,12 @@ static void write_again(const struct options *options, const struct scenario_job
     if (options_has(options, "strict-liveness"))
         text_add(&out, " --strict-liveness");
 
+    /* --require has a bit for each property, and the bit PROPERTY_COUNT for `all`. */
+    for (enum property i = 0; i <= PROPERTY_COUNT; i++) {
+        if ((options_word_bits(options, "require", 0) >> i & 1) != 0)
+            text_addf(&out, " --require %s", i < PROPERTY_COUNT ? property_name(i) : "all");
+    }
+
     add_arguments(options, job, &out);
     if (out.cut)
         outcome->again[0] = '\0';

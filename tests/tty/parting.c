@@ -23,9 +23,9 @@ int main(void) {
 
     visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--quorum", "none",
                                  "--beside", "quorum majority", "--do", "1s isolate A", "--at",
-                                 "3s", NULL },
+                                 "6s", NULL },
           "SPLIT BRAIN");
-    ok(pty_has(&pty, 0, "FAIL  quorum none, after 3.0 s: split brain of A and B\r\n") &&
+    ok(pty_has(&pty, 0, "FAIL  quorum none, after 6.0 s: split brain of A and B\r\n") &&
            pty_has(&pty, 0, "PASS  quorum majority, after "),
        "each of two clusters has its own verdict");
     pty_close(&pty);

@@ -244,7 +244,7 @@ TEST(l1_in_a_half_connected_ring_leaders_may_change_only_until_the_bound) {
             JUDGE("1400");
         JUDGE("%s => L1\n9000", change);
     }
-    EXPECT_TEXT(details, "[...]B's lease lapsed[...]");
+    EXPECT_TEXT(details, "[...]B's lease expired[...]");
 }
 
 TEST(l1_after_any_fault_a_half_connected_ring_may_elect_again) {
@@ -282,7 +282,7 @@ TEST(l3_a_follower_that_crashes_and_returns_may_not_cost_the_leader_its_place) {
         JUDGE("%s => L3", loss);
     }
     STORY(judge, "details => L3 stability: A was deposed although nothing but revivals and "
-                 "crashes of followers disturbed the ring\n"
+                 "kills of followers disturbed the ring\n"
                  "310 C wins term 2 by ABC\n");
 }
 

@@ -307,8 +307,8 @@ TEST(what_cannot_be_judged_is_named_with_the_reason) {
     JUDGE("1 A leads term 1");
     const struct unjudged unjudged = monitor_unjudged(&monitor, MS(1));
     unjudged_describe(&unjudged, &text);
-    EXPECT_TEXT(text.data, "S2 (no node [...] a lease), S6 (no node [...] whom it follows), "
-                           "L1 (give --recover)");
+    EXPECT_TEXT(text.data, "S2 (single leader): no node [...] a lease; S6 (known leader): no node "
+                           "[...] whom it follows; L1 (recovery): give --recover");
 }
 
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {

@@ -182,22 +182,23 @@ TEST(s4_half_of_the_nodes_are_too_few) {
                  "details => S4 quorum certificate: A's lease of term 7 rests on 1 vote (A); "
                  "a quorum takes 2 "
                  "| S5 lease within votes: A's lease runs for another 100 ms, but only the "
-                 "promises of A last as long\n");
+                 "votes of A last as long\n");
 }
 
 TEST(s4_with_quorum_active_the_current_list_counts) {
     ring_of(4, QUORUM_ACTIVE);
-    STORY(judge,
-          "0 A wins term 1 by ABC until 100, promised 900\n"
-          "10 list 2 ABC\n"
-          "20 A leases term 1 by AB\n"
-          "25 A leases term 1 by AB, list 1 => S4\n"
-          "details => S4 quorum certificate: A's lease was counted by list version 1, but the "
-          "list is at version 2\n"
-          "30 list 3 CD\n"
-          "40 A leases term 1 by AB => S4 S5\n"
-          "50 list 4 -\n"
-          "60 A leases term 1 by ABC => S4\n");
+    STORY(
+        judge,
+        "0 A wins term 1 by ABC until 100, promised 900\n"
+        "10 list 2 ABC\n"
+        "20 A leases term 1 by AB\n"
+        "25 A leases term 1 by AB, list 1 => S4\n"
+        "details => S4 quorum certificate: A's lease was counted by membership version 1, but the "
+        "membership is at version 2\n"
+        "30 list 3 CD\n"
+        "40 A leases term 1 by AB => S4 S5\n"
+        "50 list 4 -\n"
+        "60 A leases term 1 by ABC => S4\n");
 }
 
 TEST(s4_a_lease_that_is_restated_for_a_new_clock_rate_is_no_new_grant) {
@@ -404,16 +405,17 @@ TEST(s7_a_cut_takes_what_is_on_the_link_at_that_moment_and_no_more) {
 
 TEST(s7_nothing_arrives_at_a_node_that_does_not_run) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 AB start\n"
-                 "0 A sends #1 to B\n"
-                 "0 A sends #2 to B\n"
-                 "0 A sends #3 to C\n"
-                 "1 C gets #3 from A => S7\n"
-                 "1 B stops\n"
-                 "2 B gets #1 from A => S7\n"
-                 "details => S7 channel: message 1 from A to B was delivered to a node that is down\n"
-                 "3 B starts\n"
-                 "4 B gets #2 from A\n");
+    STORY(judge,
+          "0 AB start\n"
+          "0 A sends #1 to B\n"
+          "0 A sends #2 to B\n"
+          "0 A sends #3 to C\n"
+          "1 C gets #3 from A => S7\n"
+          "1 B stops\n"
+          "2 B gets #1 from A => S7\n"
+          "details => S7 channel: message 1 from A to B was delivered to a node that is down\n"
+          "3 B starts\n"
+          "4 B gets #2 from A\n");
 }
 
 TEST(s7_a_node_may_drop_a_message_that_has_arrived_but_the_channel_may_not) {
@@ -430,7 +432,7 @@ TEST(s7_says_when_its_table_is_full_and_loses_nothing) {
         JUDGE("0 A sends #%d to B", 3 * i);
     STORY(judge, "0 A sends to B => S7\n"
                  "details => S7 channel: message 24577 from A to B is one more in flight than "
-                 "can be judged\n");
+                 "can be checked\n");
     for (int i = 2; i <= FLYING_MAX; i += 2)
         JUDGE("1 B drops #%d from A, reason loss", 3 * i);
     for (int i = 1; i <= FLYING_MAX; i += 2)
@@ -454,8 +456,8 @@ TEST(s8_the_fence_lets_no_lower_token_pass) {
                  "with 3\n"
                  /* Nor may a write show a token that its node never had. */
                  "316 A bounces in term 3 => S8\n"
-                 "details => S8 fencing: A's write shows fencing token 3, under which it never "
-                 "worked\n"
+                 "details => S8 fencing: A's write shows fencing token 3, with which it never "
+                 "wrote\n"
                  "317 C bounces in term 3 => S8\n");
 }
 

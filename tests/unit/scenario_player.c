@@ -254,14 +254,14 @@ TEST(the_leader_has_an_unexpired_lease_of_the_highest_term_and_then_the_first_na
 TEST(a_node_goes_through_every_status_and_leads_while_stalled_but_not_after_a_restart) {
     load("");
     STORY(ask_state, "0                         => nobody leads, A is follower\n"
-                     "1ms A campaigns           => nobody leads, A is standing\n"
-                     "50999us                   => nobody leads, A is standing\n"
+                     "1ms A campaigns           => nobody leads, A is pre-vote\n"
+                     "50999us                   => nobody leads, A is pre-vote\n"
                      "51ms                      => nobody leads, A is follower\n"
-                     "52ms A elected            => nobody leads, A is elected\n"
+                     "52ms A elected            => nobody leads, A is candidate\n"
                      "53ms A leads until 100ms  => A leads, A is leader\n"
-                     "100ms                     => nobody leads, A is lapsed\n"
+                     "100ms                     => nobody leads, A is expired\n"
                      "101ms A lease until 1s    => A leads, A is leader\n"
-                     "102ms A stall             => A leads, A is stalled\n"
+                     "102ms A stall             => A leads, A is paused\n"
                      "103ms A stop              => nobody leads, A is down\n"
                      "104ms A start             => nobody leads, A is follower\n");
 }
@@ -457,7 +457,7 @@ TEST(a_refused_write_counts_only_after_the_previous_line) {
 TEST(an_outage_is_judged_once_when_it_is_over_or_too_long) {
     load("0s expect outage below 5ms\n+0s note x\n+8ms expect outage below 5ms\n"
          "+0s expect outage below 2P\n");
-    STORY(run, "0                     => until 5ms\n"
+    STORY(run, "0                     => until 2005ms\n"
                "4ms C leads until 6ms => 1 holds, note x\n"
                "4ms ack               => until 12ms\n"
                "12ms => 3 fails: expect outage below 5ms (nobody leads; the cluster was down for "

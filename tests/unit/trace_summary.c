@@ -6,7 +6,7 @@
 #include "test.h"
 #include "trace_rig.h"
 
-static struct state state;
+static struct state cluster;
 static struct summary_intervals intervals;
 static char told[400];
 static struct text told_text;
@@ -20,8 +20,8 @@ static void on_interval(struct summary_intervals *self, const struct summary_int
 }
 
 static void fold(const struct event *event) {
-    summary_intervals_advance(&intervals, &state, event->t_us);
-    state_event(&state, event);
+    summary_intervals_advance(&intervals, &cluster, event->t_us);
+    state_event(&cluster, event);
 }
 
 /* Three nodes of this kind, of which none runs yet. */
@@ -30,7 +30,7 @@ static void begin(enum subject subject, bool has_clients) {
     trace.header.subject = subject;
     trace.header.has_clients = has_clients;
     trace.header.elect.timers.promise_us = MS(100);
-    state_init(&state, &trace.header);
+    state_init(&cluster, &trace.header);
 
     intervals = (struct summary_intervals){ .put = on_interval };
     told_text = text_in(told, sizeof told);
@@ -53,10 +53,10 @@ static void put_writes(enum event_kind kind, uint8_t node, bool by_leader, int f
 static void play(const char *line, struct text *out) {
     line = take_time(line);
     if (text_equal(line, "numbers")) {
-        const struct summary summary = summary_of(&state, trace.now_us);
+        const struct summary summary = summary_of(&cluster, trace.now_us);
         summary_describe(&summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, out);
     } else if (text_equal(line, "intervals")) {
-        summary_intervals_end(&intervals, &state, trace.now_us);
+        summary_intervals_end(&intervals, &cluster, trace.now_us);
         text_add(out, told);
     } else if (text_equal(line, "ready") || text_equal(line, "checked")) {
         struct event event = blank_event(line[0] == 'r' ? EVENT_READY : EVENT_READ, NODE_NONE);
@@ -101,7 +101,7 @@ TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
                 "100 isolate A\n"
                 "160 B leads term 2\n"
                 "500 numbers => failover 60 ms, downtime 60 ms, no split brain\n");
-    assert_int_equal(summary_of(&state, MS(500)).claimed_us, MS(340));
+    assert_int_equal(summary_of(&cluster, MS(500)).claimed_us, MS(340));
 }
 
 TEST(a_leader_with_a_lease_serves_until_that_expires) {
@@ -188,8 +188,8 @@ TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
         put_writes(EVENT_ACKNOWLEDGED, 1, true, 2000 * i + 900, 2000 * i + 1000);
     }
 
-    const struct summary summary = summary_of(&state, trace.now_us);
-    summary_intervals_end(&intervals, &state, trace.now_us);
+    const struct summary summary = summary_of(&cluster, trace.now_us);
+    summary_intervals_end(&intervals, &cluster, trace.now_us);
     assert_int_equal(summary.split_brain_us, 3 * WRITE_SPANS_MAX * MS(100));
     assert_int_equal(sum_us[SUMMARY_SPLIT_BRAIN], summary.split_brain_us);
     assert_true(summary.downtime_us >= (3 * WRITE_SPANS_MAX - 1) * MS(1000));

@@ -215,15 +215,16 @@ TEST(votes_that_are_lost_are_not_waited_for) {
     int ms = 5000;
     while (ring.node[1].role != ROLE_CANDIDATE)
         STORY(at, text_temp("%dms => [...]", ++ms));
-    STORY(at, text_temp("%dms partition A B | C D E => slow, B is elected", ms += 2 * 40));
-    STORY(at, text_temp("%dms => slow, B is elected", ms += 40));
-    STORY(at, text_temp("%dms => fast, B is elected", ms + (int)ring.elect.timers.ring_us / 1000));
+    STORY(at, text_temp("%dms partition A B | C D E => slow, B is candidate", ms += 2 * 40));
+    STORY(at, text_temp("%dms => slow, B is candidate", ms += 40));
+    STORY(at,
+          text_temp("%dms => fast, B is candidate", ms + (int)ring.elect.timers.ring_us / 1000));
 }
 
 TEST(nodes_that_wake_late_start_an_election_at_once) {
     start(3, QUORUM_MAJORITY);
-    STORY(at, "5s pause A B C => slow, B is stalled\n"
-              "8999999us      => fast, B is stalled\n"
+    STORY(at, "5s pause A B C => slow, B is paused\n"
+              "8999999us      => fast, B is paused\n"
               "9s resume A B C  => slow, B is [...]\n");
 }
 
