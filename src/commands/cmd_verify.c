@@ -27,6 +27,8 @@
 #include "judge/violations.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
+#include "logs/report/chronicle.h"
+#include "logs/report/from_analysis.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
@@ -189,6 +191,19 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
     return ERR_NONE;
 }
 
+/* Takes the four numbers from the analysis of log files, as `outage` does; their events alone do
+ * not tell them.  ERR_NO_MEMORY. */
+static enum err take_numbers_of_logs(struct verifier *self, struct err_info *info) {
+    struct chronicle *chronicle = from_analysis(self->source.analysis);
+    if (chronicle == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
+    self->outcome.summary = chronicle_summary(chronicle);
+    self->outcome.is_analysed = true;
+    chronicle_free(chronicle);
+    return ERR_NONE;
+}
+
 /* Judges the open trace source into self->outcome, and closes it.  Returns an error if it could
  * not be read to its end or its counts are wrong; a violation is not an error. */
 static enum err judge_source(struct verifier *self, const struct options *options,
@@ -204,6 +219,9 @@ static enum err judge_source(struct verifier *self, const struct options *option
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE)
         err = check_counts(self, info);
+
+    if (err == ERR_NONE && self->source.analysis != NULL)
+        err = take_numbers_of_logs(self, info);
 
     self->outcome.cut_short = err == ERR_CUT_SHORT;
     trace_source_close(&self->source);

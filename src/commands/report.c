@@ -102,10 +102,10 @@ static void put_failures(struct report *self, const struct outcome *outcome) {
 /* Returns the line with the numbers of a run.  It is valid until the next call. */
 static const char *numbers_line(const struct outcome *outcome) {
     static char line[128];
-    if (!subject_info[outcome->header.subject].has_log_events)
+    if (!subject_info[outcome->header.subject].has_log_events || outcome->is_analysed)
         return print_numbers(&outcome->summary, 0);
 
-    /* Logs give only a range for the length of an outage, and may not show every one. */
+    /* A trace that was made of logs has only the range of their longest outage. */
     const struct duration_range longest = outcome->logs.longest;
     struct text range = text_local(64);
     duration_range_describe(longest, &range);

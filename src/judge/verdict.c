@@ -17,6 +17,7 @@
 #include "trace/leaders.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
 
@@ -99,6 +100,8 @@ static void describe_failure(const struct monitor *monitor, const struct summary
         summary_describe_writes(summary, out);
     else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes))
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].has_log_events)
+        text_add(out, "the logs show a split brain");
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
         text_addf(out, "the program of node %s %s", node_name(failure->node),
                   failure->has_ended ? "crashed or exited" : "broke the protocol");

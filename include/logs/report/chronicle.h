@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "trace/logged.h"
+#include "trace/summary.h"
 
 struct chronicle;
 struct rivalry;
@@ -16,6 +17,8 @@ struct vacancy;
 /* Returns an empty chronicle, or NULL if memory runs out. */
 struct chronicle *chronicle_new(void);
 void chronicle_free(struct chronicle *self); /* NULL is allowed */
+/* Returns its four numbers. */
+struct summary chronicle_summary(const struct chronicle *self);
 
 /* Adds a period with two leaders, or widens the last one if it is the same period. */
 void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry);

@@ -231,3 +231,7 @@ void chronicle_add_length(const struct chronicle *self, struct duration_range le
     if (length.assumed)
         text_add_char(out, '*');
 }
+
+struct summary chronicle_summary(const struct chronicle *self) {
+    return self->summary;
+}
