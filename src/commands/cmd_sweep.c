@@ -377,7 +377,11 @@ static void put_junit(FILE *out, const struct sweep_totals *sum) {
     junit_end_case(&junit);
     writer_text(&figures, "  <system-out>");
     put_figures(&figures, sum);
-    writer_unjudged(&figures, NULL, &counts->unjudged);
+
+    struct text unchecked = text_local(600);
+    unjudged_describe(&counts->unjudged, &unchecked);
+    if (unchecked.length > 0)
+        writer_text(&figures, "not checked: %s\n", unchecked.data);
     writer_text(&figures, "</system-out>\n");
 
     junit.time_us = (int64_t)counts->cluster_us;
