@@ -23,6 +23,7 @@ static struct parting_run {
     struct verdict verdict;
 } runs[2];
 static int run_count;
+static bool is_ascii; /* the dashboard was drawn without Unicode */
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
  * the user may have left at any moment.  `label` tells it from another run, or is "". */
@@ -43,6 +44,7 @@ static void note_session(const struct session *session, const char *label) {
 void parting_note(const struct dashboard *d) {
     struct text label = text_local(100);
     run_count = 0;
+    is_ascii = d->ascii;
     /* The numbers of logs come from their analysis, which `outage` prints. */
     if (subject_info[d->session->header.subject].has_log_events)
         return;
@@ -73,7 +75,8 @@ void parting_print(FILE *out) {
         const bool tells_writes = strstr(verdict->reason, writes.data) != NULL;
 
         print_verdict_line(out, verdict_word(verdict->exit), run->name, verdict->reason);
-        print(out, VERDICT_INDENT "%s\n", print_numbers(&verdict->summary, 0));
+        print(out, VERDICT_INDENT "%s\n",
+              print_numbers(&verdict->summary, is_ascii ? SUMMARY_ASCII : 0));
         if (!tells_writes)
             print(out, VERDICT_INDENT "%s\n", writes.data);
     }
