@@ -13,7 +13,7 @@
 #define REASONS(X)                                                                                 \
     X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
     X(PRE_VOTE_WON, 2, "its pre-vote returned with a quorum while it was free",                    \
-      "its pre-vote showed that a quorum would vote for it")                                                           \
+      "its pre-vote showed that a quorum would vote for it")                                       \
     X(QUORUM_VOTED, 4, "its heartbeat returned in time, with the votes of a quorum in its term",   \
       "a quorum voted for it in time")                                                             \
     X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to vote",                       \
@@ -25,34 +25,36 @@
     X(BETTER_LEADER, 3, "it met the heartbeat of a better node (quorum none)",                     \
       "it met a better leader (quorum none)")                                                      \
     X(LEASE_ENDED, 6, "its lease ran out before a renewal returned",                               \
-      "its lease expired before it was renewed")                                                     \
+      "its lease expired before it was renewed")                                                   \
     X(NEVER_LED, 6, "a candidate, but no quorum voted within the lease time",                      \
-      "too few nodes voted for it in time")                                                              \
-    X(TURN, 1, "free, and its turn to send a pre-vote", "it is free to vote, and it is its turn to start a pre-vote")     \
+      "too few nodes voted for it in time")                                                        \
+    X(TURN, 1, "free, and its turn to send a pre-vote",                                            \
+      "it is free to vote, and it is its turn to start a pre-vote")                                \
     X(RETRY, 1, "free, its turn, and a pre-vote has failed since it last voted",                   \
-      "it is its turn, and a pre-vote has failed since it last voted")                    \
+      "it is its turn, and a pre-vote has failed since it last voted")                             \
     X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
     X(NOT_RETURNED, 8, "its last heartbeat did not return with a quorum",                          \
       "its last heartbeat did not bring the votes of a quorum")                                    \
     X(BETTER, 2, "free, and the pre-vote of a better node",                                        \
-      "it is free to vote, and this is a better candidate")                                                      \
+      "it is free to vote, and this is a better candidate")                                        \
     X(VOTED, 3, "voted for it before, and the heartbeat's term is not lower",                      \
-      "it voted for this node before, and the term is not lower")                                            \
-    X(FREE, 3, "free, and the heartbeat's term is higher", "it is free to vote, and the term is higher") \
+      "it voted for this node before, and the term is not lower")                                  \
+    X(FREE, 3, "free, and the heartbeat's term is higher",                                         \
+      "it is free to vote, and the term is higher")                                                \
     X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken",                           \
       "votes whatever the term: rule term-order is broken")                                        \
     X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken",                   \
       "votes a second time in a term: rule vote-once is broken")                                   \
     X(PROMISED, 3, "no vote: it has promised its vote to another node",                            \
-      "it does not vote: its vote for another node is still valid")                                                        \
+      "it does not vote: its vote for another node is still valid")                                \
     X(LOW_TERM, 3, "no vote: free, but the heartbeat's term is not higher",                        \
-      "it does not vote: the term is not higher than its own")                                                 \
+      "it does not vote: the term is not higher than its own")                                     \
     X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
     X(CLOCK, 5, "restated: the rate of its clock has changed",                                     \
-      "the rate of its clock has changed")                                               \
+      "the rate of its clock has changed")                                                         \
     X(RESIGNED, 9, "it was asked to resign", "it was asked to resign")                             \
     X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
-      "it has resigned, so any other candidate goes first")                               \
+      "it has resigned, so any other candidate goes first")                                        \
     X(RELEASED, 9, "whom it promised to follow has resigned",                                      \
       "the node that it voted for has resigned")                                                   \
     X(NOT_ITS_LEADER, 9, "it has promised that leader nothing for that term",                      \
@@ -91,17 +93,19 @@ static inline bool reason_refuses(enum reason why) {
     X(FULL, "full", false, "the receiver's channel is full")                                       \
     X(SUPERSEDED, "superseded", true, "a newer one of the same kind and origin replaced it")       \
     X(UNANSWERED, "unanswered", true, "nobody up to its origin answered")                          \
-    X(NOT_FREE, "not-free", true, "the receiver's vote for another node is still valid")                 \
+    X(NOT_FREE, "not-free", true, "the receiver's vote for another node is still valid")           \
     X(WORSE, "worse", true, "the receiver is the better candidate")                                \
-    X(NOT_FOLLOWER, "not-follower", true, "it returned when its node was a candidate or leader already")    \
+    X(NOT_FOLLOWER, "not-follower", true,                                                          \
+      "it returned when its node was a candidate or leader already")                               \
     X(RETURNED_PROMISED, "promised-meanwhile", true,                                               \
-      "it returned after its node had voted for another")                                        \
-    X(GAVE_WAY, "gave-way", true, "it returned after its node had given way to a better candidate")            \
-    X(NO_QUORUM, "no-quorum", true, "it returned without a quorum")                                       \
-    X(NOT_LEADING, "not-leading", true, "it returned after its node had stepped down")                         \
-    X(OTHER_TERM, "other-term", true, "it returned when its node was in another term")                     \
+      "it returned after its node had voted for another")                                          \
+    X(GAVE_WAY, "gave-way", true,                                                                  \
+      "it returned after its node had given way to a better candidate")                            \
+    X(NO_QUORUM, "no-quorum", true, "it returned without a quorum")                                \
+    X(NOT_LEADING, "not-leading", true, "it returned after its node had stepped down")             \
+    X(OTHER_TERM, "other-term", true, "it returned when its node was in another term")             \
     X(SPENT_TERM, "spent-term", true, "another node was granted its term, or a later one")         \
-    X(TOO_LATE, "too-late", true, "it returned after the lease would have expired")                        \
+    X(TOO_LATE, "too-late", true, "it returned after the lease would have expired")                \
     X(OVERTAKEN, "overtaken", true, "a newer heartbeat has renewed the lease already")
 
 enum drop_reason {

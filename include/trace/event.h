@@ -21,24 +21,25 @@ enum event_trait {
 
 /* symbol, JSON name, traits, help */
 #define EVENTS(X)                                                                                  \
-    X(START, "start", 0, "the node started, or was revived")                                         \
-    X(STOP, "stop", 0, "the node was killed and is down")                                  \
-    X(STALL, "stall", 0, "the node was paused")                                                         \
-    X(WAKE, "wake", 0, "the paused node resumed")                                                        \
+    X(START, "start", 0, "the node started, or was revived")                                       \
+    X(STOP, "stop", 0, "the node was killed and is down")                                          \
+    X(STALL, "stall", 0, "the node was paused")                                                    \
+    X(WAKE, "wake", 0, "the paused node resumed")                                                  \
     X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
     X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
-    X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")                 \
+    X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")    \
     X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
     X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
     X(RELEASE, "release", OF_STEP,                                                                 \
-      "the node's vote expired early: its leader has resigned (rule 9)")                          \
+      "the node's vote expired early: its leader has resigned (rule 9)")                           \
     X(LEADER_WRITE, "leader_write", IS_ROUTINE, "the leader sent a write, while its lease ran")    \
     X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
     X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
     X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
     X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
-    X(MEMBERSHIP, "membership", OF_RING, "the membership changed, or a node waits to join or leave")    \
+    X(MEMBERSHIP, "membership", OF_RING,                                                           \
+      "the membership changed, or a node waits to join or leave")                                  \
     X(COMMAND, "command", 0, "a statement was carried out")                                        \
     X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
     X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
@@ -49,9 +50,10 @@ enum event_trait {
       "a node's program waits for a disk that hangs, until its next `store`")                      \
     X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
     X(READY, "ready", OF_RING, "a real system has started: scenarios and measurements begin")      \
-    X(ACKNOWLEDGED, "acknowledged", IS_ROUTINE, "a real system acknowledged writes to its clients")   \
-    X(LOST, "lost", 0, "acknowledged writes were lost")                                                \
-    X(READ, "read", OF_RING, "clients have read back the acknowledged writes")                          \
+    X(ACKNOWLEDGED, "acknowledged", IS_ROUTINE,                                                    \
+      "a real system acknowledged writes to its clients")                                          \
+    X(LOST, "lost", 0, "acknowledged writes were lost")                                            \
+    X(READ, "read", OF_RING, "clients have read back the acknowledged writes")                     \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -218,6 +220,8 @@ enum role role_by_name(const char *word);
 void event_describe(const struct event *event, struct text *out);
 /* Like event_describe(), for a run with this configuration: it claims no check that a broken rule
  * skips, and gives the durations of an expectation in real time. */
-void event_describe_in(const struct event *event, const struct elect_config *elect, struct text *out);
-/* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s". */
+void event_describe_in(const struct event *event, const struct elect_config *elect,
+                       struct text *out);
+/* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s".
+ */
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out);

@@ -22,25 +22,25 @@
     X(START, "▸", FOLLOWER, true, "@ {starts|start}", "")                                          \
     X(KILL, "✖", WARN, true, "@ {is|are} killed", "")                                              \
     X(REVIVE, "●", FOLLOWER, true, "@ {is|are} back", "")                                          \
-    X(STALL, "‖", STALLED, true, "@ {is|are} paused", "")                                         \
-    X(WAKE, "▸", FOLLOWER, true, "@ {resumes|resume}", "")                                          \
-    X(RESIGN, "○", FOLLOWER, true, "@ {resigns|resign}", "")                                      \
+    X(STALL, "‖", STALLED, true, "@ {is|are} paused", "")                                          \
+    X(WAKE, "▸", FOLLOWER, true, "@ {resumes|resume}", "")                                         \
+    X(RESIGN, "○", FOLLOWER, true, "@ {resigns|resign}", "")                                       \
     X(CUT, "✂", CUT, true, "", "")                                                                 \
     X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
     X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
     X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
-    X(LAPSE, "☆", WARN, false, "$'s lease expires", "")          \
-    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the votes for $ expire")            \
+    X(LAPSE, "☆", WARN, false, "$'s lease expires", "")                                            \
+    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the votes for $ expire")                  \
     X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
-    X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                      \
+    X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                       \
     X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
     X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
     X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
     X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
     X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
-    X(TWO_LEADERS, "!", BAD, false, "split brain", "split brain: @ lead")                         \
-    X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */ \
-    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")         \
+    X(TWO_LEADERS, "!", BAD, false, "split brain", "split brain: @ lead")                          \
+    X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */              \
+    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")        \
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
     X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
@@ -57,7 +57,7 @@ enum story_kind {
 
 /* A comment that begins with kinds (STORY_...) says which steps have the member. */
 struct story_step {
-    int64_t t_us;          /* the time at which its sentence is true */
+    int64_t t_us;              /* the time at which its sentence is true */
     int64_t first_us, last_us; /* when it happened first and last, to any of its nodes */
     uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
     union {

@@ -40,8 +40,8 @@ static void narrate_logs_header(FILE *out, const struct trace_header *header) {
     names_add(&text, &names, set_all(header->elect.nodes));
     text_add(&text, "; from ");
     logs_add_moment(&header->logs, 0, &text);
-    print(out, "logs of %s: %s, by the clock of %s; ~ marks an approximate time\n", header->logs.system,
-          text.data, names.of[header->logs.clock]);
+    print(out, "logs of %s: %s, by the clock of %s; ~ marks an approximate time\n",
+          header->logs.system, text.data, names.of[header->logs.clock]);
 }
 
 static const char *scenario_name(const struct trace_header *header) {
@@ -68,8 +68,10 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
     const struct elect_config *elect = &header->elect;
     const struct timers *timers = &elect->timers;
     print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
-          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine), header->seed);
-    print(out, "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
+          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine),
+          header->seed);
+    print(out,
+          "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
           short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
           short_time(timers->promise_us).data, short_time(timers->pre_vote_interval_us).data,
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
@@ -179,7 +181,8 @@ static void note_life(struct narrator *self, const struct event *event) {
 
 /* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
  * are any: `revive all` does nothing to a node that runs. */
-static void describe_command(const struct narrator *self, struct command command, struct text *out) {
+static void describe_command(const struct narrator *self, struct command command,
+                             struct text *out) {
     struct node_set affected = SET_EMPTY;
     if (command.kind == COMMAND_REVIVE)
         affected = set_and(command.who, self->down);
@@ -243,8 +246,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = false;
         return;
     case EVENT_LEADER_WRITE:
-        text_addf(quote, "Periodic work: write %" PRIu32 " in term %" PRIu32 ".", event->write_number,
-                  event->term);
+        text_addf(quote, "Periodic work: write %" PRIu32 " in term %" PRIu32 ".",
+                  event->write_number, event->term);
         return;
     case EVENT_COMMAND:
         describe_command(self, event->command, line);

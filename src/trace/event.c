@@ -102,7 +102,9 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
     const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
     const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
     if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
-        text_add(out, "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
+        text_add(
+            out,
+            "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
     } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
         text_addf(out, "its heartbeat returned%s", in_time ? " in time" : "");
         if (quorum)
@@ -219,7 +221,8 @@ void event_describe(const struct event *event, struct text *out) {
 }
 
 /* Writes any event as one sentence. */
-void event_describe_in(const struct event *event, const struct elect_config *elect, struct text *out) {
+void event_describe_in(const struct event *event, const struct elect_config *elect,
+                       struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
     case EVENT_START:

@@ -164,7 +164,8 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would request votes forever (--break candidate-timeout)"},
     [WHY_RESIGNED] = {{{YES, IS_LEADING}},
-        .what_if = "had it been killed instead, the others would have to wait until their votes expire"},
+        .what_if = "had it been killed instead, the others would have to wait until their "
+                   "votes expire"},
     [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
         .what_if = "a node that has not resigned stops a worse candidate "
                    "(--break resigned-goes-last)"},
@@ -178,7 +179,8 @@ static const struct explanation by_reason[WHY_COUNT] = {
 static const struct explanation by_drop[DROP_COUNT][2] = {
     [DROP_NOT_FREE][0] = {{{NO, IS_FREE}, {LOOK, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_WORSE][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
-        .what_if = "without this node the pre-vote would go on: a better candidate that is free to vote starts its own (rule 1)"},
+        .what_if = "without this node the pre-vote would go on: a better candidate that is "
+                   "free to vote starts its own (rule 1)"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
     [DROP_RETURNED_PROMISED][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},

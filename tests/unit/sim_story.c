@@ -49,17 +49,19 @@ static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
 
 TEST(a_leader_is_elected_hands_over_and_is_killed) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then, "0 => all start; pre-vote by A; A requests votes; A leads term 1\n"
-                "1000 resign A => A resigns; pre-vote by B; B requests votes; B leads term 2\n"
-                "1000 kill B "
-                "=> B is killed; votes for B expire; pre-vote by A; A requests votes; A leads term 3\n");
+    STORY(then,
+          "0 => all start; pre-vote by A; A requests votes; A leads term 1\n"
+          "1000 resign A => A resigns; pre-vote by B; B requests votes; B leads term 2\n"
+          "1000 kill B "
+          "=> B is killed; votes for B expire; pre-vote by A; A requests votes; A leads term 3\n");
 }
 
 TEST(a_leader_is_stalled_and_finds_another_when_it_wakes) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then, "1000 pause A => A is paused; A's lease expires; votes for A expire; pre-vote by B; "
-                "B requests votes; B leads term 2\n"
-                "1000 resume A => A resumes; A follows B\n");
+    STORY(then,
+          "1000 pause A => A is paused; A's lease expires; votes for A expire; pre-vote by B; "
+          "B requests votes; B leads term 2\n"
+          "1000 resume A => A resumes; A follows B\n");
 }
 
 TEST(a_leader_is_cut_off_and_its_links_are_healed_one_by_one) {
@@ -72,9 +74,10 @@ TEST(a_leader_is_cut_off_and_its_links_are_healed_one_by_one) {
 
 TEST(a_partition_costs_only_a_leader_in_the_minority_its_place) {
     a_second_of(5, QUORUM_ACTIVE);
-    STORY(then, "2000 partition A B | C D E => partition AB|CDE; heartbeat lost; A's lease expires; "
-                "votes for A expire; pre-vote by C; C requests votes; C leads term 2\n"
-                "1000 heal => links are healed; AB follow C\n");
+    STORY(then,
+          "2000 partition A B | C D E => partition AB|CDE; heartbeat lost; A's lease expires; "
+          "votes for A expire; pre-vote by C; C requests votes; C leads term 2\n"
+          "1000 heal => links are healed; AB follow C\n");
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then, "2000 partition A B C | D E => partition ABC|DE; heartbeat lost; A still leads\n");
 }
@@ -82,10 +85,12 @@ TEST(a_partition_costs_only_a_leader_in_the_minority_its_place) {
 TEST(without_a_majority_the_story_goes_on_and_repetitions_are_one_step) {
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then, "9000 partition A B | C D | E "
-                "=> partition AB|CD|E; heartbeat lost; A's lease expires; no majority; pre-vote by all ...\n");
+                "=> partition AB|CD|E; heartbeat lost; A's lease expires; no majority; pre-vote by "
+                "all ...\n");
     assert_true(incident.step[4].times > 5);
-    STORY(then, "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no majority; "
-                "pre-vote by all; links are healed; pre-vote by B; B requests votes; B leads term 2\n");
+    STORY(then,
+          "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no majority; "
+          "pre-vote by all; links are healed; pre-vote by B; B requests votes; B leads term 2\n");
 }
 
 TEST(a_candidate_dies_in_its_election) {
@@ -93,15 +98,17 @@ TEST(a_candidate_dies_in_its_election) {
     command("kill A");
     while (seen.node[B].role != ROLE_CANDIDATE)
         run_for(MS(1));
-    STORY(then, "1000 kill B => A is killed; votes for A expire; pre-vote by B; B requests votes; "
-                "B is killed; votes for B expire; pre-vote by C; C requests votes; C leads term 3\n");
+    STORY(then,
+          "1000 kill B => A is killed; votes for A expire; pre-vote by B; B requests votes; "
+          "B is killed; votes for B expire; pre-vote by C; C requests votes; C leads term 3\n");
 }
 
 TEST(nodes_die_and_return) {
     a_second_of(3, QUORUM_MAJORITY);
-    STORY(then, "1000 kill A B C => all are killed; no majority ...\n"
-                "1000 revive A B C => all are killed; no majority; all are back; votes for A expire; "
-                "pre-vote by A; A requests votes; A leads term 2\n");
+    STORY(then,
+          "1000 kill A B C => all are killed; no majority ...\n"
+          "1000 revive A B C => all are killed; no majority; all are back; votes for A expire; "
+          "pre-vote by A; A requests votes; A leads term 2\n");
     a_second_of(5, QUORUM_ACTIVE);
     STORY(then, "1000 kill C => C is killed; A still leads\n"
                 "2000 revive C => C is back; C follows A\n");
@@ -128,11 +135,12 @@ TEST(a_leader_that_is_cut_off_is_not_well_just_because_its_clock_is_slow) {
 
 TEST(a_split_brain_heals) {
     a_second_of(5, QUORUM_NONE);
-    STORY(then, "2000 partition A B | C D E => partition AB|CDE; votes for A expire; pre-vote by CDE; "
-                "C tells the others; C leads term 2; split brain; resource refuses A ...\n"
-                "2000 heal => partition AB|CDE; votes for A expire; pre-vote by CDE; C tells the others; "
-                "C leads term 2; split brain; resource refuses A; links are healed; "
-                "CDE follow A\n");
+    STORY(then,
+          "2000 partition A B | C D E => partition AB|CDE; votes for A expire; pre-vote by CDE; "
+          "C tells the others; C leads term 2; split brain; resource refuses A ...\n"
+          "2000 heal => partition AB|CDE; votes for A expire; pre-vote by CDE; C tells the others; "
+          "C leads term 2; split brain; resource refuses A; links are healed; "
+          "CDE follow A\n");
 }
 
 /* ---- random faults ---- */

@@ -149,7 +149,8 @@ TEST(so_are_the_events_of_programs_and_systems) {
     check("'error','node':'B','detail':'B ended','ended':true", "B ended");
     check("'ready'", "the cluster has started");
     check("'acknowledged'," WRITES, "1,616 acknowledged writes to B from 16.0 s to 51.2 s");
-    check("'lost'," WRITES, "1,616 acknowledged writes are LOST, written to B from 16.0 s to 51.2 s");
+    check("'lost'," WRITES,
+          "1,616 acknowledged writes are LOST, written to B from 16.0 s to 51.2 s");
     check("'read','readers':['A','B'],'until_us':2000000",
           "the writes up to 2.0 s are read back, through A B");
     check("'log','node':'B','what':'leads','inferred':false,'earliest_us':1000000,'latest_us':"
@@ -166,7 +167,8 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
           "'why':'its pre-vote returned with a quorum while it was free'",
           "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");
     EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
-                "B requests votes, term 4: its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
+                "B requests votes, term 4: its pre-vote returned, and no quorum is required for "
+                "that (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
     record.event.why = WHY_QUORUM_VOTED;
     EXPECT_TEXT(words(rule_break(none, RULE_RETURNED_QUORUM)),
