@@ -276,7 +276,7 @@ static void print_verdict_cell(const struct comparison *self, const struct varia
 
 /* Prints why the first run that does not pass did not, for each configuration that has one. */
 static void print_reasons(const struct comparison *self) {
-    const char *before = "\n";
+    bool is_first = true;
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
         const struct trial_result *run = world->runs, *end = run + self->run_count;
@@ -285,8 +285,9 @@ static void print_reasons(const struct comparison *self) {
         if (run == end)
             continue;
 
-        fputs(before, stdout);
-        before = "";
+        if (is_first)
+            putchar('\n');
+        is_first = false;
         print_verdict_line(stdout, verdict_word(run->exit),
                            text_temp("%s, seed %" PRIu64, world->label, run->seed), run->reason);
     }

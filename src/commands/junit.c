@@ -117,7 +117,7 @@ void junit_end(struct junit *self) {
         fclose(self->cases);
         print_head(self, true);
         if (self->buffer != NULL)
-            fwrite(self->buffer, 1, self->bytes, self->out);
+            print_lines(self->out, self->buffer);
         free(self->buffer);
     }
 

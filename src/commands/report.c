@@ -53,12 +53,19 @@ static void put_line(struct report *self, const char *line) {
         print(self->out.out, VERDICT_INDENT "%s\n", line);
 }
 
+/* Are lost writes told among the failures, too?  The plain text tells them once, above. */
+static bool repeats_loss(const struct report *self) {
+    return self->format == REPORT_JUNIT || self->is_verbose;
+}
+
 /* Prints the steps of an incident.  Lost writes are a step already, so the violation that they are
  * is left out. */
 static void put_story(struct report *self, const struct story *story) {
     for (int k = 0; k < story->count; k++) {
         const struct story_step *step = &story->step[k];
         if (step->kind == STORY_VIOLATION && step->property == PROPERTY_W1)
+            continue;
+        if (step->kind == STORY_LOST && !repeats_loss(self))
             continue;
 
         struct text line = text_local(160);
@@ -75,8 +82,7 @@ static void put_failures(struct report *self, const struct outcome *outcome) {
     const int count = outcome_failures_kept(outcome);
     for (int i = 0; i < count; i++) {
         const struct story *story = &outcome->failure[i].incident;
-        /* The text has told of lost writes above. */
-        if (!outcome->failure[i].is_loss || self->format == REPORT_JUNIT || self->is_verbose)
+        if (!outcome->failure[i].is_loss || repeats_loss(self))
             put_line(self, outcome->failure[i].text);
 
         /* The next failure is in the same incident.  A story without steps is no incident. */
