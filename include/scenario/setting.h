@@ -37,7 +37,7 @@
     X(BREAK, broken, OTHER, "break", 0, "RULE",                                                    \
       "break a rule of the election on purpose (repeatable; ringleader list rules)")               \
     X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE",                                               \
-      "threads, in real time (default), or sim, the simulator (default of compare)")               \
+      "threads (default), which run in real time, or sim, the simulator (default of compare)")     \
     X(RING, ring, OTHER, "ring", 0, "ORDER",                                                       \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, name, WORD, "name", 0, "WORD", "the scenario's name")                                  \

@@ -32,32 +32,35 @@ enum command_shape {
 /* symbol, word, shape, does it cut links until `heal`?, syntax, help */
 #define COMMANDS(X)                                                                                \
     X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
-      "kill a node, as in a power loss; with mid-answer, a program is killed between two lines "   \
+      "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
+      "two lines "                                                                                 \
       "of its next answer")                                                                        \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
-      "start a node that is down again, with what it had stored")                                  \
+      "the node starts again with what it had stored")                                             \
     X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
-      "pause a node; with before-write, between its next check of the lease and its write")        \
-    X(WAKE, "resume", SHAPE_WHO, false, "resume WHO...", "let a paused node continue")             \
+      "the node does nothing until it resumes; with before-write, it pauses between its next "     \
+      "check of the lease and its write")                                                          \
+    X(WAKE, "resume", SHAPE_WHO, false, "resume WHO...", "a paused node continues")                \
     X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
       "the leader gives up its role; a program is asked to do so")                                 \
     X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \
       "send a program a message from ringleader; what it does then is up to it")                   \
     X(PARTITION, "partition", SHAPE_GROUPS, true, "partition WHO... | WHO... [| ...]",             \
-      "partition the network into groups; nodes that are not named form one more group")           \
-    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...", "partition a node from all others")   \
+      "only nodes in the same group reach each other; nodes not named form one more group")        \
+    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...",                                       \
+      "the node is partitioned from all others")                                                   \
     X(HEAL, "heal", SHAPE_HEAL, false, "heal [WHO WHO]",                                           \
-      "restore all links, or those between two nodes")                                             \
+      "all links work again, or those between two nodes")                                          \
     X(CUT, "cut", SHAPE_CUT, true, "cut WHO WHO | cut WHO > WHO",                                  \
-      "cut a link both ways, or one way")                                                          \
+      "one link fails, in both directions or in one")                                              \
     X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
-      "delay each message by this much more")                                                      \
+      "each message takes this much longer")                                                       \
     X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]",                              \
-      "lose this share of the messages")                                                           \
+      "this share of the messages is lost")                                                        \
     X(DUPLICATE, "duplicate", SHAPE_PERCENT, false, "duplicate PERCENT [WHO > WHO]",               \
-      "deliver this share of the messages twice")                                                  \
+      "this share arrives twice")                                                                  \
     X(REORDER, "reorder", SHAPE_PERCENT, false, "reorder PERCENT [WHO > WHO]",                     \
-      "hold back this share of the messages, so that later ones overtake them")                    \
+      "this share of the messages is held back, so that later ones overtake them")                 \
     X(DRIFT, "drift", SHAPE_DRIFT, false, "drift WHO PPM",                                         \
       "the node's clock runs this much too fast (negative: too slow)")                             \
     X(DISK, "disk", SHAPE_DISK, false, "disk WHO... slow DUR|fails|hangs|works",                   \

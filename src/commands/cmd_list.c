@@ -123,6 +123,8 @@ static void list_timers(struct manual *out) {
 #define X(symbol, field, word, help) manual_row(out, word, help);
     TIMERS(X)
 #undef X
+    manual_row(out, "drift", "how far clock rates may be off, rho");
+    manual_row(out, "(derived)", "the time that a message needs to go round the ring, R");
     manual_head(out, "Inequalities that must hold (--unsafe allows others)");
 #define X(symbol, formula, why) manual_row(out, formula, why);
     TIMER_INEQUALITIES(X)

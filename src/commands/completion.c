@@ -79,6 +79,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", word, help);
     if (strstr(syntax, "SCENARIO") != NULL)
         offer_builtins(typed, builtins, builtin_count);
+    if (is_first)
+        offer_builtins(typed, systems, system_count);
     if (command == &cmd_tui)
         offer(typed, "", COURSE_WORD, "the next lesson of the course");
 
