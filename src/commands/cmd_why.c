@@ -244,7 +244,7 @@ static int why_main(const struct options *options) {
 const struct subcommand cmd_why = {
     .name = "why",
     .operands = "TRACE|LOG...",
-    .summary = "why an event happened, or why a node does not lead",
+    .summary = "explain why an event happened, or why a node does not lead",
     .options = { why_options, log_options },
     .main = why_main,
 };
