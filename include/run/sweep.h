@@ -43,7 +43,7 @@ struct sweep_worst {
 /* The durations of a run whose spread a sweep tells.  The first three are the times of enum
  * summary_number, at the same indices. */
 enum sweep_figure {
-    SWEEP_FIGURE_OUTAGE = SUMMARY_TIMES, /* the longest time without a leader, also at the start */
+    SWEEP_FIGURE_OUTAGE = SUMMARY_TIMES, /* the longest outage */
     SWEEP_FIGURE_CLAIMS,                 /* the time in which two nodes claimed to lead */
     SWEEP_FIGURE_COUNT
 };
