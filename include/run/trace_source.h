@@ -43,8 +43,8 @@ enum err trace_source_take(struct trace_source *self, const struct trace_source_
 enum err trace_source_take_analysed(struct trace_source *self,
                                     const struct trace_source_options *source,
                                     struct err_info *info);
-/* After trace_source_take_analysed() of logs: makes the header, and the events for trace_source_next().
- * ERR_NO_MEMORY. */
+/* After trace_source_take_analysed() of logs: makes the header, and the events for
+ * trace_source_next(). ERR_NO_MEMORY. */
 enum err trace_source_make_events(struct trace_source *self);
 
 /* Takes the next event, and checks the order of a trace's lines.  At ENGINE_END, *err is
