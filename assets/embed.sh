@@ -55,6 +55,9 @@ echo 'const char *const dashboard_help = (const char *)bytes_dashboard_help;'
 
 [ $# -gt 1 ] || exit 0
 
+bytes report_style "$folder/../report.css"
+echo 'const char *const report_style = (const char *)bytes_report_style;'
+
 # A program's title is the first line of its first comment; its name has no .py.
 folder=$2
 names=$(sed 's/#.*//' "$folder/menu.txt")

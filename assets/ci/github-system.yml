@@ -1,4 +1,4 @@
-# ringleader cuts off the leader of a real system at every push. Copy this file to
+# ringleader partitions the leader of a real system at every push. Copy this file to
 # .github/workflows/failover.yml, fill in REPOSITORY, and change the lines marked "yours".
 name: failover
 on: [push, pull_request]
@@ -12,7 +12,6 @@ jobs:
   failover:
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    defaults: { run: { shell: bash } } # with it `| tee` hides no failure
     steps:
       - uses: actions/checkout@v6
       - name: Install the system and ringleader
@@ -25,10 +24,12 @@ jobs:
         run: sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
       - name: Failover
         run: |
-          ringleader run leader-in-minority -q --trace %.jsonl \
-            -- etcd | tee -a "$GITHUB_STEP_SUMMARY" # yours
+          mkdir -p report
+          ringleader run leader-in-minority -q --trace 'report/%.jsonl' \
+            --report "$GITHUB_STEP_SUMMARY" --report report/failover.html \
+            -- etcd # yours
       - uses: actions/upload-artifact@v6
-        if: failure()
+        if: always()
         with:
-          name: traces
-          path: '*.jsonl'
+          name: report
+          path: report

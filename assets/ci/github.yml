@@ -1,4 +1,4 @@
-# ringleader judges your program at every push. Copy this file to .github/workflows/elections.yml,
+# ringleader tests your program at every push. Copy this file to .github/workflows/elections.yml,
 # fill in REPOSITORY, and change the lines marked "yours".
 name: elections
 on: [push, pull_request]
@@ -12,7 +12,6 @@ jobs:
   elections:
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    defaults: { run: { shell: bash } } # with it `| tee` hides no failure
     steps:
       - uses: actions/checkout@v6
       - name: Build the node
@@ -28,17 +27,15 @@ jobs:
         run: |
           mkdir -p report
           ringleader run ./*.ring --engine sim --seed 1 -q --trace 'report/%.jsonl' \
-            -- ./node | tee report/1-scenarios.txt # yours
+            --report "$GITHUB_STEP_SUMMARY" --report report/scenarios.html \
+            -- ./node # yours
       - name: Random faults
         run: |
           ringleader sweep --seeds 1..100 --nodes 3 -q --out report \
-            -- ./node | tee report/2-accidents.txt # yours
-      - name: Summary
-        if: always()
-        run: |
-          { echo '```'; cat report/*.txt; echo '```'; } >> "$GITHUB_STEP_SUMMARY"
+            --report "$GITHUB_STEP_SUMMARY" --report report/random-faults.html \
+            -- ./node # yours
       - uses: actions/upload-artifact@v6
-        if: failure()
+        if: always()
         with:
           name: report
           path: report

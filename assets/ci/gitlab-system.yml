@@ -1,4 +1,4 @@
-# ringleader cuts off the leader of a real system at every push. Copy this job into .gitlab-ci.yml,
+# ringleader partitions the leader of a real system at every push. Copy this job into .gitlab-ci.yml,
 # fill in REPOSITORY, and change the lines marked "yours". GitLab's hosted Linux runners are
 # privileged; a Docker runner of your own needs `privileged = true` in its config.toml.
 failover:
@@ -13,10 +13,14 @@ failover:
     - git clone "$RINGLEADER_FROM" .ringleader
     - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps build && make install)
   script:
-    - ringleader run leader-in-minority --format junit --trace %.jsonl -- etcd > failover.xml # yours
+    - ringleader run leader-in-minority --format junit --trace %.jsonl
+      --report failover.html --report failover.md
+      -- etcd > failover.xml # yours
   artifacts:
     when: always
     paths:
       - '*.jsonl'
+      - failover.html
+      - failover.md
     reports:
       junit: failover.xml

@@ -1,4 +1,4 @@
-# ringleader judges your program at every push. Copy this job into .gitlab-ci.yml, fill in
+# ringleader tests your program at every push. Copy this job into .gitlab-ci.yml, fill in
 # REPOSITORY, and change the lines marked "yours".
 elections:
   image: debian:stable
@@ -15,9 +15,11 @@ elections:
   script:
     - mkdir -p report
     - ringleader run ./*.ring --engine sim --seed 1 --format junit --trace 'report/%.jsonl'
+      --report report/scenarios.html --report report/scenarios.md
       -- ./node > report/scenarios.xml # yours
     - ringleader sweep --seeds 1..100 --nodes 3 --format junit --out report
-      -- ./node > report/accidents.xml # yours
+      --report report/random-faults.html --report report/random-faults.md
+      -- ./node > report/random-faults.xml # yours
   artifacts:
     when: always
     paths:

@@ -68,6 +68,9 @@ struct option_row {
     { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
 #define TRACE_OPTION \
     { "trace", "FILE", .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
+#define REPORT_OPTION \
+    { "report", "FILE", \
+      .help = "write a report with a timeline: FILE.html or FILE.md (repeatable)" }
 #define AT_OPTION \
     { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
       .type = TAKES_MOMENT }

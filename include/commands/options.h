@@ -14,7 +14,7 @@
 #include "trace/header.h"
 #include "tui/tui_options.h"
 
-enum { OPTIONS_MAX = 64, OPTIONS_REPEATED_MAX = 16 };
+enum { OPTIONS_MAX = 64, OPTIONS_REPEATED_MAX = 16, OPTIONS_GIVEN_MAX = 256 };
 
 /* A..B; A alone is A..A. */
 struct option_range {
@@ -49,6 +49,13 @@ struct option_value {
     };
 };
 
+/* An option as it stands on the command line. */
+struct option_given {
+    const char *name; /* the long one, as --help lists it; static storage */
+    const char *text; /* borrowed from argv; "" for a flag */
+    bool has_text;
+};
+
 struct options {
     const char *command;      /* its name */
     bool command_given;       /* named, not implied */
@@ -57,6 +64,8 @@ struct options {
     struct option_value value[OPTIONS_MAX]; /* all other options that were given */
     int repeated_count;
     const char *repeated[OPTIONS_REPEATED_MAX]; /* each text of the command's repeatable option */
+    int given_count;
+    struct option_given given[OPTIONS_GIVEN_MAX]; /* every option, settings too, in its order */
     int operand_count;
     char *const *operands;
     char *const *program; /* the words after `--`, also in the settings; NULL: none */

@@ -21,6 +21,7 @@ extern const struct builtin
     log_rules[]; /* what their logs mean and how to read them; names end in .logs */
 extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
 extern const char *const dashboard_help; /* assets/dashboard-help.txt */
+extern const char *const report_style;   /* assets/report.css */
 
 enum { GALLERY_HIDDEN = 1 };   /* the last program is the template for `new` */
 extern const int course_count; /* the first so many scenarios are the course */

@@ -9,8 +9,17 @@
 
 /* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
  * written. */
-enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_FOUND, OUTPUT_NOTES };
+enum output_kind {
+    OUTPUT_TRACE,
+    OUTPUT_RECORDING,
+    OUTPUT_FOUND,
+    OUTPUT_NOTES,
+    OUTPUT_HTML,
+    OUTPUT_MARKDOWN
+};
 #define OUTPUT_NOTES_BEGIN "=== "
+#define OUTPUT_HTML_BEGIN "<!DOCTYPE html><!-- ringleader -->"
+#define OUTPUT_MARKDOWN_BEGIN "<!-- ringleader -->"
 
 /* Which existing files a command may replace.  All pointers are borrowed, and may be NULL. */
 struct overwrite_policy {
@@ -36,6 +45,8 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
 FILE *output_new(const char *path, bool below, struct err_info *info);
 /* Closes such a file, and removes it unless all was written.  False: it was NULL, or see *info. */
 bool output_close_new(FILE *file, const char *path, struct err_info *info);
+/* Is this the file in which GitHub Actions collects the summary of a step? */
+bool output_is_step_summary(const char *path);
 /* Says "cannot write PATH: REASON", and returns `err`. */
 enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info);
 /* Flushes it, and closes it unless it is stdout.  ERR_WRITE. */

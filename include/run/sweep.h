@@ -26,6 +26,14 @@ struct sweep_request {
     char options[1300];             /* what a seed needs to run again as it did */
 };
 
+enum { SWEEP_EXAMPLES_MAX = 3 };
+
+/* The shrunk plans of the failures with the lowest seeds, in no order.  Large. */
+struct sweep_examples {
+    int count;
+    struct fault_plan plan[SWEEP_EXAMPLES_MAX];
+};
+
 /* How the seeds are run.  Unlike the request, this has no effect on the result of any seed. */
 struct sweep_options {
     int jobs;               /* threads, from 1 to JOBS_MAX; never more than there are seeds */
@@ -33,6 +41,7 @@ struct sweep_options {
     bool quiet;             /* no line of progress, even if stderr is a terminal */
     const char *out_folder; /* borrowed: gets trace and scenario of each failure; NULL: none */
     struct overwrite_policy overwrite; /* of the files in that folder */
+    struct sweep_examples *examples;   /* borrowed, and empty at first; NULL: none are kept */
 };
 
 /* The greatest value of all runs, and the lowest seed that has it. */
@@ -77,6 +86,10 @@ int histogram_bucket(int64_t us);
 /* Returns the shortest duration that falls into the bucket. */
 int64_t histogram_us(int bucket);
 
+/* Returns the duration that `percent` of all runs do not exceed, to the precision of a bucket.
+ * runs[i] is the number of runs in bucket i. */
+int64_t histogram_percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent);
+
 /* A sweep, or a shard of one.  Large. */
 struct sweep_totals {
     struct sweep_request request;
@@ -102,6 +115,19 @@ static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint6
  * but progress.  ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
 enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
                    struct err_info *info);
+
+/* Returns the example with this seed, or NULL. */
+const struct fault_plan *sweep_example(const struct sweep_examples *self, uint64_t seed);
+
+/* An example that is run once more. */
+struct sweep_replay {
+    struct event_sink *to; /* borrowed; the caller sets it, and it gets every event */
+    int64_t ended_us;
+    char *scenario; /* the text of a scenario that fails in the same way, or NULL; to be freed */
+};
+
+/* Runs an example.  Returns false, with nothing to free, if it did not run to its failure. */
+bool sweep_replay(const struct fault_plan *plan, struct sweep_replay *replay);
 
 /* Adds the results of a shard.  Returns false if memory runs out. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);

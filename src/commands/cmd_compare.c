@@ -24,6 +24,7 @@
 #include "base/time.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
+#include "commands/report_job.h"
 #include "commands/subcommands.h"
 #include "election/message.h"
 #include "election/quorum.h"
@@ -33,6 +34,10 @@
 #include "io/writer.h"
 #include "judge/monitor.h"
 #include "judge/verdict.h"
+#include "report/document.h"
+#include "report/repeat.h"
+#include "report/run_record.h"
+#include "report/sections.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "run/systems.h"
@@ -51,7 +56,9 @@ static const struct option_row compare_options[] = {
       .type = TAKES_TEXTS },
     { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
+    REPORT_OPTION,
     FORMAT_OPTION("text", "json", "csv"),
+    FORCE_OPTION,
     { "strict", "", .help = "exit 1 if a run does not pass" },
     { "verbose", "", "also elections, messages and other figures", .letter = 'v' },
     { 0 },
@@ -122,6 +129,11 @@ struct variant {
     struct settings settings; /* of its --with */
     struct trace_header header;
     struct trial_result *runs; /* by rising seed */
+    int played;                /* how many of them have ended */
+    /* The run that a report shows: the first that does not pass, or else the first.  Both may be
+     * NULL. */
+    const struct trial_result *shown;
+    struct run_record *record; /* belongs to the report */
 };
 
 struct comparison {
@@ -132,11 +144,11 @@ struct comparison {
 
 /* ---- playing --------------------------------------------------------------------------------- */
 
-/* Plays the scenario once, in the world of `header` and with run->seed, and fills in the rest of
- * *run.  Returns EXIT_HOLDS if it could be played, whatever its verdict, and otherwise the exit
- * code of the error or signal. */
+/* Plays the scenario once, in the world and with the seed of `header`, and fills in the rest of
+ * *run, and the record unless that is NULL.  Returns EXIT_HOLDS if it could be played, whatever its
+ * verdict, and otherwise the exit code of the error or signal. */
 static int play(const struct options *options, const struct scenario *scenario,
-                struct trace_header header, struct trial_result *run) {
+                struct trace_header header, struct trial_result *run, struct run_record *record) {
     static struct session session; /* large, both */
     static struct event event;
     const struct state *state = &session.monitor.state;
@@ -146,8 +158,6 @@ static int play(const struct options *options, const struct scenario *scenario,
                                              .scenario = scenario,
                                              .for_us = options_us(options, "for", 0) };
 
-    /* `opening` points to this copy of the header, so it gets the seed, too. */
-    header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
 
     if (session_open(&session, &opening) != ERR_NONE)
@@ -157,6 +167,8 @@ static int play(const struct options *options, const struct scenario *scenario,
         /* `true`: wait.  The session marks itself as ended after its last event or an error. */
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
+        run_record_event(record, &event);
+
         /* A node begins to lead with its first lease. */
         if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER)
             figure[LEADER] = event.t_us;
@@ -172,6 +184,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     }
 
     const int code = setup_fail(session_close(&session), &session.info);
+    run_record_end(record, session.now_us);
 
     /* These times add up over the run: without a leader, with two (split), with no leader that
      * could commit (unable), and with two that could, or with real clients did (harm).
@@ -206,6 +219,30 @@ static int play(const struct options *options, const struct scenario *scenario,
         text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = told.exit == EXIT_HOLDS;
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
+}
+
+/* Plays the next run of a world, and keeps its record if the report is to show that run.  Returns
+ * what play() does. */
+static int play_next(const struct scenario *scenario, struct variant *world,
+                     struct report_job *report) {
+    struct trial_result *run = &world->runs[world->played];
+    struct trace_header header = world->header;
+    header.seed = run->seed;
+
+    const bool shows_failure = world->shown != NULL && !world->shown->holds;
+    struct run_record *record = shows_failure ? NULL : report_job_record(report, &header);
+    const int code = play(report->options, scenario, header, run, record);
+    world->played += code == EXIT_HOLDS;
+
+    if (record != NULL && code == EXIT_HOLDS && (world->shown == NULL || !run->holds)) {
+        report_job_discard(report, world->record);
+        world->shown = run;
+        world->record = record;
+    } else {
+        report_job_discard(report, record);
+    }
+
+    return code;
 }
 
 /* ---- for people: a row per configuration
@@ -262,16 +299,15 @@ static void print_number_cells(const struct comparison *self, const struct varia
     }
 }
 
-/* Prints the last cell of a row: the verdict of its run, or how many of its runs pass. */
-static void print_verdict_cell(const struct comparison *self, const struct variant *world) {
+/* Returns the last cell of a row: the verdict of its run, or how many of its runs pass. */
+static struct short_text verdict_cell(const struct comparison *self, const struct variant *world) {
     int passing = 0;
     for (int i = 0; i < self->run_count; i++)
         passing += world->runs[i].holds;
 
     if (self->run_count > 1)
-        print(stdout, "  %d of %d pass\n", passing, self->run_count);
-    else
-        print(stdout, "  %s\n", verdict_word(world->runs[0].exit));
+        return short_format("%d of %d pass", passing, self->run_count);
+    return short_format("%s", verdict_word(world->runs[0].exit));
 }
 
 /* Prints why the first run that does not pass did not, for each configuration that has one. */
@@ -355,7 +391,7 @@ static void print_table(const struct comparison *self, bool is_verbose) {
     for (const struct variant *world = first; world < end; world++) {
         print(stdout, "%-*s", label_width, world->label);
         print_number_cells(self, world, MEDIAN);
-        print_verdict_cell(self, world);
+        print(stdout, "  %s\n", verdict_cell(self, world).data);
         if (self->run_count < P99_RUNS_MIN)
             continue;
 
@@ -455,6 +491,108 @@ static void put_runs(struct writer *out, const struct comparison *self) {
     writer_end(out);
 }
 
+/* ---- the report ------------------------------------------------------------------------------ */
+
+static bool passes(const struct comparison *self, const struct variant *world) {
+    return world->played == self->run_count && world->shown != NULL && world->shown->holds;
+}
+
+/* Adds a row with a percentile of each of the four numbers. */
+static void add_row(struct document *document, const struct comparison *self,
+                    const struct variant *world, int percent) {
+    struct text row = text_local(2000);
+    const bool is_complete = world->played == self->run_count;
+    text_addf(&row, "%s%s", world->label, percent == P99 ? ", p99" : "");
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        text_addf(&row, "\t%s", is_complete ? number_cell(self, world, number, percent).data : "-");
+    if (percent == MEDIAN)
+        text_addf(&row, "\t%s", is_complete ? verdict_cell(self, world).data : "not finished");
+
+    const bool fails = is_complete && percent == MEDIAN && !passes(self, world);
+    document_add_text(document, BLOCK_ROW, fails ? TONE_BAD : TONE_PLAIN, row.data);
+}
+
+/* Adds the title, how many configurations pass, and the table. */
+static void add_overview(struct document *document, const struct comparison *self) {
+    const struct variant *first = self->world, *end = first + self->world_count;
+    int passing = 0, complete = 0;
+    for (const struct variant *world = first; world < end; world++) {
+        passing += passes(self, world);
+        complete += world->played == self->run_count;
+    }
+
+    sections_add_title(document,
+                       text_temp("%s in %d configuration%s", first->header.scenario,
+                                 self->world_count, plural((uint64_t)self->world_count)),
+                       "Each configuration played the same scenario on a cluster of its own.");
+    const enum tone tone = complete < self->world_count ? TONE_OPEN : TONE_GOOD;
+    document_add_toned(document, BLOCK_VERDICT, passing < complete ? TONE_BAD : tone,
+                       "\t%d of %d configurations passed%s.", passing, self->world_count,
+                       complete < self->world_count ? "; the comparison was not finished" : "");
+    for (const struct variant *world = first; world < end; world++) {
+        if (world->shown != NULL && !world->shown->holds)
+            document_add(document, BLOCK_ITEM, "%s, seed %" PRIu64 ": %s", world->label,
+                         world->shown->seed, world->shown->reason);
+    }
+
+    if (self->run_count > 1)
+        document_add(document, BLOCK_PARAGRAPH, "Each number is the median of %d seeds.",
+                     self->run_count);
+
+    sections_add_numbers_head(document, "Configuration", "Verdict");
+    for (const struct variant *world = first; world < end; world++) {
+        add_row(document, self, world, MEDIAN);
+        if (world->played >= P99_RUNS_MIN)
+            add_row(document, self, world, P99);
+    }
+
+    sections_add_definitions(document, &first->header);
+}
+
+/* Adds the section of a configuration, with a timeline that reaches to until_us. */
+static void add_section(struct document *document, const struct comparison *self,
+                        const struct variant *world, int64_t until_us) {
+    struct text about = text_local(2 * PROGRAM_BYTES);
+    sections_describe_run(&world->header, &about);
+    if (self->run_count > 1)
+        text_addf(&about, " Shown is seed %" PRIu64 ", the first%s.", world->shown->seed,
+                  world->shown->holds ? "" : " that does not pass");
+
+    document_add(document, BLOCK_HEADING, "%s", world->label);
+    sections_add_verdict(document, world->shown->exit, world->shown->reason);
+    sections_add_numbers_line(document, &world->shown->summary);
+    document_add(document, BLOCK_REMARK, "%s", about.data);
+    sections_add_timeline(document, world->record, until_us);
+    sections_add_folded_course(document, world->record);
+
+    document_add(document, BLOCK_FOLD, "Versions and settings");
+    sections_add_settings_table(document, &world->record->header);
+    document_add(document, BLOCK_FOLD_END, "%s", "");
+}
+
+/* Fills the report.  All timelines are as long as the longest, so that they can be compared. */
+static void make_report(struct report_job *report, const struct comparison *self,
+                        const struct scenario *scenario) {
+    const struct variant *first = self->world, *end = first + self->world_count;
+    struct document *document = &report->document;
+    int64_t until_us = 0;
+    for (const struct variant *world = first; world < end; world++) {
+        if (world->record != NULL)
+            until_us = time_max(until_us, world->record->timeline.end_us);
+    }
+
+    add_overview(document, self);
+    for (const struct variant *world = first; world < end; world++) {
+        if (world->record != NULL)
+            add_section(document, self, world, until_us);
+    }
+
+    /* A comparison never draws a seed, so its command needs none. */
+    document_add(document, BLOCK_HEADING, "How to repeat it");
+    report_job_add_scenario_command(report, report->options->operands[0], scenario, NULL);
+    repeat_add_remark(document, &first->header);
+}
+
 /* ---- the command ----------------------------------------------------------------------------- */
 
 /* Sets the number of seeds, and each world's settings and label, from the options.  Returns
@@ -545,6 +683,11 @@ static int compare_main(const struct options *options) {
         self.clients |= self.world[i].header.has_clients;
     }
 
+    struct report_job report = { .options = options };
+    if (code == EXIT_HOLDS)
+        code = report_job_open(&report, options);
+    const bool is_prepared = code == EXIT_HOLDS;
+
     const int total = self.world_count * self.run_count;
     struct trial_result *runs = calloc((size_t)total, sizeof *runs);
     bool all_hold = true;
@@ -560,7 +703,7 @@ static int compare_main(const struct options *options) {
         world->runs = &runs[i - nth];
         const struct option_range own = { world->header.seed, world->header.seed };
         runs[i].seed = options_range(options, "seeds", own).first + (uint64_t)nth;
-        code = play(options, scenario, world->header, &runs[i]);
+        code = play_next(scenario, world, &report);
         all_hold &= runs[i].holds;
     }
 
@@ -574,9 +717,12 @@ static int compare_main(const struct options *options) {
             code = EXIT_VIOLATED;
     }
 
+    if (is_prepared && report_is_wanted(options))
+        make_report(&report, &self, scenario);
+
     free(runs);
     free(scenario);
-    return code;
+    return report_job_close(&report, code);
 }
 
 const struct subcommand cmd_compare = {

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
+#include "commands/report_job.h"
 #include "commands/subcommands.h"
 #include "io/output.h"
 #include "io/writer.h"
@@ -23,12 +24,18 @@
 #include "logs/report/from_analysis.h"
 #include "logs/report/from_trace.h"
 #include "logs/report/outage_json.h"
+#include "report/account_report.h"
+#include "report/document.h"
+#include "report/repeat.h"
+#include "report/run_record.h"
+#include "report/sections.h"
 #include "run/setup.h"
 #include "run/trace_file.h"
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 
 /* Answers --explain: prints how the rules for logs understand the given line. */
 static enum err explain(const struct options *options, struct err_info *info) {
@@ -41,18 +48,16 @@ static enum err explain(const struct options *options, struct err_info *info) {
     return err;
 }
 
-/* Writes the events of the logs as a trace, to the file of --trace.  Returns an error, described
- * in *info, if that file may not be replaced or cannot be written. */
+/* Writes the events of the logs as a trace, to the file of --trace, and passes them to the record,
+ * which may be NULL.  Returns an error, described in *info, if that file may not be replaced or
+ * cannot be written. */
 static enum err write_trace(struct trace_source *source, const struct options *options,
-                            struct err_info *info) {
+                            struct run_record *record, struct err_info *info) {
     static struct event event;
     const char *path = options_text(options, "trace");
     struct trace_file trace;
-    /* output_check() only tests whether the file may be replaced.  Making the events also makes
-     * source->header. */
+    /* output_check() only tests whether the file may be replaced. */
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (err == ERR_NONE)
-        err = trace_source_make_events(source);
     if (err != ERR_NONE)
         return err;
 
@@ -63,26 +68,31 @@ static enum err write_trace(struct trace_source *source, const struct options *o
     /* The trace's file becomes NULL when a write fails, and `failure` is that errno.
      * output_note() remembers errno for the message, which for stdout comes at exit. */
     trace_file_begin(&trace, &source->header, file);
-    while (trace.file != NULL && trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
+    while (trace.file != NULL && trace_source_next(source, &event, &err, info) == ENGINE_EVENT) {
         trace_file_event(&trace, &event);
+        run_record_event(record, &event);
+    }
+
     trace_file_end(&trace, &source->verdict);
     errno = trace.failure;
     output_note(file);
     return file == stdout ? ERR_NONE : output_close(file, path, info);
 }
 
-/* Reads the events of an open trace into *chronicle.  A trace that is cut short has one, too, and
- * gives ERR_CUT_SHORT. */
+/* Reads the events of an open trace into *chronicle and the record, which may be NULL.  A trace
+ * that is cut short has one, too, and gives ERR_CUT_SHORT. */
 static enum err read_trace(struct trace_source *source, struct chronicle **chronicle,
-                           struct err_info *info) {
+                           struct run_record *record, struct err_info *info) {
     static struct event event;
     enum err err = ERR_NONE;
     struct from_trace *reader = from_trace_begin(&source->header);
     if (reader == NULL)
         return ERR_NO_MEMORY;
 
-    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
+    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT) {
         from_trace_event(reader, &event);
+        run_record_event(record, &event);
+    }
 
     *chronicle = from_trace_end(reader, err == ERR_CUT_SHORT);
     if (*chronicle != NULL)
@@ -108,20 +118,59 @@ static enum err refuse_log_options(const struct options *options, const char *pa
                         given, path);
 }
 
-/* Makes the chronicle of an open source, and carries out --trace.  The caller frees *chronicle
- * after an error, too. */
-static enum err make_chronicle(struct trace_source *source, const struct options *options,
+/* Makes the chronicle of an open source, carries out --trace, and records the events if a report is
+ * wanted.  The caller frees *chronicle after an error, too. */
+static enum err make_chronicle(struct trace_source *source, struct report_job *report,
                                struct chronicle **chronicle, struct err_info *info) {
+    static struct event event;
+    const struct options *options = report->options;
     if (source->analysis == NULL) {
         const enum err err = refuse_log_options(options, source->lines.path, info);
-        return err == ERR_NONE ? read_trace(source, chronicle, info) : err;
+        if (err != ERR_NONE)
+            return err;
+        return read_trace(source, chronicle, report_job_record(report, &source->header), info);
     }
 
     *chronicle = from_analysis(source->analysis);
     if (*chronicle == NULL)
         return ERR_NO_MEMORY;
+    if (!options_has(options, "trace") && !report_is_wanted(options))
+        return ERR_NONE;
 
-    return options_has(options, "trace") ? write_trace(source, options, info) : ERR_NONE;
+    /* Making the events also makes source->header. */
+    enum err err = trace_source_make_events(source);
+    if (err != ERR_NONE)
+        return err;
+
+    struct run_record *record = report_job_record(report, &source->header);
+    if (options_has(options, "trace"))
+        return write_trace(source, options, record, info);
+
+    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
+        run_record_event(record, &event);
+    return err;
+}
+
+/* Fills the report from the chronicle and from the only record that the job has. */
+static void make_report(struct report_job *report, const struct chronicle *chronicle) {
+    struct document *document = &report->document;
+    struct run_record *record = report->records;
+    struct account account;
+    run_record_end(record, 0);
+    if (account_make(&account, chronicle, options_has(report->options, "all")) == ERR_NONE)
+        account_report(document, &account, record);
+    else
+        document->lacks_memory = true;
+    account_free(&account);
+
+    document_add(document, BLOCK_HEADING, "How to repeat it");
+    if (subject_info[record->header.subject].has_log_events) {
+        document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
+        report_job_add_command(report);
+    } else {
+        repeat_add_recorded(document, record);
+        sections_add_settings(document, &record->header);
+    }
 }
 
 /* Prints the account of a chronicle.  ERR_NO_MEMORY. */
@@ -150,23 +199,31 @@ static int outage_main(const struct options *options) {
         return setup_refuse("outage: expected log files, a folder or a trace, or one of them on "
                             "stdin (ringleader help logs)");
 
+    struct report_job report;
+    const int refusal = report_job_open(&report, options);
+    if (refusal != EXIT_HOLDS)
+        return refusal;
+
     const struct trace_source_options source_options = options_trace_source(options);
     enum err err = trace_source_take_analysed(&source, &source_options, &info);
     if (err == ERR_NONE)
-        err = make_chronicle(&source, options, &chronicle, &info);
+        err = make_chronicle(&source, &report, &chronicle, &info);
 
     const bool is_read = err == ERR_NONE || err == ERR_CUT_SHORT;
     const bool trace_is_output = trace != NULL && text_equal(trace, "-");
     if (is_read && !trace_is_output && tell(chronicle, options) != ERR_NONE)
         err = err_describe(&info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    if (is_read && report.records != NULL)
+        make_report(&report, chronicle);
 
     chronicle_free(chronicle);
     trace_source_close(&source);
-    return setup_fail(err, &info);
+    return report_job_close(&report, setup_fail(err, &info));
 }
 
 static const struct option_row outage_options[] = {
     { "trace", "FILE", .help = "also write the logs as a trace (- = only that, to stdout)" },
+    REPORT_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
     { "all", "", .help = "list every row of a table, not only the ten main ones" },

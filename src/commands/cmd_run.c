@@ -18,6 +18,8 @@
 #include "commands/options.h"
 #include "commands/outcome.h"
 #include "commands/report.h"
+#include "commands/report_job.h"
+#include "commands/run_report.h"
 #include "commands/scenario_job.h"
 #include "commands/subcommands.h"
 #include "io/interrupt.h"
@@ -30,6 +32,7 @@ static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     { "step", "N", "play only this step of an exercise", TAKES_NUMBER, .min = 1, .max = STEPS_MAX },
     SPEED_OPTION,
+    REPORT_OPTION,
     TRACE_OPTION,
     LOGS_OPTION,
     FORCE_OPTION,
@@ -74,10 +77,12 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
     return setup_fail(err, &info);
 }
 
-/* Plays the `count` jobs in turn, narrates them and reports each verdict.  Returns the worst
+/* Plays the `count` jobs in turn, narrates them and reports each verdict, also to `files` if
+ * --report was given.  Returns the worst
  * exit code.  Whatever else would disturb a trace or a report for machines on stdout goes to
  * stderr. */
-static int play_all(const struct options *options, const struct scenario_job *jobs, int count) {
+static int play_all(const struct options *options, struct scenario_job *jobs, int count,
+                    struct run_report *files) {
     static struct outcome outcome; /* large */
     struct report report;
     struct narrator narrator;
@@ -101,6 +106,8 @@ static int play_all(const struct options *options, const struct scenario_job *jo
     /* signals_pending() is the signal that came, or 0. */
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
         narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
+        if (report_is_wanted(options))
+            jobs[i].record = report_job_record(&files->job, &jobs[i].header);
         scenario_job_play(options, &jobs[i], &narrator, &outcome);
         code = exit_code_worse(code, outcome.verdict.exit);
 
@@ -109,10 +116,12 @@ static int play_all(const struct options *options, const struct scenario_job *jo
             break;
 
         report_outcome(&report, &outcome);
+        if (report_is_wanted(options))
+            run_report_add(files, &jobs[i], &outcome);
     }
 
     report_end(&report);
-    return code;
+    return report_is_wanted(options) ? run_report_close(files, code) : code;
 }
 
 /* Loads and checks all scenarios, and plays them only if nothing is wrong with any.  Returns the
@@ -149,10 +158,13 @@ static int run_main(const struct options *options) {
         code = exit_code_worse(code, prepared);
     }
 
+    struct run_report files = { .total = count };
+    if (code == EXIT_HOLDS && report_is_wanted(options))
+        code = report_job_open(&files.job, options);
     if (code == EXIT_HOLDS)
         code = prepare_outputs(options, jobs, count);
     if (code == EXIT_HOLDS)
-        code = play_all(options, jobs, count);
+        code = play_all(options, jobs, count, &files);
     for (int i = 0; i < count; i++)
         free(jobs[i].scenario);
 

@@ -20,11 +20,14 @@
 #include "base/time.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
+#include "commands/report_job.h"
 #include "commands/subcommands.h"
 #include "commands/survey.h"
 #include "commands/survey_print.h"
+#include "commands/survey_report.h"
 #include "io/interrupt.h"
 #include "io/output.h"
+#include "report/run_record.h"
 #include "run/log_folder.h"
 #include "run/session.h"
 #include "run/setup.h"
@@ -78,8 +81,10 @@ static int fail_row(struct survey_row *row, enum err err, const struct err_info 
 }
 
 /* Starts a fresh cluster, applies the row's fault, and measures it into the row, which ends up
- * measured or failed.  Returns the exit code of the run. */
-static int play(const struct options *options, struct survey *survey, struct survey_row *row) {
+ * measured or failed.  *record gets the run for the report, if one is wanted.  Returns the exit
+ * code of the run. */
+static int play(const struct options *options, struct survey *survey, struct survey_row *row,
+                struct report_job *report, struct run_record **record) {
     static struct session session; /* large, all three */
     static struct scenario scenario;
     static struct event event;
@@ -98,12 +103,16 @@ static int play(const struct options *options, struct survey *survey, struct sur
     if (session_open(&session, &opening) == ERR_NONE)
         write_trace(options, row->fault, &session);
 
+    *record = report_job_record(report, header);
     while (!session.ended) {
         /* `true`: wait for the event. */
-        if (session_next(&session, true, &event) == ENGINE_EVENT)
-            survey_row_event(row, &session.monitor, &event);
+        if (session_next(&session, true, &event) != ENGINE_EVENT)
+            continue;
+        survey_row_event(row, &session.monitor, &event);
+        run_record_event(*record, &event);
     }
 
+    run_record_end(*record, session.now_us);
     if (session_close(&session) != ERR_NONE)
         return fail_row(row, session.err, &session.info);
     if (signals_pending() != 0) {
@@ -174,7 +183,11 @@ static int choose_rows(const struct options *options, struct survey *survey) {
  * measured.  Returns the worst exit code. */
 static int survey_main(const struct options *options) {
     static struct survey survey; /* large */
+    struct run_record *records[SURVEY_FAULT_COUNT] = { NULL };
+    struct report_job report;
     int code = prepare(options, &survey.header);
+    if (code == EXIT_HOLDS)
+        code = report_job_open(&report, options);
     if (code == EXIT_HOLDS)
         code = choose_rows(options, &survey);
     if (code != EXIT_HOLDS)
@@ -196,7 +209,7 @@ static int survey_main(const struct options *options) {
 
     /* Flushing shows each row at once, and fails if the reader of our output has gone. */
     for (int i = 0; i < survey.row_count && fflush(stdout) == 0; i++) {
-        code = exit_code_worse(code, play(options, &survey, &survey.row[i]));
+        code = exit_code_worse(code, play(options, &survey, &survey.row[i], &report, &records[i]));
         survey_print_row(&printer, &survey.row[i]);
         if (survey.row[i].status != SURVEY_MEASURED)
             break;
@@ -204,7 +217,9 @@ static int survey_main(const struct options *options) {
 
     output_note(stdout);
     survey_print_end(&printer, &survey);
-    return code;
+    if (report_is_wanted(options))
+        survey_report(&report, &survey, records, code);
+    return report_job_close(&report, code);
 }
 
 #define X(name, ...) name,
@@ -246,6 +261,7 @@ static const struct option_row survey_options[] = {
     { "only", "FAULT", "measure only this fault: kill, partition, pause, ... (repeatable)",
       TAKES_WORDS, .words = fault_names, .synonyms = fault_synonyms },
     { "verbose", "", "also tell what happened during and after each fault", .letter = 'v' },
+    REPORT_OPTION,
     TRACE_OPTION,
     LOGS_OPTION,
     FORMAT_OPTION("text", "json", "junit"),

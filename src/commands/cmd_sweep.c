@@ -35,7 +35,9 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/parse.h"
+#include "commands/report_job.h"
 #include "commands/subcommands.h"
+#include "commands/sweep_report.h"
 #include "commands/sweep_request.h"
 #include "election/quorum.h"
 #include "election/rules.h"
@@ -80,6 +82,7 @@ static const struct option_row sweep_options[] = {
     { "out", "DIR", .help = "write the trace and scenario of each failure to this folder" },
     { "merge", "", .help = "add up the JSON results of shards, read from stdin" },
     { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
+    REPORT_OPTION,
     FORMAT_OPTION("text", "json", "junit"),
     FORCE_OPTION,
     JUDGE_OPTION,
@@ -152,26 +155,6 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     }
 }
 
-/* Returns the duration that `percent` of all runs do not exceed, to the precision of a bucket.
- * runs[i] is the number of runs in bucket i. */
-static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent) {
-    uint64_t all = 0, so_far = 0;
-    int bucket = 0;
-    for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
-        all += runs[i];
-
-    /* Without any run the answer is bucket 0.  As percent is at most 100, the loop ends at the
-     * last bucket in use at the latest. */
-    for (; all > 0; bucket++) {
-        so_far += runs[bucket];
-        if (so_far * 100 >= all * percent)
-            break;
-    }
-
-    /* The shortest duration that falls into that bucket. */
-    return histogram_us(bucket);
-}
-
 /* Returns the key of a figure in the JSON. */
 static const char *figure_key(int figure) {
     if (figure < SUMMARY_TIMES)
@@ -195,8 +178,8 @@ static void put_spread(struct writer *out, const struct sweep_totals *sum, int f
         writer_text(out, "%s", summary_time((int64_t)worst.value).data);
     else
         writer_text(out, "p50 %s, p99 %s, worst %s (seed %" PRIu64 ")",
-                    summary_time(percentile_us(sum->histogram[figure], 50)).data,
-                    summary_time(percentile_us(sum->histogram[figure], 99)).data,
+                    summary_time(histogram_percentile_us(sum->histogram[figure], 50)).data,
+                    summary_time(histogram_percentile_us(sum->histogram[figure], 99)).data,
                     summary_time((int64_t)worst.value).data, worst.seed);
 
     if (measured > 0 && measured < sum->counts.runs)
@@ -212,8 +195,8 @@ static void put_histogram(struct writer *out, const struct sweep_totals *sum, in
     writer_begin(out, figure_key(figure), '{');
 
     if (sum->counts.measured[figure] > 0) {
-        writer_put(out, "median", percentile_us(runs, 50));
-        writer_put(out, "p99", percentile_us(runs, 99));
+        writer_put(out, "median", histogram_percentile_us(runs, 50));
+        writer_put(out, "p99", histogram_percentile_us(runs, 99));
         writer_put(out, "worst", worst.value);
     } else {
         writer_literal(out, "median", "null", NULL);
@@ -864,14 +847,48 @@ static int prepare(const struct options *options) {
     return EXIT_ENVIRONMENT;
 }
 
-/* Runs or merges a sweep and prints its sum.  Returns EXIT_VIOLATED if a seed failed, else the
- * code of an error, else EXIT_INCONCLUSIVE if seeds or required properties are left, else
- * EXIT_HOLDS. */
+/* Returns the exit code of a sweep that has a result: EXIT_VIOLATED if a seed failed, else `code`,
+ * which is that of an error, else EXIT_INCONCLUSIVE if seeds or required properties are left. */
+static int exit_code_of(const struct sweep_totals *sum, const struct options *options, int code) {
+    if (sum->counts.failed > 0)
+        return EXIT_VIOLATED;
+    if (code != EXIT_HOLDS)
+        return code;
+
+    /* --require gives a bit for each property that must not stay unjudged. */
+    const bool is_open =
+        sum->counts.runs < sweep_seed_count(&sum->request) ||
+        unjudged_any(&sum->counts.unjudged, options_word_bits(options, "require", 0));
+    return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+}
+
+/* Fills the report, whose verdict is the last line of the text. */
+static void make_report(struct report_job *report, const struct sweep_totals *sum,
+                        const struct sweep_examples *examples, int code) {
+    char verdict[4096] = "";
+    FILE *line = fmemopen(verdict, sizeof verdict - 1, "w");
+    if (line == NULL) {
+        report->document.lacks_memory = true;
+        return;
+    }
+
+    put_verdict(&(struct writer){ .out = line }, sum);
+    fclose(line);
+    verdict[strcspn(verdict, "\n")] = '\0';
+    sweep_report(report, sum, examples, verdict, code);
+}
+
+/* Runs or merges a sweep and prints its sum.  Returns the exit code. */
 static int sweep_main(const struct options *options) {
-    static struct sweep_totals sum; /* large */
+    static struct sweep_totals sum; /* large, both */
+    static struct sweep_examples examples;
+    struct report_job report;
     struct err_info info = { "" };
     const bool merges = options_has(options, "merge");
+    /* The report may lie in the folder of --out, which prepare() makes. */
     int code = merges ? EXIT_HOLDS : prepare(options);
+    if (code == EXIT_HOLDS)
+        code = report_job_open(&report, options);
     if (code != EXIT_HOLDS)
         return code;
 
@@ -883,24 +900,22 @@ static int sweep_main(const struct options *options) {
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
 
-    const struct sweep_options how = options_sweep(options);
+    struct sweep_options how = options_sweep(options);
+    examples.count = 0;
+    how.examples = report_is_wanted(options) ? &examples : NULL;
     const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result)
         put_sum(&sum, options);
-    free(sum.failures);
     code = setup_fail(err, &info);
-    if (has_result && sum.counts.failed > 0)
-        return EXIT_VIOLATED;
-    if (code != EXIT_HOLDS)
-        return code;
+    if (has_result)
+        code = exit_code_of(&sum, options, code);
+    if (has_result && report_is_wanted(options))
+        make_report(&report, &sum, &examples, code);
 
-    /* --require gives a bit for each property that must not stay unjudged. */
-    const bool is_open =
-        sum.counts.runs < sweep_seed_count(&sum.request) ||
-        unjudged_any(&sum.counts.unjudged, options_word_bits(options, "require", 0));
-    return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+    free(sum.failures);
+    return report_job_close(&report, code);
 }
 
 /* Adds to --help the kinds of fault that a sweep draws from. */

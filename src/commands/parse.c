@@ -191,6 +191,12 @@ static enum err refuse_value(const struct option_row *row, const char *text,
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
+    if (self->given_count == OPTIONS_GIVEN_MAX)
+        return err_describe(info, ERR_USAGE, "a command takes at most %d options",
+                            OPTIONS_GIVEN_MAX);
+    self->given[self->given_count++] =
+        (struct option_given){ row->name, text, row->argument[0] != '\0' };
+
     /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
     if (row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES)
         value.word_bits = options_word_bits(self, row->name, 0);

@@ -25,6 +25,7 @@
 #include "io/print.h"
 #include "io/version.h"
 #include "judge/monitor.h"
+#include "report/run_record.h"
 #include "run/engine.h"
 #include "run/session.h"
 #include "run/setup.h"
@@ -33,6 +34,7 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "threads/cluster.h"
+#include "threads/sys.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
@@ -201,9 +203,16 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
             fflush(narrator->out);
         }
 
-        if (answer == ENGINE_EVENT)
-            narrator_event(narrator, &event);
+        if (answer != ENGINE_EVENT)
+            continue;
+
+        narrator_event(narrator, &event);
+        if (!IN_BROWSER)
+            run_record_event(job->record, &event);
     }
+
+    if (!IN_BROWSER)
+        run_record_end(job->record, session->now_us);
 }
 
 /* Opens a session and the trace file, plays the job to its end, and fills in *outcome, which

@@ -6,6 +6,7 @@
 #include "commands/narrator.h"
 #include "commands/options.h"
 #include "commands/outcome.h"
+#include "report/run_record.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
 #include "trace/header.h"
@@ -16,7 +17,8 @@ struct scenario_job {
     const char *shown;  /* the source for messages: "stdin" for - */
     struct scenario *scenario;
     struct trace_header header;
-    char trace[PATH_MAX]; /* the file of --trace, or "" */
+    char trace[PATH_MAX];      /* the file of --trace, or "" */
+    struct run_record *record; /* borrowed, or NULL: gets the events, for a report */
 };
 
 /* Completes a job whose source and scenario are set, by the options of `run`; --step removes the

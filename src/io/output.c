@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -22,6 +23,8 @@ static const struct {
     [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
     [OUTPUT_FOUND] = { "scenario that a sweep wrote", "# found by a sweep: " },
     [OUTPUT_NOTES] = { "file of speaker's notes", OUTPUT_NOTES_BEGIN },
+    [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
+    [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };
 
 /* Describes in *info why the file cannot be written, and returns `err`. */
@@ -85,6 +88,11 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
     if (file == NULL)
         output_refuse(path, ERR_WRITE, strerror(errno), info);
     return file;
+}
+
+bool output_is_step_summary(const char *path) {
+    const char *summary = getenv("GITHUB_STEP_SUMMARY");
+    return summary != NULL && summary[0] != '\0' && text_equal(path, summary);
 }
 
 /* Does every folder on the path lie below the working directory, and is none of them a link? */

@@ -157,6 +157,24 @@ int64_t histogram_us(int bucket) {
     return digits * unit_us;
 }
 
+int64_t histogram_percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent) {
+    uint64_t all = 0, so_far = 0;
+    int bucket = 0;
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
+        all += runs[i];
+
+    /* Without any run the answer is bucket 0.  As percent is at most 100, the loop ends at the
+     * last bucket in use at the latest. */
+    for (; all > 0; bucket++) {
+        so_far += runs[bucket];
+        if (so_far * 100 >= all * percent)
+            break;
+    }
+
+    /* The shortest duration that falls into that bucket. */
+    return histogram_us(bucket);
+}
+
 /* ---- one seed whose nodes are programs ------------------------------------------------------- */
 
 /* Plays a fault plan on programs, in an ordinary session.  Commands are given when a scenario
@@ -433,20 +451,24 @@ static enum err write_trace(struct sweep_worker *self, const char *path, struct 
     return err;
 }
 
-/* Writes the plan in self->scratch, which the trial has just run, as a scenario that shows the
+/* Runs the commands of the trial that has just failed as a scenario would give them, and leaves
+ * them in self->scratch.  A scenario names its nodes and has no random ties, so it may not fail in
+ * the same way.  Returns whether it does. */
+static bool fails_as_scenario(struct sweep_worker *self, enum property property) {
+    self->scratch = self->trial.done;
+    return !trial_run(&self->trial, &self->scratch, NULL) &&
+           self->trial.violation.property == property;
+}
+
+/* Prints the plan in self->scratch, which the trial has just run, as a scenario that shows the
  * same violation. */
-static enum err write_scenario(const struct sweep_worker *self, const char *path,
-                               struct err_info *info) {
+static void print_scenario(const struct sweep_worker *self, FILE *file) {
     const struct fault_plan *plan = &self->scratch;
     const struct violation *violation = &self->trial.violation;
     /* The "" stands for the version of ringleader, which a scenario does not record. */
     const struct trace_header header = plan_header(plan, "");
     struct text head = text_local(1200);
     struct settings settings;
-    FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_FOUND, info);
-    if (file == NULL)
-        return ERR_WRITE;
-
     settings_of_run(&header, &settings); /* with all timers: a shrunk ring would get others */
     settings_print(&settings, &head);
     print(file, "# found by a sweep: %s\n", violation->detail);
@@ -463,6 +485,15 @@ static enum err write_scenario(const struct sweep_worker *self, const char *path
 
     /* So the last line, which keeps the scenario running, then comes 1 us later. */
     print(file, "%" PRId64 "us note the property is violated by now\n", violation->t_us + !exact);
+}
+
+static enum err write_scenario(const struct sweep_worker *self, const char *path,
+                               struct err_info *info) {
+    FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_FOUND, info);
+    if (file == NULL)
+        return ERR_WRITE;
+
+    print_scenario(self, file);
     return output_close(file, path, info);
 }
 
@@ -483,9 +514,7 @@ static enum err write_failure(struct sweep_worker *self, struct sweep_failure *f
     if (!self->trial.broken_off)
         text_copy(failure->trace, sizeof failure->trace, path);
 
-    /* A scenario names its nodes and has no random ties, so it may not fail in the same way. */
-    self->scratch = self->trial.done;
-    if (trial_run(&self->trial, &self->scratch, NULL) || self->trial.violation.property != property)
+    if (!fails_as_scenario(self, property))
         return ERR_NONE;
 
     snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
@@ -493,6 +522,66 @@ static enum err write_failure(struct sweep_worker *self, struct sweep_failure *f
     if (err == ERR_NONE)
         text_copy(failure->scenario, sizeof failure->scenario, path);
     return err;
+}
+
+/* Keeps a copy of the plan, in place of the example with the highest seed if there is no space. The
+ * lock must be held. */
+static void keep_example(struct sweep_examples *self, const struct fault_plan *plan) {
+    if (self->count < SWEEP_EXAMPLES_MAX) {
+        self->plan[self->count++] = *plan;
+        return;
+    }
+
+    struct fault_plan *highest = self->plan;
+    for (int i = 1; i < self->count; i++) {
+        if (self->plan[i].seed > highest->seed)
+            highest = &self->plan[i];
+    }
+
+    if (plan->seed < highest->seed)
+        *highest = *plan;
+}
+
+const struct fault_plan *sweep_example(const struct sweep_examples *self, uint64_t seed) {
+    for (int i = 0; i < self->count; i++) {
+        if (self->plan[i].seed == seed)
+            return &self->plan[i];
+    }
+    return NULL;
+}
+
+/* Returns the text of print_scenario(), which the caller frees, or NULL without memory. */
+static char *scenario_text(const struct sweep_worker *self) {
+    char *text = NULL;
+    size_t bytes;
+    FILE *file = open_memstream(&text, &bytes);
+    if (file == NULL)
+        return NULL;
+
+    print_scenario(self, file);
+    const bool is_complete = !ferror(file);
+    if (fclose(file) == 0 && is_complete)
+        return text;
+
+    free(text);
+    return NULL;
+}
+
+bool sweep_replay(const struct fault_plan *plan, struct sweep_replay *replay) {
+    struct sweep_worker *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return false;
+
+    /* An interrupted sweep is to get its report, too, but a signal ends the runs of programs. */
+    self->trial.interrupted = plan->programs != NULL ? signals_interrupt : NULL;
+    self->trial.play = play_programs;
+    const bool has_failed = !trial_run(&self->trial, plan, replay->to);
+    replay->ended_us = self->trial.ended_us;
+    if (has_failed && fails_as_scenario(self, self->trial.violation.property))
+        replay->scenario = scenario_text(self);
+
+    free(self);
+    return has_failed;
 }
 
 /* Shrinks the plan that has just failed, writes its files, and adds it to the sum's failures
@@ -534,6 +623,8 @@ static void describe_failure(struct sweep_worker *self) {
     enum err err = write_failure(self, &failure, &info);
 
     pthread_mutex_lock(&work->lock);
+    if (work->options->examples != NULL)
+        keep_example(work->options->examples, plan);
     if (!sweep_add_failure(work->sum, &failure) && err == ERR_NONE)
         err = ERR_NO_MEMORY;
     note_error(work, err, &info);

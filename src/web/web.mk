@@ -3,7 +3,7 @@
 WEB := build/web
 WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
-WEB_LEFT_OUT := systems/% logs/% threads/% tui/terminal/% commands/% \
+WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% \
     $(addprefix program/,launcher.c process.c live.c pool.c) \
     $(addprefix run/,programs.c sweep.c systems.c follow.c log_operands.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \

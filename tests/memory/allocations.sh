@@ -81,8 +81,10 @@ snapshot --format svg t.jsonl
 run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
 run -q --engine threads -n 2 --for 1ms --format tap -
+run -q --engine sim --seed 1 --report o.html --report o.md leader-dies
 sweep --seeds 1..3 -q --for 1s
 sweep --seeds 1..2 --break vote-timeout --keep-going -q --out .
+sweep --seeds 1..1 --break vote-timeout -q --report o.md
 sweep --merge -q
 sweep --merge --format json
 check -n 2 -q
@@ -90,6 +92,7 @@ check -n 2 --break vote-timeout --trace o.jsonl
 help nodes
 outage --rules own.logs night
 outage --explain hello
+outage --report o.md t.jsonl
 outage t.jsonl
 list events
 compare --engine sim --seed 1 first-election

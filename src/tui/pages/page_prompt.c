@@ -25,6 +25,7 @@
 #include "scenario/completion.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
+#include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -54,6 +55,7 @@
 #include "tui/pages/page_help.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save.h"
+#include "tui/pages/save_report.h"
 #include "tui/terminal/codes.h"
 #include "tui/themes.h"
 #include "tui/widgets/input.h"
@@ -163,6 +165,8 @@ const struct prompt_word prompt_words[] = {
     { "link", "link", "the command line that shows this very moment", .action = link_show },
     { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
+    { "report", "report [NAME]", IN_BROWSER ? NULL : "write a report as a new .html or .md file",
+      save_report, .for_logs = true },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
       .for_logs = true },
     { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name,

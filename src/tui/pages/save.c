@@ -21,31 +21,28 @@
 #include "tui/model/answer.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/limits.h"
 #include "tui/pages/screen.h"
 #include "tui/themes.h"
 
-enum { PATH_BYTES = TYPED_BYTES + 40 };
-
 /* Makes the name of the file from what the user typed.  It adds `extension` if the path has
  * none, and "" becomes a name with the local time, such as "ringleader-20261217-162400.ring". */
-static void name_file(const char *path, const char *extension, char out[PATH_BYTES]) {
+void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     const time_t now = time(NULL);
     const char *slash = strrchr(path, '/');
     struct tm local;
-    text_copy(out, PATH_BYTES, path);
+    text_copy(out, SAVE_PATH_BYTES, path);
     if (*path == '\0' && localtime_r(&now, &local) != NULL)
-        (void)strftime(out, PATH_BYTES, "ringleader-%Y%m%d-%H%M%S", &local);
+        (void)strftime(out, SAVE_PATH_BYTES, "ringleader-%Y%m%d-%H%M%S", &local);
     if (strchr(slash == NULL ? path : slash, '.') == NULL)
-        text_copy(out + strlen(out), PATH_BYTES - strlen(out), extension);
+        text_copy(out + strlen(out), SAVE_PATH_BYTES - strlen(out), extension);
 }
 
 /* Writes the commands given so far to a new scenario file, and tells the user how to play it.
  * Returns false, with the error as the answer, if the file cannot be written. */
 bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
-    char file[PATH_BYTES], name[NAME_BYTES];
-    name_file(path, ".ring", file);
+    char file[SAVE_PATH_BYTES], name[NAME_BYTES];
+    save_name_file(path, ".ring", file);
 
     /* The scenario's name is one word: that of the file without folder and extension. */
     const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
@@ -88,9 +85,9 @@ void save_by_key(struct dashboard *d) {
 /* Draws the screen afresh and writes it to a new file, in the format of its extension.  Returns
  * false, with the error as the answer, if that fails. */
 bool save_screen(struct dashboard *d, const char *path) {
-    char file[PATH_BYTES];
+    char file[SAVE_PATH_BYTES];
     enum picture_format format;
-    name_file(path, ".svg", file);
+    save_name_file(path, ".svg", file);
     /* picture_format() derives the format from the extension, and is false for an unknown one. */
     if (!picture_format(file, &format))
         return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");

@@ -5,6 +5,12 @@
 #include <stdbool.h>
 
 #include "tui/model/dashboard.h"
+#include "tui/model/limits.h"
+
+enum { SAVE_PATH_BYTES = TYPED_BYTES + 40 };
+
+/* Makes the name of a file from what the user typed, with `extension` unless it has one. */
+void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]);
 
 /* Saves what was done so far as a scenario that repeats it. */
 bool save_scenario(struct dashboard *d, const char *path);

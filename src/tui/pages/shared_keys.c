@@ -21,6 +21,7 @@
 #include "tui/pages/menu_library.h"
 #include "tui/pages/menu_worlds.h"
 #include "tui/pages/save.h"
+#include "tui/pages/save_report.h"
 #include "tui/widgets/key.h"
 
 /* Switches the second world, a cluster beside the first for comparison, on or off; or opens the
@@ -142,6 +143,9 @@ const struct key shared_keys_logs[] = {
 };
 
 const struct key shared_keys_global[] = {
+    { "E", save_report_by_key,
+      .help = "export a report with a timeline, as new .html and .md files", .rank = 8,
+      KEY_TERMINAL | KEY_WRITES },
     { "S", save_screen_by_key, .help = "save the screen as a new .svg picture", .rank = 8,
       KEY_WRITES },
     { "click", .help = "select the node, message, key or time that is under the mouse", .rank = 8 },

@@ -1,0 +1,28 @@
+/* The commands that repeat a run.  A scenario that is not built in is part of its command, as a
+ * here-document, since the reader of a report does not have the file. */
+#pragma once
+
+#include "base/text.h"
+#include "report/document.h"
+#include "report/run_record.h"
+#include "scenario/scenario.h"
+#include "trace/header.h"
+
+/* Adds a blank and an argument, quoted for bash or zsh if it needs that. */
+void repeat_add_word(struct text *command, const char *word);
+
+/* Adds a command as code.  With a scenario, which may be NULL, the command must read it from
+ * stdin. */
+void repeat_add_command(struct document *document, const char *command,
+                        const struct scenario *scenario);
+/* Likewise, for the lines of a scenario, each of which ends with a newline. */
+void repeat_add_command_with_lines(struct document *document, const char *command,
+                                   const char *lines);
+/* Adds the lines of a scenario as code, without the texts of a lesson. */
+void repeat_add_scenario(struct document *document, const struct scenario *scenario);
+/* Adds a remark on how exactly a run with this header can be repeated. */
+void repeat_add_remark(struct document *document, const struct trace_header *header);
+
+/* Adds a command that gives the recorded commands again at their times, or says why there is
+ * none. */
+void repeat_add_recorded(struct document *document, const struct run_record *record);

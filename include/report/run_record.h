@@ -1,0 +1,68 @@
+/* What a report keeps of one run: its timeline, what was done, and its whole story.
+ *
+ * It is made from events alone, so a live run, its trace and log files give the same.  Its memory
+ * is bounded: of a long list it keeps the beginning and the end.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "report/timeline.h"
+#include "threads/buffer.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/summary.h"
+#include "view/story.h"
+
+enum { RECORD_LIST_MAX = 2000 }; /* fewer than the lines of a scenario */
+
+/* A list in the order of time. */
+struct record_list {
+    struct buffer items;
+    uint64_t left_out; /* these came after the first RECORD_LIST_MAX / 2 */
+};
+
+/* A step of the story. */
+struct record_step {
+    struct story_step step;
+    struct event line; /* of a step from log files: the event that it tells of */
+};
+
+struct run_record {
+    struct summary_intervals intervals; /* first, so that its callback finds the rest */
+    struct trace_header header;
+    struct state state;
+    struct story story; /* of the current incident */
+    struct timeline timeline;
+    struct record_list actions; /* of struct event: commands, expectations and violations */
+    struct record_list steps;   /* of struct record_step */
+    int64_t from_us;            /* 0, unless the earliest events are unknown */
+    struct summary summary;     /* after run_record_end(); for logs nothing is measured */
+
+    enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
+    int64_t split_until_us;            /* of logs: when the split brain ends, or TIME_NEVER */
+    struct run_record *next;           /* for an owner that keeps a list of them */
+};
+
+/* Returns an empty record, or NULL without memory.  The header is copied. */
+struct run_record *run_record_new(const struct trace_header *header);
+/* Frees it.  NULL is allowed. */
+void run_record_free(struct run_record *self);
+
+/* Begins with this state, because the events before it are no longer known. */
+void run_record_skip(struct run_record *self, const struct state *state);
+/* Takes the next event.  With NULL it does nothing, for callers that may write no report. */
+void run_record_event(struct run_record *self, const struct event *event);
+/* Completes the record of a run that has ended at now_us, or with its last event if that is later.
+ * With NULL it does nothing. */
+void run_record_end(struct run_record *self, int64_t now_us);
+
+/* Return the items of the two lists, and their number in *count. */
+const struct event *run_record_actions(const struct run_record *self, int *count);
+const struct record_step *run_record_steps(const struct run_record *self, int *count);
+/* Is this one of the actions an expectation that was not met, or a violation that nobody asked
+ * for? */
+bool run_record_is_failure(const struct event *action);

@@ -1,0 +1,61 @@
+/* The parts that the reports of all commands are made of.  Each function adds blocks to a
+ * document, without a heading unless it says so.  A record is borrowed until the document is
+ * freed, and must have ended. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/text.h"
+#include "judge/unjudged.h"
+#include "report/document.h"
+#include "report/run_record.h"
+#include "trace/header.h"
+#include "trace/summary.h"
+
+/* Adds what is under test, in few words: "Redis 7.0.15", "raft", "the built-in election". */
+void sections_name_subject(const struct trace_header *header, struct text *out);
+/* Adds a sentence that says what ran, on how many nodes, and in which kind of time. */
+void sections_describe_run(const struct trace_header *header, struct text *out);
+
+/* The title, and below it a sentence about the report, which may be "", and when it was written. */
+void sections_add_title(struct document *document, const char *title, const char *about);
+/* The title of a report on one run. */
+void sections_add_run_title(struct document *document, const struct trace_header *header);
+/* The word of the verdict for this exit code, and its reason. */
+void sections_add_verdict(struct document *document, int exit, const char *reason);
+/* The properties that could not be checked, if there are any. */
+void sections_add_unjudged(struct document *document, const struct unjudged *unjudged);
+
+/* Returns the name of a number as a heading has it: "Failover time". */
+const char *sections_number_title(enum summary_number number);
+/* Is the number certainly above 0?  A range from logs may begin at 0. */
+bool sections_is_certain(const struct summary *summary, enum summary_number number);
+/* The four numbers with their definitions. */
+void sections_add_numbers(struct document *document, const struct summary *summary,
+                          const struct trace_header *header);
+/* The four numbers in one line, for one of several runs. */
+void sections_add_numbers_line(struct document *document, const struct summary *summary);
+/* The head and a row of a table with a column for each number, between two other columns. */
+void sections_add_numbers_head(struct document *document, const char *first, const char *last);
+void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
+                              const struct summary *summary, const char *last);
+/* The legend of such a table: the definitions, and the words that stand in place of a number. */
+void sections_add_definitions(struct document *document, const struct trace_header *header);
+
+/* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */
+void sections_add_timeline(struct document *document, const struct run_record *record,
+                           int64_t until_us);
+/* With their headings: what was done, unless the record is of logs, and the story. */
+void sections_add_events(struct document *document, const struct run_record *record);
+/* With their headings: the timeline, and then the same as sections_add_events(). */
+void sections_add_course(struct document *document, const struct run_record *record);
+/* For one of several runs: what was done and the story, folded. */
+void sections_add_folded_course(struct document *document, const struct run_record *record);
+/* The story alone. */
+void sections_add_story(struct document *document, const struct run_record *record);
+
+/* The versions, and the settings of a run. */
+void sections_add_settings_table(struct document *document, const struct trace_header *header);
+/* The same with a heading. */
+void sections_add_settings(struct document *document, const struct trace_header *header);

@@ -1,0 +1,115 @@
+/* The data of a report's timeline: what each node was over time, what was done to the cluster,
+ * and how many writes were acknowledged.
+ *
+ * Its memory is bounded, however long the run is.  What is full becomes coarser: short stretches
+ * of a lane are joined, marks that lie close together become one, and writes are counted in wider
+ * bins.  Times are cluster time in microseconds.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "threads/buffer.h"
+#include "trace/header.h"
+
+/* What a lane shows: symbol, name in the style sheet, glyph in text, words in the legend */
+#define LANE_STATES(X)                                                                             \
+    X(NONE, "none", " ", "")                                                                       \
+    X(LEADER, "leader", "█", "leader")                                                             \
+    X(HEARSAY, "hearsay", "▓", "probably the leader")                                              \
+    X(POWERLESS, "powerless", "▒", "claims to lead, but cannot act")                               \
+    X(CANDIDATE, "candidate", "c", "candidate")                                                    \
+    X(PRE_CANDIDATE, "pre-candidate", "p", "pre-candidate")                                        \
+    X(FOLLOWER, "follower", "─", "follower")                                                       \
+    X(STARTING, "starting", "·", "starting")                                                       \
+    X(WATCHER, "starting", "·", "only watches")                                                    \
+    X(PAUSED, "paused", "Z", "paused")                                                             \
+    X(PROBABLY_PAUSED, "paused probably", "z", "probably paused")                                  \
+    X(DOWN, "down", "X", "down")                                                                   \
+    X(PROBABLY_DOWN, "down probably", "x", "probably down")                                        \
+    X(UNKNOWN, "unknown", "?", "role unknown")                                                     \
+    X(MIXED, "mixed", "~", "changes too fast to draw")                                             \
+    X(PARTITION, "partition", "/", "partition")                                                    \
+    X(PROBABLE_PARTITION, "partition", "/", "probable partition")                                  \
+    X(CUT_LINKS, "links", "\\", "some links are cut")                                              \
+    X(DOWNTIME, "downtime", "░", "downtime")                                                       \
+    X(POSSIBLE_DOWNTIME, "maybe-downtime", ":", "possible downtime")                               \
+    X(SPLIT_BRAIN, "split", "#", "split brain")                                                    \
+    X(POSSIBLE_SPLIT_BRAIN, "maybe-split", "+", "possible split brain")
+
+enum lane_state {
+#define X(symbol, ...) LANE_##symbol,
+    LANE_STATES(X)
+#undef X
+    LANE_STATE_COUNT
+};
+
+/* Lanes 0 to NODES_MAX - 1 are those of the nodes. */
+enum { TIMELINE_NETWORK = NODES_MAX, TIMELINE_DOWNTIME, TIMELINE_SPLIT_BRAIN, TIMELINE_LANES };
+enum { TIMELINE_STRETCHES_MAX = 4096, TIMELINE_MARKS_MAX = 2048, TIMELINE_BINS = 4096 };
+
+/* A stretch of a lane.  It lasts until the next one begins, or the timeline ends. */
+struct lane_stretch {
+    int64_t from_us;
+    enum lane_state state;
+    uint32_t detail; /* a leader's term or TERM_NONE; the bits of the nodes behind a partition */
+};
+
+enum mark_kind { MARK_FAULT, MARK_FAILURE };
+
+/* Something that happened at one instant. */
+struct timeline_mark {
+    int64_t t_us;
+    enum mark_kind kind;
+    uint32_t others; /* how many later marks it stands for, too */
+    char label[64];
+};
+
+struct write_bin {
+    uint64_t acknowledged, lost;
+};
+
+struct timeline {
+    const struct trace_header *header;  /* borrowed */
+    int64_t end_us;                     /* the owner sets it when the run is over */
+    struct buffer lane[TIMELINE_LANES]; /* of struct lane_stretch, in the order of time */
+    struct buffer marks;                /* of struct timeline_mark, likewise */
+    int64_t bin_us;                     /* the width of a bin; the first begins at time 0 */
+    struct write_bin bin[TIMELINE_BINS];
+    uint64_t acknowledged, lost; /* in all bins */
+    bool lacks_memory;           /* something could not be added */
+};
+
+/* Starts an empty timeline.  The header is borrowed. */
+void timeline_init(struct timeline *self, const struct trace_header *header);
+/* Frees what it holds. */
+void timeline_free(struct timeline *self);
+
+/* From stretch.from_us on the lane shows this.  An earlier time than the lane's last counts as
+ * that time. */
+void timeline_set(struct timeline *self, int lane, struct lane_stretch stretch);
+/* Adds a mark, which must not be earlier than the last.  A long label is shortened. */
+void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind, const char *label);
+/* Counts writes that were made from first_us to last_us, at even intervals.  Lost writes have
+ * been counted as acknowledged before. */
+void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
+                         bool lost);
+
+/* Return the stretches of a lane, or the marks, and their number in *count. */
+const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count);
+const struct timeline_mark *timeline_marks(const struct timeline *self, int *count);
+
+/* The part of a timeline that a picture shows.  It may reach beyond the end. */
+struct timeline_window {
+    const struct timeline *timeline; /* borrowed */
+    int64_t from_us, until_us;       /* from_us < until_us */
+};
+
+enum { TIMELINE_CLOSE_UPS_MAX = 4 };
+
+/* Finds windows around the longest times of downtime or split brain that are too short to be read
+ * in `whole`.  Stores them in the order of time, and returns their number. */
+int timeline_close_ups(struct timeline_window whole,
+                       struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]);

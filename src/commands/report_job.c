@@ -1,0 +1,191 @@
+/* What the commands with --report have in common: checking and writing the files, and telling the
+ * command line again. */
+#include "commands/report_job.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "commands/options.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "report/document.h"
+#include "report/files.h"
+#include "report/repeat.h"
+#include "report/run_record.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+
+/* Returns the file of this option if it is a --report, and not the same as an earlier one. */
+static const char *report_path(const struct options *options, int index) {
+    const struct option_given *given = &options->given[index];
+    if (!text_equal(given->name, "report"))
+        return NULL;
+
+    for (const struct option_given *earlier = options->given; earlier < given; earlier++) {
+        if (text_equal(earlier->name, "report") && text_equal(earlier->text, given->text))
+            return NULL;
+    }
+
+    return given->text;
+}
+
+int report_job_open(struct report_job *self, const struct options *options) {
+    struct err_info info = { "" };
+    enum err err = ERR_NONE;
+    *self = (struct report_job){ .options = options };
+
+    for (int i = 0; i < options->given_count && err == ERR_NONE; i++) {
+        if (report_path(options, i) != NULL)
+            err = report_file_check(options_overwrite_policy(options), report_path(options, i),
+                                    &info);
+    }
+
+    return setup_fail(err, &info);
+}
+
+int report_job_close(struct report_job *self, int code) {
+    const struct options *options = self->options;
+    const bool has_content = self->document.first != NULL || self->document.lacks_memory;
+    fflush(stdout); /* so that the line about a report comes after the results */
+
+    for (int i = 0; i < options->given_count && has_content; i++) {
+        const char *path = report_path(options, i);
+        struct err_info info = { "" };
+        if (path == NULL)
+            continue;
+
+        const enum err err =
+            report_file_write(options_overwrite_policy(options), path, &self->document, &info);
+        code = exit_code_worse(code, setup_fail(err, &info));
+        if (err == ERR_NONE && !options_has(options, "quiet"))
+            print(stderr, "The report is in %s.\n", path);
+    }
+
+    document_free(&self->document);
+    while (self->records != NULL)
+        report_job_discard(self, self->records);
+    return code;
+}
+
+struct run_record *report_job_record(struct report_job *self, const struct trace_header *header) {
+    if (!report_is_wanted(self->options))
+        return NULL;
+
+    struct run_record *record = run_record_new(header);
+    if (record == NULL) {
+        self->document.lacks_memory = true;
+        return NULL;
+    }
+
+    record->next = self->records;
+    self->records = record;
+    return record;
+}
+
+void report_job_discard(struct report_job *self, struct run_record *record) {
+    for (struct run_record **link = &self->records; *link != NULL; link = &(*link)->next) {
+        if (*link == record) {
+            *link = record->next;
+            run_record_free(record);
+            return;
+        }
+    }
+}
+
+/* ---- the command line ---- */
+
+/* Does the option only say where and how the results are shown? */
+static bool is_about_output(const char *name) {
+    static const char *const names[] = { "report", "trace", "logs",    "out",  "format",
+                                         "force",  "quiet", "verbose", "jobs", "headless" };
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (text_equal(name, names[i]))
+            return true;
+    }
+
+    return false;
+}
+
+/* Adds the program's name, the command, and its options as they were given, but for `omitted`. */
+static void add_options(const struct options *options, const char *omitted, struct text *out) {
+    text_addf(out, "ringleader %s", options->command);
+    for (const struct option_given *given = options->given;
+         given < options->given + options->given_count; given++) {
+        if (is_about_output(given->name) || text_equal(given->name, omitted))
+            continue;
+
+        text_addf(out, " --%s", given->name);
+        if (given->has_text)
+            repeat_add_word(out, given->text);
+    }
+}
+
+static void add_operand(const char *operand, struct text *out) {
+    text_add_char(out, ' ');
+    text_add_shell_word(out, operand);
+}
+
+/* Adds the words after `--`, if there are any. */
+static void add_program(const struct options *options, struct text *out) {
+    if (options->program == NULL)
+        return;
+
+    text_add(out, " --");
+    for (char *const *word = options->program; *word != NULL; word++) {
+        /* The parser has ignored a pasted comment with the version, but it is still there. */
+        if (text_equal(*word, "#") && word[1] != NULL && text_equal(word[1], "ringleader"))
+            break;
+        repeat_add_word(out, *word);
+    }
+}
+
+/* Adds a command, unless it has not fitted into its text. */
+static void add_whole(struct document *document, const struct text *command,
+                      const struct scenario *scenario) {
+    if (command->cut)
+        document_add(document, BLOCK_PARAGRAPH, "The command is too long to be shown here.");
+    else
+        repeat_add_command(document, command->data, scenario);
+}
+
+void report_job_add_scenario_command(struct report_job *self, const char *source,
+                                     const struct scenario *scenario,
+                                     const struct trace_header *seeded) {
+    struct text command = text_local(REPORT_COMMAND_BYTES);
+    /* A file is loaded in place of a built-in scenario of the same name.  The steps of an exercise
+     * would be lost in a copy of its lines. */
+    const bool is_built_in = builtin_find(source) != NULL && access(source, F_OK) != 0;
+    const bool is_named = is_built_in || scenario->exercise.step_count > 0;
+
+    add_options(self->options, seeded != NULL ? "seed" : "", &command);
+    if (seeded != NULL)
+        text_addf(&command, " --seed %" PRIu64, seeded->seed);
+    add_operand(is_named ? source : "-", &command);
+    add_program(self->options, &command);
+    if (!is_named && self->options->program == NULL)
+        settings_print_program(&scenario->header, &command);
+
+    add_whole(&self->document, &command, is_named ? NULL : scenario);
+    if (!is_named)
+        return;
+
+    document_add(&self->document, BLOCK_FOLD, "The statements of the scenario");
+    repeat_add_scenario(&self->document, scenario);
+    document_add(&self->document, BLOCK_FOLD_END, "%s", "");
+}
+
+void report_job_add_command(struct report_job *self) {
+    struct text command = text_local(REPORT_COMMAND_BYTES);
+    add_options(self->options, "", &command);
+    for (int i = 0; i < self->options->operand_count; i++)
+        add_operand(self->options->operands[i], &command);
+
+    add_program(self->options, &command);
+    add_whole(&self->document, &command, NULL);
+}

@@ -1,0 +1,47 @@
+/* The option --report of a command: the document that the command fills, and the records of its
+ * runs.  Without the option no record is made and nothing is written. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/text.h"
+#include "commands/options.h"
+#include "report/document.h"
+#include "report/run_record.h"
+#include "scenario/scenario.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+
+enum { REPORT_COMMAND_BYTES = 16384 };
+
+struct report_job {
+    const struct options *options; /* borrowed */
+    struct document document;
+    struct run_record *records; /* owned; a list */
+};
+
+/* Was --report given?  The browser has no reports, and this lets its linker drop them. */
+static inline bool report_is_wanted(const struct options *options) {
+    return !IN_BROWSER && options_has(options, "report");
+}
+
+/* Checks that every file of --report can be written.  Returns EXIT_HOLDS, or the exit code of an
+ * error that it has printed.  Nothing has to be freed until a block or a record is added. */
+int report_job_open(struct report_job *self, const struct options *options);
+/* Writes the document, unless it is empty, and frees everything.  Returns `code`, made worse by an
+ * error that it has printed. */
+int report_job_close(struct report_job *self, int code);
+
+/* Returns a record that lasts until the job is closed.  It is NULL if no report is wanted, or if
+ * memory runs out, which report_job_close() then reports. */
+struct run_record *report_job_record(struct report_job *self, const struct trace_header *header);
+/* Frees a record early that the document does not show.  NULL is allowed. */
+void report_job_discard(struct report_job *self, struct run_record *record);
+
+/* Adds the command that repeats a run or a comparison of one scenario, from the file `source`.
+ * With a header, which may be NULL, the command gets its seed. */
+void report_job_add_scenario_command(struct report_job *self, const char *source,
+                                     const struct scenario *scenario,
+                                     const struct trace_header *seeded);
+/* Adds the command line, without the options that only say where its results go. */
+void report_job_add_command(struct report_job *self);

@@ -1,0 +1,115 @@
+/* The list of blocks of a report. */
+#include "report/document.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "report/timeline.h"
+
+enum { FORMATTED_BYTES = 8192 };
+
+/* Divides the text of a block at its tabs.  Code is one cell, whatever it contains. */
+static void find_cells(struct block *block) {
+    for (int i = 0; i < BLOCK_CELLS_MAX; i++)
+        block->cell[i] = "";
+
+    char *at = block->text;
+    block->cell[block->cell_count++] = at;
+    while (block->kind != BLOCK_CODE && block->cell_count < BLOCK_CELLS_MAX &&
+           (at = strchr(at, '\t')) != NULL) {
+        *at++ = '\0';
+        block->cell[block->cell_count++] = at;
+    }
+}
+
+struct block_column block_column(const struct block *table, int column) {
+    static const char signs[] = ">~`"; /* in the order of the styles after COLUMN_TEXT */
+    const char *heading = table->cell[column];
+    const char *sign = heading[0] != '\0' ? strchr(signs, heading[0]) : NULL;
+    if (sign == NULL)
+        return (struct block_column){ COLUMN_TEXT, heading };
+    return (struct block_column){ (enum column_style)(COLUMN_NUMBER + (sign - signs)),
+                                  heading + 1 };
+}
+
+static void insert(struct document *self, struct block *block) {
+    struct block **link = self->last != NULL ? &self->last->next : &self->first;
+    block->next = *link;
+    *link = block;
+    self->last = block;
+}
+
+void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
+                       const char *text) {
+    const size_t bytes = strlen(text) + 1;
+    struct block *block = calloc(1, sizeof *block + bytes);
+    if (block == NULL) {
+        self->lacks_memory = true;
+        return;
+    }
+
+    block->kind = kind;
+    block->tone = tone;
+    block->is_minor = self->adds_minor;
+    memcpy(block->text, text, bytes);
+    find_cells(block);
+    insert(self, block);
+}
+
+__attribute__((format(printf, 4, 0))) static void add_formatted(struct document *self,
+                                                                enum block_kind kind,
+                                                                enum tone tone, const char *format,
+                                                                va_list arguments) {
+    struct text text = text_local(FORMATTED_BYTES);
+    text_vaddf(&text, format, arguments);
+    document_add_text(self, kind, tone, text.data);
+}
+
+void document_add(struct document *self, enum block_kind kind, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    add_formatted(self, kind, TONE_PLAIN, format, arguments);
+    va_end(arguments);
+}
+
+void document_add_toned(struct document *self, enum block_kind kind, enum tone tone,
+                        const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    add_formatted(self, kind, tone, format, arguments);
+    va_end(arguments);
+}
+
+void document_add_timeline(struct document *self, struct timeline_window window) {
+    document_add_text(self, BLOCK_TIMELINE, TONE_PLAIN, "");
+    self->lacks_memory |= window.timeline->lacks_memory;
+    if (!self->lacks_memory)
+        self->last->window = window;
+}
+
+void document_go_to_top(struct document *self) {
+    self->last = NULL;
+}
+
+void document_take(struct document *self, struct document *other) {
+    while (other->first != NULL) {
+        struct block *block = other->first;
+        other->first = block->next;
+        insert(self, block);
+    }
+
+    self->lacks_memory |= other->lacks_memory;
+    *other = (struct document){ 0 };
+}
+
+void document_free(struct document *self) {
+    while (self->first != NULL) {
+        struct block *next = self->first->next;
+        free(self->first);
+        self->first = next;
+    }
+
+    *self = (struct document){ 0 };
+}

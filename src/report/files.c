@@ -1,0 +1,118 @@
+/* Checks and writes the files of --report. */
+#include "report/files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/output.h"
+#include "report/document.h"
+#include "report/html.h"
+#include "report/markdown.h"
+
+bool document_format_of(const char *path, enum document_format *out) {
+    const char *dot = strrchr(path, '.');
+    if (dot == NULL)
+        return false;
+
+    const bool is_html = strcasecmp(dot, ".html") == 0 || strcasecmp(dot, ".htm") == 0;
+    *out = is_html ? DOCUMENT_HTML : DOCUMENT_MARKDOWN;
+    return is_html || strcasecmp(dot, ".md") == 0 || strcasecmp(dot, ".markdown") == 0;
+}
+
+bool document_write(const struct document *document, enum document_format format, FILE *out) {
+    if (document->lacks_memory)
+        return false;
+    if (format == DOCUMENT_MARKDOWN)
+        return markdown_write(out, document);
+
+    html_write(out, document);
+    return true;
+}
+
+static enum output_kind output_kind_of(enum document_format format) {
+    return format == DOCUMENT_HTML ? OUTPUT_HTML : OUTPUT_MARKDOWN;
+}
+
+/* Returns 0 if the file could be opened for writing, or else the errno that says why not. */
+static int try_writing(const char *path) {
+    struct stat status;
+    if (stat(path, &status) == 0) {
+        if (S_ISDIR(status.st_mode))
+            return EISDIR;
+        return access(path, W_OK) == 0 ? 0 : errno;
+    }
+
+    /* A link to a file that does not exist yet counts as existing here, and is no obstacle. */
+    const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (file < 0)
+        return errno == EEXIST ? 0 : errno;
+
+    close(file);
+    unlink(path);
+    return 0;
+}
+
+enum err report_file_check(struct overwrite_policy policy, const char *path,
+                           struct err_info *info) {
+    enum document_format format = DOCUMENT_MARKDOWN;
+    if (path[0] == '\0')
+        return err_describe(info, ERR_USAGE,
+                            "--report: the name of the file is empty; $GITHUB_STEP_SUMMARY is set "
+                            "only in GitHub Actions");
+    if (!output_is_step_summary(path) && !document_format_of(path, &format))
+        return err_describe(info, ERR_USAGE,
+                            "--report: `%.200s`; expected a name that ends in .html or .md, or "
+                            "\"$GITHUB_STEP_SUMMARY\"",
+                            path);
+    /* output_check() cannot see this, since the trace does not exist yet. */
+    if (policy.trace != NULL && text_equal(policy.trace, path))
+        return output_refuse(path, ERR_USAGE, "--trace names the same file", info);
+
+    /* Appending destroys nothing, so the summary may be a file of any kind. */
+    policy.force |= output_is_step_summary(path);
+    const enum err err = output_check(policy, path, output_kind_of(format), info);
+    if (err != ERR_NONE)
+        return err;
+
+    const int failure = try_writing(path);
+    return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
+}
+
+/* Opens the summary of a step at its end.  On NULL, *info says why not. */
+static FILE *open_step_summary(const char *path, struct err_info *info) {
+    struct stat status;
+    FILE *file = fopen(path, "ae");
+    if (file == NULL)
+        output_refuse(path, ERR_WRITE, strerror(errno), info);
+    else if (fstat(fileno(file), &status) == 0 && status.st_size > 0)
+        fputs("\n\n", file); /* which ends a paragraph or a table of somebody else */
+    return file;
+}
+
+enum err report_file_write(struct overwrite_policy policy, const char *path,
+                           const struct document *document, struct err_info *info) {
+    enum document_format format = DOCUMENT_MARKDOWN;
+    const bool appends = output_is_step_summary(path);
+    if (!appends)
+        (void)document_format_of(path, &format);
+
+    /* An earlier report is better than none, so it is not replaced in vain. */
+    if (document->lacks_memory)
+        return output_refuse(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+
+    FILE *file = appends ? open_step_summary(path, info)
+                         : output_open(policy, path, output_kind_of(format), info);
+    if (file == NULL)
+        return ERR_WRITE;
+
+    const bool has_memory = document_write(document, format, file);
+    const enum err err = output_close(file, path, info);
+    return has_memory ? err : output_refuse(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+}

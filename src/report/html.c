@@ -1,0 +1,185 @@
+/* Writes a document as HTML.  The style sheet is assets/report.css. */
+#include "report/html.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "io/builtin.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "report/document.h"
+#include "report/escape.h"
+#include "report/plot_svg.h"
+
+static const char *const tone_styles[] = { [TONE_PLAIN] = "plain",
+                                           [TONE_GOOD] = "good",
+                                           [TONE_OPEN] = "open",
+                                           [TONE_BAD] = "bad",
+                                           [TONE_STRONG] = "strong" };
+
+/* Writes text between two pieces of markup. */
+static void put_between(FILE *out, const char *before, const char *text, const char *after) {
+    print_lines(out, before);
+    escape_html(out, text);
+    print_lines(out, after);
+}
+
+static void put_code(FILE *out, const char *lines) {
+    fputs("<pre>", out);
+    while (*lines != '\0') {
+        /* escape_html() would make a newline visible, so it gets the text between them. */
+        struct text character = text_local(VISIBLE_BYTES);
+        if (*lines == '\n') {
+            fputc('\n', out);
+            lines++;
+            continue;
+        }
+
+        lines += text_add_visible(&character, lines);
+        escape_html(out, character.data);
+    }
+
+    fputs("</pre>\n", out);
+}
+
+static void put_cell(FILE *out, const char *element, enum column_style style, const char *text) {
+    static const char *const attributes[] = { [COLUMN_TEXT] = "",
+                                              [COLUMN_NUMBER] = " class=\"number\"",
+                                              [COLUMN_ASIDE] = " class=\"aside\"",
+                                              [COLUMN_QUOTED] = " class=\"quoted\"" };
+    print(out, "<%s%s>", element, attributes[style]);
+    escape_html(out, text);
+    print(out, "</%s>", element);
+}
+
+/* Writes a table with its rows, and returns the block after them. */
+static const struct block *put_table(FILE *out, const struct block *head) {
+    print(out, "<div class=\"table\"><table%s>\n<thead><tr>",
+          head->kind == BLOCK_LOG ? " class=\"log\"" : "");
+    for (int i = 0; i < head->cell_count; i++)
+        put_cell(out, "th", block_column(head, i).style, block_column(head, i).heading);
+
+    fputs("</tr></thead>\n<tbody>\n", out);
+    const struct block *row = head->next;
+    for (; row != NULL && row->kind == BLOCK_ROW; row = row->next) {
+        print(out, "<tr class=\"%s\">", tone_styles[row->tone]);
+        for (int i = 0; i < head->cell_count; i++)
+            put_cell(out, "td", block_column(head, i).style, row->cell[i]);
+        fputs("</tr>\n", out);
+    }
+
+    fputs("</tbody></table></div>\n", out);
+    return row;
+}
+
+/* Writes the numbers that follow each other as cards, and returns the block after them. */
+static const struct block *put_numbers(FILE *out, const struct block *block) {
+    fputs("<dl class=\"numbers\">\n", out);
+    for (; block != NULL && block->kind == BLOCK_NUMBER; block = block->next) {
+        print(out, "<div class=\"%s\">", tone_styles[block->tone]);
+        put_between(out, "<dt>", block->cell[0], "</dt>");
+        put_between(out, "<dd class=\"value\">", block->cell[1], "</dd>");
+        put_between(out, "<dd>", block->cell[2], "</dd></div>\n");
+    }
+
+    fputs("</dl>\n", out);
+    return block;
+}
+
+/* Writes the items that follow each other as a list, and returns the block after them. */
+static const struct block *put_list(FILE *out, const struct block *block) {
+    fputs("<ul>\n", out);
+    for (; block != NULL && block->kind == BLOCK_ITEM; block = block->next)
+        put_between(out, "<li>", block->text, "</li>\n");
+    fputs("</ul>\n", out);
+    return block;
+}
+
+/* Writes the terms that follow each other as a legend, and returns the block after them. */
+static const struct block *put_terms(FILE *out, const struct block *block) {
+    fputs("<dl class=\"terms\">\n", out);
+    for (; block != NULL && block->kind == BLOCK_TERM; block = block->next) {
+        put_between(out, "<dt>", block->cell[0], "</dt>");
+        put_between(out, "<dd>", block->cell[1], "</dd>\n");
+    }
+
+    fputs("</dl>\n", out);
+    return block;
+}
+
+/* Writes a block and those that belong to it, and returns the next. */
+static const struct block *put_block(FILE *out, const struct block *block) {
+    switch (block->kind) {
+    case BLOCK_TITLE:
+        put_between(out, "<h1>", block->text, "</h1>\n");
+        break;
+    case BLOCK_VERDICT:
+        print(out, "<p class=\"verdict %s\">", tone_styles[block->tone]);
+        if (block->cell[0][0] != '\0')
+            put_between(out, "<strong>", block->cell[0], "</strong> ");
+        put_between(out, "<span>", block->cell[1], "</span></p>\n");
+        break;
+    case BLOCK_NUMBER:
+        return put_numbers(out, block);
+    case BLOCK_HEADING:
+        put_between(out, "<h2>", block->text, "</h2>\n");
+        break;
+    case BLOCK_SUBHEADING:
+        put_between(out, "<h3>", block->text, "</h3>\n");
+        break;
+    case BLOCK_PARAGRAPH:
+        put_between(out, block->tone == TONE_STRONG ? "<p class=\"strong\">" : "<p>", block->text,
+                    "</p>\n");
+        break;
+    case BLOCK_REMARK:
+        put_between(out, "<p class=\"remark\">", block->text, "</p>\n");
+        break;
+    case BLOCK_ITEM:
+        return put_list(out, block);
+    case BLOCK_TERM:
+        return put_terms(out, block);
+    case BLOCK_CODE:
+        put_code(out, block->text);
+        break;
+    case BLOCK_TABLE:
+    case BLOCK_LOG:
+        return put_table(out, block);
+    case BLOCK_ROW: /* put_table() takes all that have a table */
+        break;
+    case BLOCK_TIMELINE:
+        plot_svg_figure(out, block->window);
+        break;
+    case BLOCK_FOLD:
+        put_between(out, "<details><summary>", block->text, "</summary>\n");
+        break;
+    case BLOCK_FOLD_END:
+        fputs("</details>\n", out);
+        break;
+    }
+
+    return block->next;
+}
+
+void html_write(FILE *out, const struct document *document) {
+    const struct block *block = document->first;
+    const bool has_title = block != NULL && block->kind == BLOCK_TITLE;
+
+    /* The policy is a second defence: the browser would run no script, and fetch nothing. */
+    print_lines(out,
+                OUTPUT_HTML_BEGIN "\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+                                  "<meta http-equiv=\"Content-Security-Policy\" "
+                                  "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
+                                  "<meta name=\"viewport\" content=\"width=device-width\">\n");
+    put_between(out, "<title>", has_title ? block->text : "ringleader", "</title>\n");
+    fputs("<style>\n", out);
+    print_lines(out, report_style);
+    fputs("</style>\n</head>\n<body>\n", out);
+    plot_svg_patterns(out);
+
+    fputs("<main>\n", out);
+    while (block != NULL)
+        block = put_block(out, block);
+    fputs("</main>\n</body>\n</html>\n", out);
+}

@@ -1,0 +1,225 @@
+/* Writes a document as Markdown.  It is written into memory first, with less and less detail until
+ * it fits. */
+#include "report/markdown.h"
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "report/document.h"
+#include "report/escape.h"
+#include "report/plot_text.h"
+
+#define SEE_HTML "The report in HTML has no limit on its size."
+
+/* The levels of detail, from the highest.  If even the last does not fit, its end is cut off. */
+static const struct detail {
+    int log_rows;
+    size_t code_bytes;
+    bool has_minor;
+} details[] = {
+    { 200, MARKDOWN_BYTES_MAX, true },
+    { 60, MARKDOWN_BYTES_MAX * 3 / 4, true },
+    { 20, MARKDOWN_BYTES_MAX / 2, true },
+    { 20, MARKDOWN_BYTES_MAX / 8, false },
+};
+
+/* Writes text between two pieces of markup. */
+static void put_between(FILE *out, const char *before, const char *text, const char *after) {
+    print_lines(out, before);
+    escape_markdown(out, text);
+    print_lines(out, after);
+}
+
+/* Writes a cell of a table, and the bar after it. */
+static void put_cell(FILE *out, const char *text, bool is_bold) {
+    /* The stars must touch the text. */
+    is_bold &= text[0] != '\0' && text[strlen(text) - 1] != ' ';
+    put_between(out, is_bold ? " **" : " ", text, is_bold ? "** |" : " |");
+}
+
+/* Writes a table with its first and last rows, at most rows_max, and returns the block after it. */
+static const struct block *put_table(FILE *out, const struct block *head, int rows_max) {
+    fputc('|', out);
+    for (int i = 0; i < head->cell_count; i++)
+        put_cell(out, block_column(head, i).heading, false);
+    fputs("\n|", out);
+    for (int i = 0; i < head->cell_count; i++)
+        print_lines(out, block_column(head, i).style == COLUMN_NUMBER ? "--:|" : "---|");
+    fputc('\n', out);
+
+    int count = 0;
+    for (const struct block *row = head->next; row != NULL && row->kind == BLOCK_ROW;
+         row = row->next)
+        count++;
+
+    const struct block *row = head->next;
+    for (int nth = 0; nth < count; nth++, row = row->next) {
+        if (count > rows_max && nth == rows_max / 2)
+            print(out, "| … | *%d rows are left out. " SEE_HTML "* |\n", count - rows_max);
+        if (nth >= rows_max / 2 && nth < count - rows_max / 2)
+            continue;
+
+        /* A row stands out by the cell that names it, which in a log follows the time. */
+        const bool stands_out = row->tone == TONE_BAD || row->tone == TONE_STRONG;
+        fputc('|', out);
+        for (int i = 0; i < head->cell_count; i++)
+            put_cell(out, row->cell[i], stands_out && i == (head->kind == BLOCK_LOG));
+        fputc('\n', out);
+    }
+
+    return row;
+}
+
+/* Writes the numbers that follow each other as a table, and returns the block after them. */
+static const struct block *put_numbers(FILE *out, const struct block *block) {
+    fputs("| | Result | Definition |\n|---|--:|---|\n", out);
+    for (; block != NULL && block->kind == BLOCK_NUMBER; block = block->next) {
+        fputc('|', out);
+        for (int i = 0; i < 3; i++)
+            put_cell(out, block->cell[i], i == 1);
+        fputc('\n', out);
+    }
+
+    return block;
+}
+
+static void put_verdict(FILE *out, const struct block *block) {
+    static const char *const signs[] = { [TONE_PLAIN] = "",
+                                         [TONE_GOOD] = "✅ ",
+                                         [TONE_OPEN] = "⚠️ ",
+                                         [TONE_BAD] = "❌ ",
+                                         [TONE_STRONG] = "" };
+    print(out, "> %s", signs[block->tone]);
+    if (block->cell[0][0] != '\0')
+        put_between(out, "**", block->cell[0], "** ");
+    put_between(out, "", block->cell[1], "\n");
+}
+
+/* Writes a block and those that belong to it, and returns the next. */
+static const struct block *put_block(FILE *out, const struct block *block,
+                                     const struct detail *detail) {
+    switch (block->kind) {
+    case BLOCK_TITLE:
+        put_between(out, "## ", block->text, "\n");
+        break;
+    case BLOCK_VERDICT:
+        put_verdict(out, block);
+        break;
+    case BLOCK_NUMBER:
+        return put_numbers(out, block);
+    case BLOCK_HEADING:
+        put_between(out, "### ", block->text, "\n");
+        break;
+    case BLOCK_SUBHEADING:
+        put_between(out, "#### ", block->text, "\n");
+        break;
+    case BLOCK_PARAGRAPH:
+        put_between(out, "", block->text, "\n");
+        break;
+    case BLOCK_REMARK:
+        put_between(out, "<sub>", block->text, "</sub>\n");
+        break;
+    case BLOCK_ITEM:
+        for (; block != NULL && block->kind == BLOCK_ITEM; block = block->next)
+            put_between(out, "- ", block->text, "\n");
+        return block;
+    case BLOCK_TERM:
+        for (; block != NULL && block->kind == BLOCK_TERM; block = block->next) {
+            put_between(out, "- **", block->cell[0], "**: ");
+            put_between(out, "", block->cell[1], "\n");
+        }
+        return block;
+    case BLOCK_CODE:
+        /* Half of a command would repeat something else. */
+        if (strlen(block->text) <= detail->code_bytes)
+            escape_markdown_code(out, "sh", block->text);
+        else
+            fputs("*This text is too long to be shown here. " SEE_HTML "*\n", out);
+        break;
+    case BLOCK_TABLE:
+        return put_table(out, block, INT_MAX);
+    case BLOCK_LOG:
+        return put_table(out, block, detail->log_rows);
+    case BLOCK_ROW: /* put_table() takes all that have a table */
+        break;
+    case BLOCK_TIMELINE:
+        plot_text_block(out, block->window);
+        break;
+    case BLOCK_FOLD:
+        /* This line is HTML, in which GitHub reads no Markdown. */
+        fputs("<details><summary>", out);
+        escape_html(out, block->text);
+        fputs("</summary>\n", out);
+        break;
+    case BLOCK_FOLD_END:
+        fputs("</details>\n", out);
+        break;
+    }
+
+    return block->next;
+}
+
+/* The document in one level of detail. */
+struct draft {
+    char *text;   /* owned */
+    size_t bytes; /* of the text */
+    size_t
+        fit_bytes; /* up to the last end of a block, outside any fold, that is within the limit */
+};
+
+/* Writes a draft, but no further than it takes to exceed the limit.  Returns false without
+ * memory. */
+static bool write_draft(struct draft *draft, const struct document *document,
+                        const struct detail *detail) {
+    enum { LAST_WORDS_BYTES = 200 };
+    FILE *out = open_memstream(&draft->text, &draft->bytes);
+    if (out == NULL)
+        return false;
+
+    int folds = 0;
+    print_lines(out, OUTPUT_MARKDOWN_BEGIN "\n");
+    for (const struct block *block = document->first;
+         block != NULL && ftell(out) <= MARKDOWN_BYTES_MAX;) {
+        if (block->is_minor && !detail->has_minor) {
+            block = block->next;
+            continue;
+        }
+
+        folds += (block->kind == BLOCK_FOLD) - (block->kind == BLOCK_FOLD_END);
+        block = put_block(out, block, detail);
+        fputc('\n', out);
+        if (folds == 0 && ftell(out) <= MARKDOWN_BYTES_MAX - LAST_WORDS_BYTES)
+            draft->fit_bytes = (size_t)ftell(out);
+    }
+
+    const bool is_complete = !ferror(out);
+    return fclose(out) == 0 && is_complete && draft->text != NULL;
+}
+
+bool markdown_write(FILE *out, const struct document *document) {
+    for (const struct detail *detail = details;; detail++) {
+        struct draft draft = { 0 };
+        const bool has_memory = write_draft(&draft, document, detail);
+        const bool fits = draft.fit_bytes == draft.bytes;
+        const bool is_final = fits || detail == &details[COUNT_OF(details) - 1];
+
+        if (has_memory && is_final) {
+            draft.text[draft.fit_bytes] = '\0';
+            print_lines(out, draft.text);
+            if (!fits || !detail->has_minor)
+                fputs("*Parts of this report are left out, so that it fits into an issue. " SEE_HTML
+                      "*\n",
+                      out);
+        }
+
+        free(draft.text);
+        if (!has_memory || is_final)
+            return has_memory;
+    }
+}

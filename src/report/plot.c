@@ -1,0 +1,322 @@
+/* Divides a window of a timeline into columns, for the pictures in SVG and in text. */
+#include "report/plot.h"
+
+#include <inttypes.h>
+
+#include "base/calendar.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "report/timeline.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/subject.h"
+#include "trace/term.h"
+#include "why/words.h"
+
+#define US_PER_MINUTE (60 * US_PER_S)
+#define US_PER_HOUR (60 * US_PER_MINUTE)
+
+#define X(symbol, ...) { __VA_ARGS__ },
+const struct lane_state_info lane_state_info[] = { LANE_STATES(X) };
+#undef X
+
+static const struct trace_header *header_of(const struct plot *self) {
+    return self->window.timeline->header;
+}
+
+static bool has_wall_clock(const struct plot *self) {
+    return subject_info[header_of(self)->subject].has_wall_clock;
+}
+
+/* Does the lane show anything within the window? */
+static bool is_used(struct timeline_window window, int lane) {
+    int count;
+    const struct lane_stretch *stretch = timeline_stretches(window.timeline, lane, &count);
+
+    for (int i = 0; i < count && stretch[i].from_us < window.until_us; i++) {
+        const int64_t until_us = i + 1 < count ? stretch[i + 1].from_us : window.timeline->end_us;
+        if (stretch[i].state != LANE_NONE && until_us > window.from_us)
+            return true;
+    }
+
+    return false;
+}
+
+void plot_init(struct plot *self, struct timeline_window window, int name_columns) {
+    const struct trace_header *header = window.timeline->header;
+    *self = (struct plot){ .window = window };
+    if (subject_info[header->subject].has_member_names)
+        names_fit(&self->names, header, name_columns);
+
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        if (!subject_info[header->subject].has_member_names)
+            text_copy(self->names.of[node], NAME_BYTES, node_name(node));
+        self->lane[self->lane_count++] = node;
+    }
+
+    for (int lane = NODES_MAX; lane < TIMELINE_LANES; lane++) {
+        if (is_used(window, lane))
+            self->lane[self->lane_count++] = lane;
+    }
+}
+
+double plot_column(const struct plot *self, int64_t t_us) {
+    const struct timeline_window *window = &self->window;
+    return (double)(t_us - window->from_us) / (double)(window->until_us - window->from_us) *
+           self->columns;
+}
+
+int64_t plot_time_us(const struct plot *self, double column) {
+    const struct timeline_window *window = &self->window;
+    return window->from_us +
+           (int64_t)(column / self->columns * (double)(window->until_us - window->from_us));
+}
+
+bool plot_shows(const struct plot *self, int64_t t_us) {
+    return self->window.from_us <= t_us && t_us <= self->window.until_us;
+}
+
+/* ---- lanes ---- */
+
+const char *plot_lane_name(const struct plot *self, int lane) {
+    static const char *const others[] = { "network", "downtime", "split brain" };
+    return lane < NODES_MAX ? self->names.of[lane] : others[lane - NODES_MAX];
+}
+
+/* A walk along the stretches of a lane, from one column to the next. */
+struct lane_walk {
+    const struct lane_stretch *stretch;
+    int count;
+    int first; /* the first stretch that has not ended before the column */
+    int64_t end_us;
+    bool of_node;
+};
+
+/* A state that began at the very last instant gets a microsecond, so that it is seen. */
+static int64_t stretch_end_us(const struct lane_walk *walk, int i) {
+    if (i + 1 < walk->count)
+        return walk->stretch[i + 1].from_us;
+    return time_max(walk->end_us, walk->stretch[i].from_us + 1);
+}
+
+/* Returns what the column from from_us to until_us shows, without its place.  That is the stretch
+ * at its middle, unless a shorter one would otherwise be seen nowhere. */
+static struct plot_piece column_content(struct lane_walk *walk, int64_t from_us, int64_t until_us) {
+    const int64_t width_us = until_us - from_us, middle_us = from_us + width_us / 2;
+    struct plot_piece middle = { 0 }, brief = { 0 };
+    int64_t brief_sum_us = 0;
+    int brief_count = 0;
+    while (walk->first < walk->count && stretch_end_us(walk, walk->first) <= from_us)
+        walk->first++;
+
+    for (int i = walk->first; i < walk->count && walk->stretch[i].from_us <= until_us; i++) {
+        const struct plot_piece piece = { .stretch = walk->stretch[i],
+                                          .until_us = stretch_end_us(walk, i) };
+        const int64_t length_us = piece.until_us - piece.stretch.from_us;
+        const int64_t centre_us = piece.stretch.from_us + length_us / 2;
+        if (piece.stretch.from_us <= middle_us && middle_us < piece.until_us)
+            middle = piece;
+        if (length_us >= width_us || centre_us < from_us || centre_us >= until_us)
+            continue;
+
+        brief_count++;
+        brief_sum_us += length_us;
+        const bool is_calm =
+            piece.stretch.state == LANE_NONE || piece.stretch.state == LANE_FOLLOWER;
+        if (!is_calm && length_us > brief.until_us - brief.stretch.from_us)
+            brief = piece;
+    }
+
+    /* One of many roles would be a false picture: all nodes might seem to lead at once. */
+    if (walk->of_node && brief_count > 3 && brief_sum_us > width_us / 2)
+        return (struct plot_piece){ .stretch = { from_us, LANE_MIXED }, .until_us = until_us };
+
+    return brief.stretch.state != LANE_NONE ? brief : middle;
+}
+
+int plot_pieces(const struct plot *self, int lane, struct plot_piece out[PLOT_COLUMNS_MAX]) {
+    struct lane_walk walk = { .end_us = self->window.timeline->end_us,
+                              .of_node = lane < NODES_MAX };
+    walk.stretch = timeline_stretches(self->window.timeline, lane, &walk.count);
+    int count = 0;
+
+    for (int column = 0; column < self->columns; column++) {
+        struct plot_piece piece =
+            column_content(&walk, plot_time_us(self, column), plot_time_us(self, column + 1));
+        if (piece.stretch.state == LANE_NONE)
+            continue;
+
+        struct plot_piece *last = count > 0 ? &out[count - 1] : NULL;
+        if (last != NULL && last->column + last->width == column &&
+            last->stretch.state == piece.stretch.state &&
+            (last->stretch.from_us == piece.stretch.from_us || piece.stretch.state == LANE_MIXED)) {
+            last->width++;
+            last->until_us = piece.until_us;
+            continue;
+        }
+
+        piece.column = column;
+        piece.width = 1;
+        out[count++] = piece;
+    }
+
+    return count;
+}
+
+/* Adds the names of these nodes with blanks between them. */
+static void add_side(const struct plot *self, struct node_set side, struct text *out) {
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(side, node))
+            text_addf(out, "%s%s", node == set_first(side) ? "" : " ", self->names.of[node]);
+    }
+}
+
+void plot_describe(const struct plot *self, const struct plot_piece *piece, struct text *out) {
+    const struct trace_header *header = header_of(self);
+    const struct lane_stretch *stretch = &piece->stretch;
+    const struct node_set apart = { (uint16_t)stretch->detail };
+    text_add(out, lane_state_info[stretch->state].words);
+
+    if (stretch->state == LANE_LEADER && stretch->detail != TERM_NONE && stretch->detail != 0) {
+        text_addf(out, ", %s %s", header->logs.term[0] != '\0' ? header->logs.term : "term",
+                  short_term(stretch->detail).data);
+    } else if ((stretch->state == LANE_PARTITION || stretch->state == LANE_PROBABLE_PARTITION) &&
+               !set_is_empty(apart)) {
+        text_add(out, ": ");
+        add_side(self, apart, out);
+        text_add(out, " | ");
+        add_side(self, set_minus(set_all(header->elect.nodes), apart), out);
+    }
+}
+
+/* ---- the axis ---- */
+
+/* Returns the smallest round duration that is at least least_us. */
+static int64_t round_step_us(int64_t least_us) {
+    /* clang-format off */
+    static const int64_t steps_us[] = {
+        1000, 2000, 5000, 10000, 20000, 50000, 100000, 200000, 500000,
+        US_PER_S, 2 * US_PER_S, 5 * US_PER_S, 10 * US_PER_S, 15 * US_PER_S, 30 * US_PER_S,
+        US_PER_MINUTE, 2 * US_PER_MINUTE, 5 * US_PER_MINUTE, 10 * US_PER_MINUTE,
+        15 * US_PER_MINUTE, 30 * US_PER_MINUTE,
+        US_PER_HOUR, 2 * US_PER_HOUR, 3 * US_PER_HOUR, 6 * US_PER_HOUR, 12 * US_PER_HOUR,
+    };
+    /* clang-format on */
+    for (size_t i = 0; i < COUNT_OF(steps_us); i++) {
+        if (steps_us[i] >= least_us)
+            return steps_us[i];
+    }
+
+    return (least_us + US_PER_DAY - 1) / US_PER_DAY * US_PER_DAY;
+}
+
+/* Returns the label of a tick of a run, in a unit that suits the step between ticks. */
+static struct short_text elapsed_label(int64_t t_us, int64_t step_us) {
+    if (step_us >= US_PER_HOUR)
+        return short_format("%" PRId64 " h", t_us / US_PER_HOUR);
+    if (step_us >= US_PER_MINUTE)
+        return short_format("%" PRId64 " min", t_us / US_PER_MINUTE);
+    if (step_us < 10 * US_PER_MS && t_us < US_PER_S)
+        return short_format("%" PRId64 " ms", t_us / US_PER_MS);
+    return short_format("%s s", short_decimal(t_us, US_PER_S).data);
+}
+
+/* Returns the label of a tick of logs: the time of day, or at midnight the date. */
+static struct short_text clock_label(int64_t local_us, int64_t step_us) {
+    struct short_text label;
+    struct text text = text_in(label.data, sizeof label.data);
+    if (calendar_time_of_day(local_us) == 0) {
+        calendar_add_date(&text, local_us, false);
+        return label;
+    }
+
+    const int digits = step_us >= US_PER_S ? 0 : step_us >= 100 * US_PER_MS ? 1 : 3;
+    calendar_add_time(&text, local_us, digits);
+    if (step_us >= US_PER_MINUTE)
+        label.data[sizeof "22:03" - 1] = '\0';
+    return label;
+}
+
+int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]) {
+    const struct timeline_window *window = &self->window;
+    const int64_t step_us = round_step_us(plot_time_us(self, spacing) - window->from_us);
+    /* In logs it is the time of day that has to be round. */
+    const int64_t offset_us = has_wall_clock(self) ? logs_local_us(&header_of(self)->logs, 0) : 0;
+    const int64_t past_us = time_plus(window->from_us, offset_us) % step_us;
+    int64_t t_us = window->from_us + (step_us - past_us) % step_us;
+    int count = 0;
+
+    for (; t_us <= window->until_us && count < PLOT_TICKS_MAX; t_us += step_us) {
+        out[count].column = plot_column(self, t_us);
+        out[count++].label = has_wall_clock(self) ? clock_label(time_plus(t_us, offset_us), step_us)
+                                                  : elapsed_label(t_us, step_us);
+    }
+
+    return count;
+}
+
+void plot_add_time(const struct plot *self, int64_t t_us, struct text *out) {
+    if (has_wall_clock(self))
+        logs_add_time(&header_of(self)->logs, t_us, 1, out);
+    else
+        text_add(out, words_moment(t_us).data);
+}
+
+void plot_describe_axis(const struct plot *self, struct text *out) {
+    const struct trace_header *header = header_of(self);
+    if (has_wall_clock(self)) {
+        text_add(out, "The axis begins at ");
+        logs_add_moment(&header->logs, self->window.from_us, out);
+        text_addf(out, ", by the clock of %s.", header->logs.name[header->logs.clock]);
+    } else {
+        text_addf(out, "The axis shows the %s since the nodes were started.",
+                  header->engine == ENGINE_THREADS ? "time" : "simulated time");
+    }
+
+    /* Several timelines may share an axis, which is then as long as the longest. */
+    if (plot_column(self, self->window.timeline->end_us) < 0.95 * self->columns) {
+        text_add(out, " This run ended at ");
+        plot_add_time(self, self->window.timeline->end_us, out);
+        text_add_char(out, '.');
+    }
+}
+
+/* ---- writes ---- */
+
+int64_t plot_bar_us(const struct plot *self, int columns) {
+    int64_t bar_us = self->window.timeline->bin_us;
+    while (bar_us < plot_time_us(self, columns) - self->window.from_us)
+        bar_us *= 2;
+    return bar_us;
+}
+
+struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
+    const struct timeline *timeline = self->window.timeline;
+    const int64_t bins = bar_us / timeline->bin_us, first = t_us / bar_us * bins;
+    struct write_bin sum = { 0 };
+    for (int64_t i = first; i < first + bins && i < TIMELINE_BINS; i++) {
+        sum.acknowledged += timeline->bin[i].acknowledged;
+        sum.lost += timeline->bin[i].lost;
+    }
+
+    /* Lost writes are spread evenly over their time, so a bar may have got a few too many. */
+    if (sum.lost > sum.acknowledged)
+        sum.lost = sum.acknowledged;
+    const double seconds = (double)bar_us / US_PER_S;
+    return (struct plot_rate){ (double)sum.acknowledged / seconds, (double)sum.lost / seconds };
+}
+
+double plot_highest_rate(const struct plot *self, int64_t bar_us) {
+    double highest = 0;
+    for (int64_t t_us = self->window.from_us / bar_us * bar_us; t_us < self->window.until_us;
+         t_us += bar_us) {
+        const double rate = plot_rate(self, bar_us, t_us).acknowledged;
+        if (rate > highest)
+            highest = rate;
+    }
+
+    return highest;
+}

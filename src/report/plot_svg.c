@@ -1,0 +1,464 @@
+/* Draws a timeline in SVG.  From top to bottom it has the labels of the marks, the lanes, the bars
+ * of writes and the axis.  Downtime and split brain are shaded behind all of these.
+ *
+ * States differ in height and pattern as well as in colour, so that they can be told apart on
+ * paper.  All lengths are pixels, and a column of the plot is one pixel. */
+#include "report/plot_svg.h"
+
+#include <inttypes.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/print.h"
+#include "report/escape.h"
+#include "report/plot.h"
+#include "report/timeline.h"
+#include "trace/names.h"
+
+enum {
+    WIDE = 920,
+    NARROW = 360,
+    RIGHT_MARGIN = 8,
+    LETTER_WIDTH = 7, /* at most, on average; the font is the reader's */
+    LABEL_ROWS_MAX = 4,
+    LABEL_ROW_HEIGHT = 17,
+    MARK_HEIGHT = 10,
+    MARK_SPACE_MIN = 20, /* on average, for marks to be labelled */
+    LANE_HEIGHT = 26,
+    WRITES_HEIGHT = 84,
+    WRITES_MARGIN = 14,
+    AXIS_HEIGHT = 24,
+    BAR_WIDTH_MIN = 4,
+};
+
+/* What a figure has drawn, for its legend. */
+struct legend {
+    bool state[LANE_STATE_COUNT];
+    bool mark[MARK_FAILURE + 1];
+    bool writes, lost_writes;
+    int unlabelled; /* marks for whose label the wide picture had no space */
+};
+
+struct drawing {
+    FILE *out;
+    struct plot plot;
+    struct legend *legend;
+    bool is_crowded;                   /* there are so many faults that none gets a label */
+    int left;                          /* where column 0 is */
+    int lanes_top, writes_top, bottom; /* `bottom` is the line of the axis */
+};
+
+static const char *const mark_styles[] = { [MARK_FAULT] = "fault", [MARK_FAILURE] = "failure" };
+
+static int text_width(const char *string) {
+    return text_columns(string) * LETTER_WIDTH;
+}
+
+static void put_text(FILE *out, const char *style, double x, int y, const char *string) {
+    print(out, "<text class=\"%s\" x=\"%.0f\" y=\"%d\">", style, x, y);
+    escape_html(out, string);
+    fputs("</text>\n", out);
+}
+
+/* Returns the height of the bar for a state. */
+static int state_height(enum lane_state state) {
+    switch (state) {
+    case LANE_STARTING:
+    case LANE_UNKNOWN:
+        return 2;
+    case LANE_FOLLOWER:
+        return 6;
+    case LANE_PRE_CANDIDATE:
+    case LANE_CANDIDATE:
+        return 12;
+    default:
+        return 20;
+    }
+}
+
+/* Begins the rectangle for a state, centred on the line `middle`, and leaves its tag open. */
+static void begin_bar(FILE *out, enum lane_state state, int x, int width, int middle) {
+    const int height = state_height(state);
+    print(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"",
+          lane_state_info[state].style, x, middle - height / 2, width, height);
+}
+
+/* Draws the symbol of a mark, with its tip at x and y: a triangle for a fault, and a diamond for a
+ * failure.  The tag is left open. */
+static void begin_mark(FILE *out, enum mark_kind kind, int x, int y) {
+    print(out, "<path class=\"%s\" d=\"M%d %d%s\"", mark_styles[kind], x, y,
+          kind == MARK_FAULT ? "l-4-8h8z" : "l-5-5 5-5 5 5z");
+}
+
+/* Ends the open tag of an element, and gives it a text that appears under the mouse. */
+static void end_with_title(FILE *out, const char *element, const char *title) {
+    fputs("><title>", out);
+    escape_html(out, title);
+    print(out, "</title></%s>\n", element);
+}
+
+/* ---- marks ---- */
+
+/* Where the label of a mark stands. */
+struct label {
+    struct text text;
+    int x;   /* of the mark */
+    int row; /* counted upwards from the lanes; -1: there is no space */
+    bool to_the_left;
+};
+
+/* The labels are laid out from left to right.  This is where the last one of each row ends. */
+struct label_rows {
+    int end[LABEL_ROWS_MAX];
+    int count;
+};
+
+/* Words the label of the marks from mark[*next] on that fall on one pixel, and finds the lowest
+ * row with space for it.  Moves *next past those marks. */
+static void place_label(const struct drawing *self, const struct timeline_mark *mark, int count,
+                        int *next, struct label_rows *rows, struct label *label) {
+    const struct timeline_mark *first = &mark[(*next)++];
+    const int column = (int)plot_column(&self->plot, first->t_us);
+    uint64_t others = first->others;
+    for (; *next < count && mark[*next].kind == first->kind &&
+           (int)plot_column(&self->plot, mark[*next].t_us) == column;
+         ++*next)
+        others += 1 + mark[*next].others;
+
+    text_add(&label->text, first->label);
+    if (others > 0)
+        text_addf(&label->text, " (+%" PRIu64 " more)", others);
+
+    const int width = text_width(label->text.data) + 6;
+    label->x = self->left + column;
+    /* The label also moves to the left of its line if the next mark's line would cross it. */
+    const bool is_crossed =
+        *next < count && plot_column(&self->plot, mark[*next].t_us) < column + width;
+    label->to_the_left = column + width > self->plot.columns + RIGHT_MARGIN ||
+                         (is_crossed && label->x - width >= rows->end[0]);
+    const int begin = label->to_the_left ? label->x - width : label->x;
+
+    label->row = -1;
+    if (self->is_crowded && first->kind == MARK_FAULT)
+        return;
+
+    for (int row = 0; row < LABEL_ROWS_MAX && label->row < 0; row++) {
+        if (begin < rows->end[row])
+            continue;
+        label->row = row;
+        rows->end[row] = begin + width;
+        if (row >= rows->count)
+            rows->count = row + 1;
+    }
+}
+
+static int count_marks(const struct plot *plot) {
+    int count, shown = 0;
+    const struct timeline_mark *mark = timeline_marks(plot->window.timeline, &count);
+    for (int i = 0; i < count; i++)
+        shown += plot_shows(plot, mark[i].t_us);
+    return shown;
+}
+
+enum mark_layer { MEASURE_MARKS, DRAW_LINES, DRAW_LABELS };
+
+/* Draws one layer of a mark.  Only one with a label gets a line through the lanes: hundreds of
+ * lines would hide them. */
+static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
+                      const struct label *label, enum mark_layer layer) {
+    const int baseline = self->lanes_top - MARK_HEIGHT - 4 - label->row * LABEL_ROW_HEIGHT;
+    if (layer == DRAW_LINES && label->row >= 0)
+        print(self->out, "<path class=\"%s-line\" d=\"M%d %dV%d\"/>\n", mark_styles[mark->kind],
+              label->x, baseline - 10, self->bottom);
+    if (layer != DRAW_LABELS)
+        return;
+
+    struct text title = text_local(200);
+    plot_add_time(&self->plot, mark->t_us, &title);
+    text_addf(&title, ": %s", label->text.data);
+    begin_mark(self->out, mark->kind, label->x, self->lanes_top - 1);
+    end_with_title(self->out, "path", title.data);
+    self->legend->mark[mark->kind] = true;
+    self->legend->unlabelled += label->row < 0;
+
+    if (label->row >= 0)
+        put_text(self->out,
+                 text_temp("%s-label%s", mark_styles[mark->kind], label->to_the_left ? " end" : ""),
+                 label->x + (label->to_the_left ? -4 : 4), baseline, label->text.data);
+}
+
+/* Lays out the marks in the window, and draws one layer of them.  Returns the rows of labels. */
+static int draw_marks(struct drawing *self, enum mark_layer layer) {
+    int count;
+    const struct timeline_mark *mark = timeline_marks(self->plot.window.timeline, &count);
+    struct label_rows rows = { 0 };
+
+    for (int next = 0; next < count;) {
+        const struct timeline_mark *first = &mark[next];
+        struct label label = { .text = text_local(100) };
+        if (!plot_shows(&self->plot, first->t_us)) {
+            next++;
+            continue;
+        }
+
+        place_label(self, mark, count, &next, &rows, &label);
+        draw_mark(self, first, &label, layer);
+    }
+
+    return rows.count;
+}
+
+/* ---- lanes ---- */
+
+/* Shades the whole height of the picture wherever this lane shows something. */
+static void draw_shade(const struct drawing *self, int lane, const char *style) {
+    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+    const int count = plot_pieces(&self->plot, lane, piece);
+
+    for (int i = 0; i < count; i++) {
+        if (piece[i].stretch.state == LANE_MIXED)
+            continue;
+        print(self->out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n",
+              style, self->left + piece[i].column, self->lanes_top, piece[i].width,
+              self->bottom - self->lanes_top);
+    }
+}
+
+/* Draws a piece of a lane, with as much of its description as fits into it. */
+static void draw_piece(struct drawing *self, int lane, const struct plot_piece *piece, int middle) {
+    const enum lane_state state = piece->stretch.state;
+    const int x = self->left + piece->column;
+    struct text words = text_local(800), title = text_local(1000);
+    plot_describe(&self->plot, piece, &words);
+    if (lane < NODES_MAX)
+        text_addf(&title, "%s: ", plot_lane_name(&self->plot, lane));
+    text_addf(&title, "%s, from ", words.data);
+    plot_add_time(&self->plot, piece->stretch.from_us, &title);
+    text_add(&title, " to ");
+    plot_add_time(&self->plot, piece->until_us, &title);
+
+    begin_bar(self->out, state, x, piece->width, middle);
+    /* Nobody can point at a sliver, and the titles of thousands would double the file. */
+    if (piece->width > 2)
+        end_with_title(self->out, "rect", title.data);
+    else
+        fputs("/>\n", self->out);
+    self->legend->state[state] = true;
+
+    const int space = piece->width - 6;
+    const char *label = text_width(words.data) <= space ? words.data : lane_state_info[state].words;
+    if (state_height(state) != state_height(LANE_LEADER) || lane > TIMELINE_NETWORK ||
+        text_width(label) > space)
+        return;
+
+    /* A pattern would make the label hard to read, so that gets a plain background. */
+    if (state != LANE_LEADER)
+        print(self->out, "<rect class=\"plate\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"14\"/>\n",
+              x + 2, middle - 7, text_width(label) + 3);
+    put_text(self->out, state == LANE_LEADER ? "on-leader" : "on-bar", x + 5, middle + 4, label);
+}
+
+static void draw_lanes(struct drawing *self) {
+    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+
+    for (int row = 0; row < self->plot.lane_count; row++) {
+        const int lane = self->plot.lane[row];
+        const int middle = self->lanes_top + row * LANE_HEIGHT + LANE_HEIGHT / 2;
+        put_text(self->out, lane < NODES_MAX ? "node end" : "axis end", self->left - 8, middle + 4,
+                 plot_lane_name(&self->plot, lane));
+
+        const int count = plot_pieces(&self->plot, lane, piece);
+        for (int i = 0; i < count; i++)
+            draw_piece(self, lane, &piece[i], middle);
+    }
+}
+
+/* ---- writes and the axis ---- */
+
+/* Returns a round number that is at least `rate`, for the top of the scale. */
+static double round_up(double rate) {
+    double unit = 1;
+    while (rate > 10 * unit)
+        unit *= 10;
+
+    double top = unit;
+    while (top < rate)
+        top += unit;
+    return top;
+}
+
+/* Draws the part of a bar between two heights above the axis. */
+static void draw_write_bar(const struct drawing *self, const char *style, double from_column,
+                           double until_column, double low, double high) {
+    if (high > low && until_column > from_column)
+        print(self->out,
+              "<rect class=\"%s\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>\n", style,
+              self->left + from_column, self->bottom - high, until_column - from_column,
+              high - low);
+}
+
+/* Draws a bar for the acknowledged writes of each interval.  The lost ones are its lower part. */
+static void draw_writes(struct drawing *self) {
+    const struct plot *plot = &self->plot;
+    const int64_t bar_us = plot_bar_us(plot, BAR_WIDTH_MIN);
+    const int64_t end_us = time_min(plot->window.until_us, plot->window.timeline->end_us);
+    const double top_rate = round_up(plot_highest_rate(plot, bar_us));
+    print(self->out, "<path class=\"grid\" d=\"M%d %dh%d\"/>\n", self->left, self->writes_top,
+          plot->columns);
+    put_text(self->out, "axis end", self->left - 8, self->writes_top + 4,
+             text_temp("%.0f", top_rate));
+    put_text(self->out, "axis end", self->left - 8, self->writes_top + WRITES_HEIGHT / 2 + 4,
+             "writes/s");
+    put_text(self->out, "axis end", self->left - 8, self->bottom, "0");
+
+    for (int64_t t_us = plot->window.from_us / bar_us * bar_us; t_us < end_us; t_us += bar_us) {
+        const struct plot_rate rate = plot_rate(plot, bar_us, t_us);
+        const double from = plot_column(plot, time_max(t_us, plot->window.from_us));
+        const double until = plot_column(plot, time_min(t_us + bar_us, end_us)) - 1;
+        double lost = rate.lost / top_rate * WRITES_HEIGHT;
+        /* A single lost write among thousands must still be seen. */
+        if (lost > 0 && lost < 3)
+            lost = 3;
+
+        draw_write_bar(self, "writes", from, until, lost,
+                       rate.acknowledged / top_rate * WRITES_HEIGHT);
+        draw_write_bar(self, "lost", from, until, 0, lost);
+        self->legend->lost_writes |= lost > 0;
+    }
+
+    self->legend->writes = true;
+}
+
+/* Draws the axis, and a faint line through the picture for each of its ticks. */
+static void draw_axis(const struct drawing *self) {
+    struct plot_tick tick[PLOT_TICKS_MAX];
+    const int count = plot_ticks(&self->plot, 72, tick);
+    print(self->out, "<path class=\"base\" d=\"M%d %dh%d\"/>\n", self->left, self->bottom,
+          self->plot.columns);
+
+    for (int i = 0; i < count; i++) {
+        const double x = self->left + tick[i].column;
+        const double overhang = tick[i].column + text_width(tick[i].label.data) / 2.0 -
+                                (self->plot.columns + RIGHT_MARGIN);
+        print(self->out, "<path class=\"grid\" d=\"M%.0f %dV%d\"/>\n", x, self->lanes_top,
+              self->bottom + 5);
+        put_text(self->out, "axis middle", overhang > 0 ? x - overhang : x, self->bottom + 18,
+                 tick[i].label.data);
+    }
+}
+
+/* ---- the figure ---- */
+
+/* Draws the picture in one width, and notes in *legend what it shows. */
+static void draw(FILE *out, struct timeline_window window, int width, struct legend *legend) {
+    struct drawing self = { .out = out, .legend = legend };
+    const bool has_writes = window.timeline->acknowledged > 0;
+    plot_init(&self.plot, window, width == WIDE ? 24 : 10);
+    self.left = names_cols(&self.plot.names) * LETTER_WIDTH + 14;
+    if (self.left < text_width("split brain"))
+        self.left = text_width("split brain");
+    self.plot.columns = width - self.left - RIGHT_MARGIN;
+
+    self.is_crowded = count_marks(&self.plot) > self.plot.columns / MARK_SPACE_MIN;
+    self.lanes_top = draw_marks(&self, MEASURE_MARKS) * LABEL_ROW_HEIGHT + MARK_HEIGHT + 2;
+    self.writes_top = self.lanes_top + self.plot.lane_count * LANE_HEIGHT + WRITES_MARGIN;
+    self.bottom = self.writes_top + (has_writes ? WRITES_HEIGHT : 4 - WRITES_MARGIN);
+
+    /* Without the style sheet, only the wide picture is shown. */
+    print(out,
+          "<svg %s viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"A timeline of the roles of "
+          "the nodes. The story tells the same in words.\">\n",
+          width == WIDE ? "class=\"wide\"" : "class=\"narrow\" display=\"none\"", width,
+          self.bottom + AXIS_HEIGHT);
+    draw_shade(&self, TIMELINE_SPLIT_BRAIN, "split-shade");
+    draw_shade(&self, TIMELINE_DOWNTIME, "downtime-shade");
+    draw_axis(&self);
+    draw_marks(&self, DRAW_LINES);
+    draw_lanes(&self);
+    if (has_writes)
+        draw_writes(&self);
+    draw_marks(&self, DRAW_LABELS);
+    fputs("</svg>\n", out);
+}
+
+/* An entry of the legend is a small picture with one element, whose tag is open in between. */
+static void begin_entry(FILE *out) {
+    fputs("<li><svg width=\"22\" height=\"20\" aria-hidden=\"true\">", out);
+}
+
+static void end_entry(FILE *out, const char *words) {
+    print(out, "/></svg>%s</li>\n", words);
+}
+
+static void put_legend(FILE *out, const struct legend *legend, bool of_logs) {
+    fputs("<ul class=\"legend\">\n", out);
+    for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
+        if (!legend->state[state])
+            continue;
+        begin_entry(out);
+        begin_bar(out, state, 1, 20, 10);
+        end_entry(out, lane_state_info[state].words);
+    }
+
+    for (int lost = 0; lost < legend->writes + legend->lost_writes; lost++) {
+        begin_entry(out);
+        print(out, "<rect class=\"%s\" x=\"6\" y=\"2\" width=\"10\" height=\"16\"",
+              lost ? "lost" : "writes");
+        end_entry(out, lost ? "acknowledged, then lost" : "acknowledged writes");
+    }
+
+    for (enum mark_kind kind = 0; kind <= MARK_FAILURE; kind++) {
+        const char *fault = of_logs ? "fault or start" : "fault or repair";
+        if (!legend->mark[kind])
+            continue;
+        begin_entry(out);
+        begin_mark(out, kind, 11, 15);
+        end_entry(out, kind == MARK_FAULT ? fault : "failed check");
+    }
+
+    fputs("</ul>\n", out);
+}
+
+void plot_svg_figure(FILE *out, struct timeline_window window) {
+    struct legend legend = { 0 };
+    struct plot plot;
+    struct text caption = text_local(400);
+    fputs("<figure>\n", out);
+    draw(out, window, NARROW, &legend);
+    legend.unlabelled = 0;
+    draw(out, window, WIDE, &legend);
+
+    plot_init(&plot, window, NAME_COLS_MIN);
+    plot_describe_axis(&plot, &caption);
+    if (legend.unlabelled > 0)
+        text_add(&caption, " Not every mark has space for its label; point at one to read it.");
+
+    fputs("<figcaption>", out);
+    put_legend(out, &legend, window.timeline->header->subject == SUBJECT_LOGS);
+    escape_html(out, caption.data);
+    fputs("</figcaption>\n</figure>\n", out);
+}
+
+void plot_svg_patterns(FILE *out) {
+    static const struct {
+        const char *name, *path;
+        int degrees;
+    } patterns[] = {
+        { "down", "M3 0v6M0 3h6", 45 }, { "paused", "M3 0v6", 0 },   { "partition", "M3 0v6", 45 },
+        { "links", "M3 0v6", -45 },     { "hearsay", "M3 0v6", 45 }, { "mixed", "M0 3h6", 0 },
+        { "split", "M3 0v6", -45 },     { "lost", "M3 0v6", 45 },
+    };
+
+    fputs("<svg class=\"patterns\" width=\"0\" height=\"0\" aria-hidden=\"true\"><defs>\n", out);
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++)
+        print(out,
+              "<pattern id=\"%s\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" "
+              "patternTransform=\"rotate(%d)\"><rect width=\"6\" height=\"6\"/><path "
+              "d=\"%s\"/></pattern>\n",
+              patterns[i].name, patterns[i].degrees, patterns[i].path);
+    fputs("</defs></svg>\n", out);
+}

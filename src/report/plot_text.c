@@ -1,0 +1,181 @@
+/* Draws a timeline with characters, since GitHub shows no picture that is part of the text.
+ *
+ * The block claims to be a `diff`, so that a line that begins with a minus is shown in red: those
+ * of split brain and of lost writes.  Every other line begins with a blank. */
+#include "report/plot_text.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "report/escape.h"
+#include "report/plot.h"
+#include "report/timeline.h"
+#include "trace/names.h"
+#include "trace/summary.h"
+
+/* An issue on GitHub shows about 90 columns without scrolling. */
+enum { LINE_COLUMNS = 86, NAME_COLUMNS_MAX = 18 };
+
+/* The names of the marks that are listed.  Any further ones are drawn as a star. */
+static const char mark_names[] = "123456789abcdefghijk";
+
+struct sketch {
+    struct plot plot;
+    struct text *text;
+    int name_columns;
+    bool drawn[LANE_STATE_COUNT];
+};
+
+/* Adds a line, without the blanks at its end. */
+static void add_line(struct sketch *self, bool is_red, const char *name, const char *cells) {
+    struct text *text = self->text;
+    text_addf(text, "%c %*s %s", is_red ? '-' : ' ', self->name_columns, name, cells);
+    while (text->length > 0 && text->data[text->length - 1] == ' ')
+        text->data[--text->length] = '\0';
+    text_add_char(text, '\n');
+}
+
+/* Adds the line of the marks, if there are any, and words what their names mean in *labels. */
+static void add_marks(struct sketch *self, struct text *labels) {
+    const struct plot *plot = &self->plot;
+    char cells[LINE_COLUMNS + 1] = "";
+    int count, named = 0, listed = 0, unnamed = 0;
+    const struct timeline_mark *mark = timeline_marks(plot->window.timeline, &count);
+    memset(cells, ' ', (size_t)plot->columns);
+
+    for (int i = 0; i < count; i++) {
+        if (!plot_shows(plot, mark[i].t_us))
+            continue;
+
+        const int column = (int)plot_column(plot, mark[i].t_us);
+        char *cell = &cells[column < plot->columns ? column : plot->columns - 1];
+        if (*cell == ' ')
+            *cell = listed < (int)strlen(mark_names) ? mark_names[named++] : '*';
+        if (listed == (int)strlen(mark_names)) {
+            unnamed += 1 + (int)mark[i].others;
+            continue;
+        }
+
+        /* Marks in one column share its name. */
+        struct text time = text_local(32);
+        plot_add_time(plot, mark[i].t_us, &time);
+        text_addf(labels, "%c %c %10s  %s\n", mark[i].kind == MARK_FAILURE ? '-' : ' ', *cell,
+                  time.data, mark[i].label);
+        unnamed += (int)mark[i].others;
+        listed++;
+    }
+
+    if (unnamed > 0)
+        text_addf(labels, "  * and %d more\n", unnamed);
+    if (named > 0)
+        add_line(self, false, "", cells);
+}
+
+static void add_lane(struct sketch *self, int lane) {
+    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+    const int count = plot_pieces(&self->plot, lane, piece);
+    struct text cells = text_local(4 * LINE_COLUMNS);
+    int column = 0;
+
+    for (int i = 0; i < count; i++) {
+        for (; column < piece[i].column + piece[i].width; column++)
+            text_add(&cells, column < piece[i].column
+                                 ? " "
+                                 : lane_state_info[piece[i].stretch.state].glyph);
+        self->drawn[piece[i].stretch.state] = true;
+    }
+
+    add_line(self, lane == TIMELINE_SPLIT_BRAIN, plot_lane_name(&self->plot, lane), cells.data);
+}
+
+/* Adds a line of bars for the acknowledged writes, and one on the same scale for the lost ones.
+ * Returns the rate that a full bar stands for. */
+static double add_writes(struct sketch *self) {
+    static const char *const bars[] = { "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
+    const struct plot *plot = &self->plot;
+    const int64_t bar_us = plot_bar_us(plot, 1);
+    const double highest = plot_highest_rate(plot, bar_us);
+
+    for (int lost = 0; lost <= (plot->window.timeline->lost > 0); lost++) {
+        struct text cells = text_local(4 * LINE_COLUMNS);
+        for (int column = 0; column < plot->columns; column++) {
+            const struct plot_rate both = plot_rate(plot, bar_us, plot_time_us(plot, column + 0.5));
+            const double rate = lost ? both.lost : both.acknowledged;
+            const size_t level = rate < highest ? (size_t)(rate / highest * 8) : COUNT_OF(bars) - 1;
+            text_add(&cells, rate > 0 ? bars[level] : " ");
+        }
+
+        add_line(self, lost, lost ? "lost writes" : "writes/s", cells.data);
+    }
+
+    return highest;
+}
+
+static void add_axis(struct sketch *self) {
+    struct plot_tick tick[PLOT_TICKS_MAX];
+    const int count = plot_ticks(&self->plot, 13, tick);
+    struct text line = text_local(4 * LINE_COLUMNS), labels = text_local(2 * LINE_COLUMNS);
+
+    for (int column = 0, next = 0; column < self->plot.columns; column++) {
+        const bool is_tick = next < count && (int)tick[next].column == column;
+        text_add(&line, is_tick ? "┬" : "─");
+        if (is_tick)
+            text_addf(&labels, "%*s%s", column - (int)labels.length, "", tick[next++].label.data);
+    }
+
+    add_line(self, false, "", line.data);
+    add_line(self, false, "", labels.data);
+}
+
+/* Adds an entry to the legend, on a new line if the last one is full. */
+static void add_entry(struct text *legend, const char *entry) {
+    const char *newline = strrchr(legend->data, '\n');
+    if (text_columns(newline != NULL ? newline + 1 : legend->data) + text_columns(entry) + 2 >
+        LINE_COLUMNS)
+        text_add_char(legend, '\n');
+    text_addf(legend, "  %s", entry);
+}
+
+void plot_text_block(FILE *out, struct timeline_window window) {
+    static char lines[16384];
+    struct text text = text_in(lines, sizeof lines);
+    struct text labels = text_local(2400), legend = text_local(1200), caption = text_local(400);
+    struct sketch self = { .text = &text, .name_columns = (int)strlen("split brain") };
+    plot_init(&self.plot, window, NAME_COLUMNS_MAX);
+    if (names_cols(&self.plot.names) > self.name_columns)
+        self.name_columns = names_cols(&self.plot.names);
+    self.plot.columns = LINE_COLUMNS - self.name_columns - 3;
+
+    add_marks(&self, &labels);
+    for (int row = 0; row < self.plot.lane_count; row++)
+        add_lane(&self, self.plot.lane[row]);
+    const double highest = window.timeline->acknowledged > 0 ? add_writes(&self) : 0;
+    add_axis(&self);
+
+    /* The lanes of downtime and split brain have their names in front of them. */
+    for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
+        const struct lane_state_info *info = &lane_state_info[state];
+        if (self.drawn[state] && state != LANE_DOWNTIME && state != LANE_SPLIT_BRAIN)
+            add_entry(&legend, text_temp("%s %s", info->glyph, info->words));
+    }
+
+    if (highest > 0)
+        add_entry(&legend, text_temp("▁▄█ up to %.0f acknowledged writes a second", highest));
+    text_add_char(&text, '\n');
+    text_add(&text, legend.data);
+    text_add(&text, labels.length > 0 ? "\n\n" : "\n");
+    text_add(&text, labels.data);
+    escape_markdown_code(out, "diff", text.data);
+
+    plot_describe_axis(&self.plot, &caption);
+    text_addf(&caption, " One character is %s, and shorter states are widened to that.",
+              summary_time(plot_time_us(&self.plot, 1) - window.from_us).data);
+    fputs("\n<sub>", out);
+    escape_markdown(out, caption.data);
+    fputs("</sub>\n", out);
+}

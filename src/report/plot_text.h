@@ -1,0 +1,9 @@
+/* A timeline as a code block of Markdown. */
+#pragma once
+
+#include <stdio.h>
+
+#include "report/timeline.h"
+
+/* Writes the block, with its legend and the labels of its marks. */
+void plot_text_block(FILE *out, struct timeline_window window);

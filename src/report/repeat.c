@@ -1,0 +1,200 @@
+/* Writes the commands that repeat a run.  They can be long, so each is collected in memory. */
+#include "report/repeat.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "io/print.h"
+#include "report/document.h"
+#include "report/run_record.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/subject.h"
+
+/* No line of a scenario is just this word, so none can end the here-document early. */
+#define BEGIN_LINES " <<'END'\n"
+#define END_LINES "END\n"
+
+void repeat_add_word(struct text *command, const char *word) {
+    text_add_char(command, ' ');
+    /* text_add_shell_word() is for the names of files: it would put ./ before a dash. */
+    if (word[0] == '-' || word[0] == '\0')
+        text_add_argument(command, word);
+    else
+        text_add_shell_word(command, word);
+}
+
+/* The text of a block of code while it is written. */
+struct code {
+    FILE *out; /* NULL without memory */
+    char *text;
+    size_t bytes;
+};
+
+static bool code_open(struct code *self, struct document *document) {
+    *self = (struct code){ 0 };
+    self->out = open_memstream(&self->text, &self->bytes);
+    document->lacks_memory |= self->out == NULL;
+    return self->out != NULL;
+}
+
+/* Adds the code to the document, and frees it. */
+static void code_close(struct code *self, struct document *document) {
+    const bool is_complete = !ferror(self->out);
+    if (fclose(self->out) == 0 && is_complete && self->text != NULL)
+        document_add_text(document, BLOCK_CODE, TONE_PLAIN, self->text);
+    else
+        document->lacks_memory = true;
+    free(self->text);
+}
+
+static void print_settings(FILE *out, const struct settings *settings) {
+    struct text lines = text_local(2000);
+    settings_print(settings, &lines);
+    print_lines(out, lines.data);
+}
+
+/* Does the line matter when nobody reads along?  Any line that takes time does. */
+static bool is_played(const struct scenario_line *line) {
+    const enum statement_kind kind = line->statement.kind;
+    return kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_ASK ||
+           kind == STATEMENT_WAIT || kind == STATEMENT_END || !line->relative ||
+           line->time.amount != 0;
+}
+
+static void print_scenario(FILE *out, const struct scenario *scenario) {
+    /* A name that was taken from the name of a file need not be one word. */
+    struct settings settings = scenario->header;
+    if (settings.name[strcspn(settings.name, " \t#")] != '\0')
+        settings.given &= ~(1u << SETTING_NAME);
+    print_settings(out, &settings);
+
+    for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
+         line++) {
+        struct text statement = text_local(600);
+        if (!is_played(line))
+            continue;
+
+        statement_print(&line->statement, &statement);
+        print(out, "%s%s %s%s\n", line->relative ? "+" : "", short_counted(line->time).data,
+              line->built_in ? "built-in " : "", statement.data);
+    }
+}
+
+void repeat_add_command(struct document *document, const char *command,
+                        const struct scenario *scenario) {
+    struct code code;
+    if (!code_open(&code, document))
+        return;
+
+    print(code.out, "%s", command);
+    if (scenario != NULL) {
+        print_lines(code.out, BEGIN_LINES);
+        print_scenario(code.out, scenario);
+        print_lines(code.out, END_LINES);
+    }
+
+    code_close(&code, document);
+}
+
+void repeat_add_command_with_lines(struct document *document, const char *command,
+                                   const char *lines) {
+    struct code code;
+    if (!code_open(&code, document))
+        return;
+
+    print(code.out, "%s" BEGIN_LINES, command);
+    print_lines(code.out, lines);
+    print_lines(code.out, END_LINES);
+    code_close(&code, document);
+}
+
+void repeat_add_scenario(struct document *document, const struct scenario *scenario) {
+    struct code code;
+    if (!code_open(&code, document))
+        return;
+
+    print_scenario(code.out, scenario);
+    code_close(&code, document);
+}
+
+void repeat_add_remark(struct document *document, const struct trace_header *header) {
+    if (header->engine == ENGINE_SIM)
+        document_add(document, BLOCK_REMARK,
+                     "A simulation with the same seed gives exactly the same result in %s.",
+                     header->program);
+    else
+        document_add(document, BLOCK_REMARK,
+                     "The nodes run in real time, so the numbers and even the choice of a leader "
+                     "can differ from run to run.");
+}
+
+/* Returns why the commands of a record would not repeat its run, or NULL if they would. */
+static const char *why_not_repeatable(const struct run_record *record) {
+    const struct trace_header *header = &record->header;
+    if (header->engine == ENGINE_CHECK)
+        return "The model checker chose the order of these events, which no scenario can do.";
+    if (record->from_us > 0 || record->actions.left_out > 0)
+        return "The run was too long for all of its commands to be kept.";
+    if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] == '\0' &&
+        header->programs.state[0] == '\0')
+        return "A trace does not have the --state and --client commands of this service.";
+    return NULL;
+}
+
+/* Prints a statement at a time of the run.  A scenario's time begins when a real system is ready.
+ */
+static void print_timed(FILE *out, const struct run_record *record, int64_t t_us,
+                        const char *statement) {
+    t_us = time_max(time_minus(t_us, record->state.writes.ready_us), 0);
+    if (record->header.engine != ENGINE_SIM)
+        t_us -= t_us % US_PER_MS;
+    print(out, "%s %s\n", short_duration(t_us).data, statement);
+}
+
+void repeat_add_recorded(struct document *document, const struct run_record *record) {
+    struct text command = text_local(8 * PROGRAM_BYTES);
+    struct settings settings;
+    struct code code;
+    if (why_not_repeatable(record) != NULL) {
+        document_add(document, BLOCK_PARAGRAPH, "%s", why_not_repeatable(record));
+        return;
+    }
+
+    /* A scenario cannot hold commands for a shell, so those settings are options. */
+    settings_of_run(&record->header, &settings);
+    struct settings of_shell = settings;
+    of_shell.given &= 1u << SETTING_STATE | 1u << SETTING_CLIENT;
+    text_add(&command, "ringleader run");
+    settings_print_options(&of_shell, &command);
+    text_add(&command, " -");
+    settings_print_program(&settings, &command);
+
+    document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times:");
+    if (!code_open(&code, document))
+        return;
+
+    int count;
+    const struct event *action = run_record_actions(record, &count);
+    print(code.out, "%s" BEGIN_LINES, command.data);
+    print_settings(code.out, &settings);
+    for (int i = 0; i < count; i++) {
+        struct text statement = text_local(600);
+        if (action[i].kind != EVENT_COMMAND || !command_disturbs(action[i].command.kind))
+            continue;
+        command_print(&action[i].command, &statement);
+        print_timed(code.out, record, action[i].t_us, statement.data);
+    }
+
+    print_timed(code.out, record, record->timeline.end_us, "end");
+    print_lines(code.out, END_LINES);
+    code_close(&code, document);
+    repeat_add_remark(document, &record->header);
+}

@@ -1,0 +1,379 @@
+/* Folds the events of a run into what its report shows.
+ *
+ * The record has a state and a story of its own.  A story knows only the current incident, and
+ * goes on changing its steps, so each step is copied to the record's list whenever it changes. */
+#include "report/run_record.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "report/timeline.h"
+#include "threads/buffer.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/summary.h"
+#include "view/story.h"
+
+static bool is_of_logs(const struct run_record *self) {
+    return subject_info[self->header.subject].has_log_events;
+}
+
+/* ---- the lists ---- */
+
+/* Appends an item.  A full list first drops the oldest items of its second half. */
+static void add_item(struct run_record *self, struct record_list *list, const void *item,
+                     size_t bytes) {
+    enum { KEPT = RECORD_LIST_MAX / 2, DROPPED = RECORD_LIST_MAX / 8 };
+    struct buffer *items = &list->items;
+    if (buffer_bytes(items) == RECORD_LIST_MAX * bytes) {
+        char *gap = items->data + KEPT * bytes;
+        memmove(gap, gap + DROPPED * bytes, (RECORD_LIST_MAX - KEPT - DROPPED) * bytes);
+        items->end -= DROPPED * bytes;
+        list->left_out += DROPPED;
+    }
+
+    self->timeline.lacks_memory |= !buffer_add(items, item, bytes);
+}
+
+const struct event *run_record_actions(const struct run_record *self, int *count) {
+    *count = (int)(buffer_bytes(&self->actions.items) / sizeof(struct event));
+    return (const void *)self->actions.items.data;
+}
+
+const struct record_step *run_record_steps(const struct run_record *self, int *count) {
+    *count = (int)(buffer_bytes(&self->steps.items) / sizeof(struct record_step));
+    return (const void *)self->steps.items.data;
+}
+
+bool run_record_is_failure(const struct event *action) {
+    return (action->kind == EVENT_EXPECT && !action->met) ||
+           (action->kind == EVENT_VIOLATION && !action->expected);
+}
+
+/* ---- the story ---- */
+
+/* Returns the copy of a step among the first `count` of the list, or NULL.  A step keeps its first
+ * event and its node.  It keeps its kind, too, unless a kill turns out to be a program's exit. */
+static struct record_step *find_copy(struct run_record *self, int count,
+                                     const struct story_step *step) {
+    struct record_step *copy = (void *)self->steps.items.data;
+    for (int i = count - 1; i >= 0; i--) {
+        const struct story_step *known = &copy[i].step;
+        const bool same_kind =
+            known->kind == step->kind || (known->kind == STORY_KILL && step->kind == STORY_ENDED);
+        if (same_kind && known->first == step->first && known->node == step->node)
+            return &copy[i];
+    }
+
+    return NULL;
+}
+
+/* Copies the steps in which `story` differs from `before`.  `event` has caused the difference. */
+static void copy_steps(struct run_record *self, const struct story *before,
+                       const struct story *story, const struct event *event) {
+    for (int i = 0; i < story->count; i++) {
+        const struct story_step *step = &story->step[i];
+        if (i < before->count && memcmp(step, &before->step[i], sizeof *step) == 0)
+            continue;
+
+        int count;
+        (void)run_record_steps(self, &count);
+        struct record_step *copy = find_copy(self, count, step);
+        if (copy != NULL)
+            copy->step = *step;
+        else
+            add_item(self, &self->steps, &(struct record_step){ *step, *event }, sizeof *copy);
+    }
+}
+
+/* Copies the steps that time alone adds to a story by now_us. */
+static void copy_steps_of_time(struct run_record *self, const struct story *story, int64_t now_us) {
+    struct story later = *story;
+    story_time(&later, &self->state, now_us);
+    copy_steps(self, story, &later, &(struct event){ 0 });
+}
+
+static void follow_story(struct run_record *self, const struct event *event) {
+    const struct story before = self->story;
+    story_event(&self->story, &self->state, event);
+
+    /* One call may end an incident and begin the next, and so hide the last steps of the first. */
+    if (self->story.began_us != before.began_us && before.count > 0)
+        copy_steps_of_time(self, &before, event->t_us);
+    copy_steps(self, &before, &self->story, event);
+}
+
+/* ---- the lanes ---- */
+
+static enum lane_state state_in_logs(enum member_status status) {
+    static const enum lane_state states[MEMBER_COUNT] = {
+        [MEMBER_UNKNOWN] = LANE_UNKNOWN,        [MEMBER_WATCHER] = LANE_WATCHER,
+        [MEMBER_STARTED] = LANE_STARTING,       [MEMBER_FOLLOWER] = LANE_FOLLOWER,
+        [MEMBER_CANDIDATE] = LANE_CANDIDATE,    [MEMBER_ELECTED] = LANE_POWERLESS,
+        [MEMBER_LEADER] = LANE_LEADER,          [MEMBER_HEARSAY] = LANE_HEARSAY,
+        [MEMBER_POWERLESS] = LANE_POWERLESS,    [MEMBER_STOPPED] = LANE_DOWN,
+        [MEMBER_PAUSED] = LANE_PAUSED,          [MEMBER_DEAD] = LANE_PROBABLY_DOWN,
+        [MEMBER_FROZEN] = LANE_PROBABLY_PAUSED, [MEMBER_SILENT] = LANE_UNKNOWN,
+    };
+    return states[status];
+}
+
+static enum lane_state state_in_run(const struct run_record *self, uint8_t node, int64_t now_us) {
+    const struct state *state = &self->state;
+    switch (state_status(state, node, now_us)) {
+    case STATUS_DOWN:
+        return state->node[node].started ? LANE_DOWN : LANE_NONE;
+    case STATUS_STALLED:
+        return LANE_PAUSED;
+    case STATUS_LEADER:
+        return state_can_commit(state, node) ? LANE_LEADER : LANE_POWERLESS;
+    case STATUS_LAPSED:
+        return LANE_POWERLESS;
+    case STATUS_CANDIDATE:
+        return LANE_CANDIDATE;
+    case STATUS_PRE_CANDIDATE:
+        return LANE_PRE_CANDIDATE;
+    default:
+        return self->unsure[node] != LANE_NONE ? self->unsure[node] : LANE_FOLLOWER;
+    }
+}
+
+/* Brings the lanes of the nodes up to date with the state at now_us. */
+static void update_nodes(struct run_record *self, int64_t now_us) {
+    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
+        const enum lane_state state = is_of_logs(self)
+                                          ? state_in_logs(self->state.logs.member[node].status)
+                                          : state_in_run(self, node, now_us);
+        const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
+        timeline_set(&self->timeline, node, (struct lane_stretch){ now_us, state, term });
+    }
+}
+
+/* Updates the lanes at each instant before until_us at which time alone changes them. */
+static void pass_time(struct run_record *self, int64_t until_us) {
+    for (int64_t t_us = state_next_change(&self->state, self->state.now_us); t_us < until_us;
+         t_us = state_next_change(&self->state, t_us))
+        update_nodes(self, t_us);
+
+    if (self->split_until_us <= until_us) {
+        timeline_set(&self->timeline, TIMELINE_SPLIT_BRAIN,
+                     (struct lane_stretch){ .from_us = self->split_until_us });
+        self->split_until_us = TIME_NEVER;
+    }
+}
+
+/* Brings the lane of the network up to date.  A partition into two sides is known by the smaller.
+ */
+static void update_network(struct run_record *self, int64_t now_us) {
+    const struct cuts *cuts = &self->state.cuts;
+    struct lane_stretch stretch = { .from_us = now_us };
+    struct node_set side[NODES_MAX];
+
+    if (cuts_any(cuts))
+        stretch.state = cuts_are_clean(cuts) ? LANE_PARTITION : LANE_CUT_LINKS;
+    if (stretch.state == LANE_PARTITION && cuts_sides(cuts, side) == 2)
+        stretch.detail = side[set_count(side[1]) < set_count(side[0])].bits;
+
+    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
+        if (!self->state.logs.member[node].cut_off)
+            continue;
+        stretch.state = LANE_PROBABLE_PARTITION;
+        stretch.detail |= set_of(node).bits;
+    }
+
+    timeline_set(&self->timeline, TIMELINE_NETWORK, stretch);
+}
+
+/* Receives the intervals behind the four numbers. */
+static void on_interval(struct summary_intervals *intervals,
+                        const struct summary_interval *interval) {
+    struct run_record *self = (struct run_record *)intervals;
+    const bool is_downtime = interval->number == SUMMARY_DOWNTIME;
+    const int lane = is_downtime ? TIMELINE_DOWNTIME : TIMELINE_SPLIT_BRAIN;
+    if (interval->number == SUMMARY_FAILOVER || interval->until_us <= self->from_us)
+        return;
+
+    timeline_set(&self->timeline, lane,
+                 (struct lane_stretch){ .from_us = time_max(interval->from_us, self->from_us),
+                                        .state = is_downtime ? LANE_DOWNTIME : LANE_SPLIT_BRAIN });
+    timeline_set(&self->timeline, lane, (struct lane_stretch){ .from_us = interval->until_us });
+}
+
+/* ---- events ---- */
+
+static void set_lane(struct run_record *self, int lane, int64_t from_us, enum lane_state state) {
+    timeline_set(&self->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
+}
+
+/* Takes an event of log files.  Their analysis has found the faults, the downtime and the split
+ * brain, and tells each as an event. */
+static void take_logged(struct run_record *self, const struct event *event) {
+    enum { MARK_NAME_COLUMNS = 16 };
+    struct text label = text_local(200);
+    struct names names;
+
+    switch (event->logged.what) {
+    case LOGGED_STARTS:
+    case LOGGED_STOPS:
+    case LOGGED_PAUSES:
+    case LOGGED_DIES:
+    case LOGGED_FREEZES:
+    case LOGGED_CUT_OFF:
+    case LOGGED_SILENT:
+    case LOGGED_VANISHES:
+        names_fit(&names, &self->header, MARK_NAME_COLUMNS);
+        logged_describe(&self->header, &names, event, true, &label);
+        timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
+        break;
+    case LOGGED_OUTAGE:
+    case LOGGED_UNLED:
+        set_lane(self, TIMELINE_DOWNTIME, event->t_us,
+                 event->least_us > 0 ? LANE_DOWNTIME : LANE_POSSIBLE_DOWNTIME);
+        break;
+    case LOGGED_OUTAGE_OVER:
+        set_lane(self, TIMELINE_DOWNTIME, event->t_us, LANE_NONE);
+        break;
+    case LOGGED_TWO_ACT: /* for as long as it is certain */
+        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_SPLIT_BRAIN);
+        self->split_until_us = time_plus(event->t_us, time_max(event->least_us, 1));
+        break;
+    case LOGGED_TWO_MAY: /* for as long as it is possible */
+        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_POSSIBLE_SPLIT_BRAIN);
+        self->split_until_us = time_plus(event->t_us, time_max(event->most_us, 1));
+        break;
+    default:
+        break;
+    }
+}
+
+/* Lists a command, an expectation or a violation, and marks it if it is a fault or a failure. */
+static void take_action(struct run_record *self, const struct event *event) {
+    struct text label = text_local(400);
+    add_item(self, &self->actions, event, sizeof *event);
+
+    if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
+        const struct command *command = &event->command;
+        if (command_info[command->kind].shape == SHAPE_WHO &&
+            set_equal(command->who, set_all(self->header.elect.nodes)))
+            text_addf(&label, "%s all", command_word(command->kind));
+        else
+            command_print(command, &label);
+        timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
+    } else if (event->kind == EVENT_EXPECT && !event->met) {
+        timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
+    } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
+        text_addf(&label, "%s (%s) violated", property_name(event->property),
+                  property_info[event->property].title);
+        timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, label.data);
+    }
+}
+
+/* Notes whether a polled node has answered with a role at all. */
+static void take_role(struct run_record *self, const struct event *event) {
+    if (!subject_info[self->header.subject].is_polled || event->node >= NODES_MAX)
+        return;
+
+    self->unsure[event->node] = LANE_NONE;
+    if (text_equal(event->role_name, "starting"))
+        self->unsure[event->node] = LANE_STARTING;
+    if (text_equal(event->role_name, "unknown"))
+        self->unsure[event->node] = LANE_UNKNOWN;
+}
+
+void run_record_event(struct run_record *self, const struct event *event) {
+    if (self == NULL)
+        return;
+
+    pass_time(self, event->t_us);
+    follow_story(self, event);
+    summary_intervals_advance(&self->intervals, &self->state, event->t_us);
+    state_event(&self->state, event);
+
+    switch (event->kind) {
+    case EVENT_COMMAND:
+    case EVENT_EXPECT:
+    case EVENT_VIOLATION:
+    case EVENT_READY:
+        /* The violations in logs repeat what their analysis has found. */
+        if (!is_of_logs(self))
+            take_action(self, event);
+        break;
+    case EVENT_ACKNOWLEDGED:
+    case EVENT_LOST:
+        timeline_add_writes(&self->timeline, event->first_write_us,
+                            time_min(event->last_write_us, event->t_us), event->write_count,
+                            event->kind == EVENT_LOST);
+        break;
+    case EVENT_ROLE:
+        take_role(self, event);
+        break;
+    case EVENT_LOG:
+        if (is_of_logs(self))
+            take_logged(self, event);
+        break;
+    default:
+        break;
+    }
+
+    update_nodes(self, event->t_us);
+    if (event->kind == EVENT_COMMAND || event->kind == EVENT_LOG)
+        update_network(self, event->t_us);
+}
+
+/* ---- beginning and end ---- */
+
+struct run_record *run_record_new(const struct trace_header *header) {
+    struct run_record *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    self->intervals.put = on_interval;
+    self->header = *header;
+    self->split_until_us = TIME_NEVER;
+    self->summary = summary_unmeasured();
+    state_init(&self->state, header);
+    story_init(&self->story);
+    timeline_init(&self->timeline, &self->header);
+    return self;
+}
+
+void run_record_skip(struct run_record *self, const struct state *state) {
+    self->state = *state;
+    self->from_us = state->now_us;
+    summary_intervals_advance(&self->intervals, state, state->now_us);
+    update_nodes(self, state->now_us);
+    update_network(self, state->now_us);
+}
+
+void run_record_end(struct run_record *self, int64_t now_us) {
+    if (self == NULL)
+        return;
+
+    now_us = time_max(now_us, self->state.now_us);
+    pass_time(self, now_us);
+    if (self->state.events > 0)
+        copy_steps_of_time(self, &self->story, now_us);
+    summary_intervals_end(&self->intervals, &self->state, now_us);
+    self->summary = summary_of(&self->state, now_us);
+    self->timeline.end_us = now_us;
+}
+
+void run_record_free(struct run_record *self) {
+    if (self == NULL)
+        return;
+
+    timeline_free(&self->timeline);
+    free(self->actions.items.data);
+    free(self->steps.items.data);
+    free(self);
+}

@@ -1,0 +1,406 @@
+/* Words the parts that the reports of all commands are made of.  The sentences of the story, of
+ * commands and of the four numbers are those that the screens show. */
+#include "report/sections.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/version.h"
+#include "judge/unjudged.h"
+#include "judge/verdict.h"
+#include "report/document.h"
+#include "report/run_record.h"
+#include "report/timeline.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/subject.h"
+#include "trace/summary.h"
+#include "trace/writes.h"
+#include "view/story.h"
+#include "why/words.h"
+
+static bool is_of_logs(const struct trace_header *header) {
+    return subject_info[header->subject].has_log_events;
+}
+
+/* ---- the head ---- */
+
+void sections_name_subject(const struct trace_header *header, struct text *out) {
+    if (is_of_logs(header))
+        text_addf(out, "%s", header->logs.system);
+    else if (header->programs.system[0] != '\0')
+        text_addf(out, "%s", header->programs.system);
+    else if (subject_info[header->subject].runs_command)
+        text_addf(out, "%s", header->programs.command);
+    else
+        text_add(out, "the built-in election");
+}
+
+void sections_describe_run(const struct trace_header *header, struct text *out) {
+    text_addf(out, "%s %d node%s of ",
+              is_of_logs(header) ? "These are the logs of" : "This test ran", header->elect.nodes,
+              plural(header->elect.nodes));
+    if (header->subject == SUBJECT_PROGRAM)
+        text_add(out, "the program ");
+    sections_name_subject(header, out);
+
+    if (!is_of_logs(header))
+        text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time"
+                                                       : " in a simulation");
+    if (header->has_clients)
+        text_add(out, ", while a client at each node kept writing");
+    text_add_char(out, '.');
+}
+
+void sections_add_title(struct document *document, const char *title, const char *about) {
+    struct text date = text_local(32);
+    calendar_add_date(&date, sys_day_us(), true);
+    document_add(document, BLOCK_TITLE, "%s", title);
+    document_add(document, BLOCK_REMARK,
+                 "%s%sThe report was written on %s by %s, a test bench for leader elections.",
+                 about, about[0] != '\0' ? " " : "", date.data, program_version);
+}
+
+void sections_add_run_title(struct document *document, const struct trace_header *header) {
+    struct text title = text_local(2 * PROGRAM_BYTES), about = text_local(2 * PROGRAM_BYTES);
+    if (header->scenario[0] != '\0')
+        text_addf(&title, "%s: a test of ", header->scenario);
+    else
+        text_add(&title, "A test of ");
+
+    sections_name_subject(header, &title);
+    sections_describe_run(header, &about);
+    sections_add_title(document, title.data, about.data);
+}
+
+void sections_add_verdict(struct document *document, int exit, const char *reason) {
+    enum tone tone = exit == EXIT_HOLDS ? TONE_GOOD : TONE_OPEN;
+    if (exit == EXIT_VIOLATED)
+        tone = TONE_BAD;
+    document_add_toned(document, BLOCK_VERDICT, tone, "%s\t%s", verdict_word(exit), reason);
+}
+
+void sections_add_unjudged(struct document *document, const struct unjudged *unjudged) {
+    struct text words = text_local(2000);
+    unjudged_describe(unjudged, &words);
+    if (words.length > 0)
+        document_add(document, BLOCK_REMARK, "Not checked in this run: %s.", words.data);
+}
+
+/* ---- the four numbers ---- */
+
+/* Returns a sentence that defines a number.  assets/manual/results.md has the exact rules. */
+static const char *definition(enum summary_number number, const struct trace_header *header) {
+    switch (number) {
+    case SUMMARY_FAILOVER:
+        return "The longest time from a fault that struck the leader until another node led.";
+    case SUMMARY_DOWNTIME:
+        return header->has_clients
+                   ? "The total time in which no write was both acknowledged and kept."
+                   : "The total time in which no leader could act, after the first election.";
+    case SUMMARY_SPLIT_BRAIN:
+        return header->has_clients
+                   ? "The total time in which two leaders both acknowledged writes."
+                   : "The total time in which two nodes could both act as the leader.";
+    default:
+        return header->has_clients
+                   ? "Writes that were acknowledged, but were missing when they were read back."
+                   : "Acknowledged writes that are missing later. Measuring this takes clients.";
+    }
+}
+
+const char *sections_number_title(enum summary_number number) {
+    static const char *const titles[SUMMARY_NUMBERS] = { "Failover time", "Downtime", "Split brain",
+                                                         "Lost writes" };
+    return titles[number];
+}
+
+bool sections_is_certain(const struct summary *summary, enum summary_number number) {
+    if (number < SUMMARY_TIMES && summary->is_range[number])
+        return summary->range[number].least_us > 0;
+    return summary_value(summary, number) > 0;
+}
+
+void sections_add_numbers(struct document *document, const struct summary *summary,
+                          const struct trace_header *header) {
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        struct text value = text_local(100);
+        const struct short_text cell = summary_cell(summary, number);
+        const bool is_damage =
+            number >= SUMMARY_SPLIT_BRAIN && sections_is_certain(summary, number);
+        enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
+
+        if (text_equal(cell.data, "-")) {
+            text_add(&value, "not measured");
+            tone = TONE_OPEN;
+        } else if (number == SUMMARY_LOST_WRITES) {
+            text_addf(&value, "%s of %s", cell.data,
+                      short_count(summary->acknowledged_writes).data);
+        } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0]) &&
+                   !summary->is_range[number]) {
+            summary_describe_number(summary, number, &value);
+        } else {
+            text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
+        }
+
+        document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s",
+                           sections_number_title(number), value.data, definition(number, header));
+    }
+}
+
+void sections_add_numbers_line(struct document *document, const struct summary *summary) {
+    struct text line = text_local(300);
+    summary_describe(summary, SUMMARY_WITH_LOST, &line);
+    document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
+}
+
+void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
+    document_add(document, BLOCK_TABLE, "%s\t>%s\t>%s\t>%s\t>%s\t%s", first,
+                 sections_number_title(SUMMARY_FAILOVER), sections_number_title(SUMMARY_DOWNTIME),
+                 sections_number_title(SUMMARY_SPLIT_BRAIN),
+                 sections_number_title(SUMMARY_LOST_WRITES), last);
+}
+
+void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
+                              const struct summary *summary, const char *last) {
+    document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s\t%s\t%s\t%s", first,
+                       summary_cell(summary, SUMMARY_FAILOVER).data,
+                       summary_cell(summary, SUMMARY_DOWNTIME).data,
+                       summary_cell(summary, SUMMARY_SPLIT_BRAIN).data,
+                       summary_cell(summary, SUMMARY_LOST_WRITES).data, last);
+}
+
+void sections_add_definitions(struct document *document, const struct trace_header *header) {
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        document_add(document, BLOCK_TERM, "%s\t%s", sections_number_title(number),
+                     definition(number, header));
+    document_add(document, BLOCK_TERM,
+                 "In place of a number\tA dash means not measured, none that the leader stayed, "
+                 "and never that nobody took over.");
+}
+
+/* ---- the course of a run ---- */
+
+/* Adds a time of the run.  A time of day has its date, unless the logs are of one day. */
+static void add_time(const struct run_record *record, int64_t t_us, struct text *out) {
+    const struct logs_header *logs = &record->header.logs;
+    if (!is_of_logs(&record->header)) {
+        text_add(out, words_moment(t_us).data);
+        return;
+    }
+
+    if (!logs_same_day(logs, 0, record->timeline.end_us)) {
+        logs_add_date(logs, t_us, out);
+        text_add_char(out, ' ');
+    }
+    logs_add_time(logs, t_us, 1, out);
+}
+
+void sections_add_timeline(struct document *document, const struct run_record *record,
+                           int64_t until_us) {
+    /* A little space after the end shows what began at the very last moment. */
+    const int64_t margin_us = time_max((until_us - record->from_us) / 100, 1);
+    const struct timeline_window whole = { &record->timeline, record->from_us,
+                                           until_us + margin_us };
+    struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
+    if (record->state.events == 0) {
+        document_add(document, BLOCK_PARAGRAPH, "The run ended before anything happened.");
+        return;
+    }
+
+    document_add_timeline(document, whole);
+    if (record->from_us > 0)
+        document_add(document, BLOCK_REMARK,
+                     "The beginning of the run no longer fitted into the memory (--memory). The "
+                     "four numbers include it, but the timeline and the story do not.");
+
+    const bool was_minor = document->adds_minor;
+    const int count = timeline_close_ups(whole, close_up);
+    document->adds_minor = true;
+    for (int i = 0; i < count; i++) {
+        struct text from = text_local(64), until = text_local(64);
+        add_time(record, close_up[i].from_us, &from);
+        add_time(record, close_up[i].until_us, &until);
+        document_add(document, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
+        document_add_timeline(document, close_up[i]);
+    }
+
+    document->adds_minor = was_minor;
+}
+
+/* Adds a row in the place of the items that a list has dropped, if that is before item `index`. */
+static void add_gap(struct document *document, const struct record_list *list, int index) {
+    if (index == RECORD_LIST_MAX / 2 && list->left_out > 0)
+        document_add(document, BLOCK_ROW, "…\t%s rows are left out here.",
+                     short_count(list->left_out).data);
+}
+
+/* Adds a table of the commands, the expectations and the violations.  The first command of each
+ * kind is explained. */
+static void add_actions(struct document *document, const struct run_record *record) {
+    bool explained[COMMAND_COUNT] = { false };
+    int count;
+    const struct event *action = run_record_actions(record, &count);
+    if (count == 0) {
+        document_add(document, BLOCK_PARAGRAPH, "Nothing was done to the cluster.");
+        return;
+    }
+
+    document_add(document, BLOCK_LOG, ">Time\tCommand or check\t~Meaning");
+    for (int i = 0; i < count; i++) {
+        const struct command *command = &action[i].command;
+        struct text words = text_local(600);
+        enum tone tone = run_record_is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
+        const char *meaning = "";
+
+        if (action[i].kind == EVENT_COMMAND) {
+            command_print(command, &words);
+            tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
+            meaning = explained[command->kind] ? "" : command_means(command);
+            explained[command->kind] = true;
+        } else if (action[i].kind == EVENT_EXPECT) {
+            event_add_statement(action[i].statement, &record->header.elect.timers, &words);
+            text_add(&words, action[i].met ? ": met" : ": not met");
+        } else {
+            event_describe(&action[i], &words);
+        }
+
+        add_gap(document, &record->actions, i);
+        document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s",
+                           words_moment(action[i].t_us).data, words.data, meaning);
+    }
+}
+
+static enum tone step_tone(const struct story_step *step) {
+    switch (step->kind) {
+    case STORY_TWO_LEADERS:
+    case STORY_LOST:
+    case STORY_VIOLATION:
+    case STORY_ERROR:
+        return TONE_BAD;
+    case STORY_LOGGED:
+        if (step->logged_kind == LOGGED_TWO_ACT)
+            return TONE_BAD;
+        return step->weight == WEIGHT_MARK ? TONE_STRONG : TONE_PLAIN;
+    default:
+        return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
+    }
+}
+
+/* Adds the row for a step of logs, with the line that it comes from. */
+static void add_logged_step(struct document *document, const struct run_record *record,
+                            const struct record_step *step) {
+    const struct logs_header *logs = &record->header.logs;
+    const struct logged *line = &step->line.logged;
+    struct text time = text_local(64), words = text_local(600), source = text_local(1400);
+    struct names names;
+    if (!logs_same_day(logs, 0, record->timeline.end_us))
+        logs_add_date(logs, step->line.t_us, &time);
+    logged_add_time(logs, &step->line, &time);
+
+    names_fit(&names, &record->header, NAME_BYTES);
+    logged_describe(&record->header, &names, &step->line, false, &words);
+    if (step->step.times > 1)
+        text_addf(&words, " (%" PRIu32 " times)", step->step.times);
+
+    if (line->file[0] != '\0')
+        text_addf(&source, "%s%s:%" PRIu32 ": %s", line->inferred ? "inferred from " : "",
+                  line->file, step->line.log_line, line->text);
+    else if (line->inferred)
+        text_add(&source, "inferred");
+
+    document_add_toned(document, BLOCK_ROW, step_tone(&step->step), "%s\t%s\t%s",
+                       time.data + (time.data[0] == ' '), words.data, source.data);
+}
+
+void sections_add_story(struct document *document, const struct run_record *record) {
+    const bool of_logs = is_of_logs(&record->header);
+    int count;
+    const struct record_step *step = run_record_steps(record, &count);
+    if (count == 0) {
+        document_add(document, BLOCK_PARAGRAPH, "There is nothing to tell.");
+        return;
+    }
+
+    if (of_logs)
+        document_add(document, BLOCK_REMARK, "A time that begins with ~ is approximate.");
+    document_add_text(document, BLOCK_LOG, TONE_PLAIN,
+                      of_logs ? ">Time\tWhat happened\t`Line of the log" : ">Time\tWhat happened");
+    for (int i = 0; i < count; i++) {
+        struct text words = text_local(200);
+        add_gap(document, &record->steps, i);
+        if (of_logs) {
+            add_logged_step(document, record, &step[i]);
+            continue;
+        }
+
+        story_step_describe(&step[i].step, false, &words);
+        document_add_toned(document, BLOCK_ROW, step_tone(&step[i].step), "%s\t%s",
+                           words_moment(step[i].step.t_us).data, words.data);
+    }
+}
+
+void sections_add_events(struct document *document, const struct run_record *record) {
+    if (!is_of_logs(&record->header)) {
+        document_add(document, BLOCK_HEADING, "What was done");
+        add_actions(document, record);
+    }
+
+    document_add(document, BLOCK_HEADING, "Story");
+    sections_add_story(document, record);
+}
+
+void sections_add_course(struct document *document, const struct run_record *record) {
+    document_add(document, BLOCK_HEADING, "Timeline");
+    sections_add_timeline(document, record, record->timeline.end_us);
+    sections_add_events(document, record);
+}
+
+void sections_add_folded_course(struct document *document, const struct run_record *record) {
+    document_add(document, BLOCK_FOLD, "What was done, and the story");
+    add_actions(document, record);
+    sections_add_story(document, record);
+    document_add(document, BLOCK_FOLD_END, "%s", "");
+}
+
+/* ---- settings ---- */
+
+void sections_add_settings_table(struct document *document, const struct trace_header *header) {
+#define X(symbol, member, type, word, letter, argument, help) help,
+    static const char *const meanings[SETTING_COUNT] = { SETTINGS(X) };
+#undef X
+    struct settings settings;
+    settings_of_run(header, &settings);
+
+    document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
+    document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
+    if (header->programs.system[0] != '\0')
+        document_add(document, BLOCK_ROW, "system\t%s", header->programs.system);
+
+    for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
+        struct text line = text_local(4 * PROGRAM_BYTES);
+        if (!settings_have(&settings, setting))
+            continue;
+
+        /* A setting is printed as its word and its value, which a flag does not have. */
+        setting_print(&settings, setting, &line);
+        const char *blank = strchr(line.data, ' ');
+        document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting),
+                     blank != NULL ? blank + 1 : "yes", meanings[setting]);
+    }
+}
+
+void sections_add_settings(struct document *document, const struct trace_header *header) {
+    document_add(document, BLOCK_HEADING, "Versions and settings");
+    sections_add_settings_table(document, header);
+}

@@ -1,0 +1,218 @@
+/* Collects the data of a timeline in bounded memory, and finds the parts that need a close-up. */
+#include "report/timeline.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "threads/buffer.h"
+#include "trace/header.h"
+
+/* A client writes about ten times a second, so narrower bins would show only noise. */
+#define FIRST_BIN_US (500 * US_PER_MS)
+
+void timeline_init(struct timeline *self, const struct trace_header *header) {
+    memset(self, 0, sizeof *self);
+    self->header = header;
+    self->bin_us = FIRST_BIN_US;
+}
+
+void timeline_free(struct timeline *self) {
+    for (int i = 0; i < TIMELINE_LANES; i++)
+        free(self->lane[i].data);
+    free(self->marks.data);
+}
+
+/* Nothing is ever taken from the front of these buffers, so their items begin at `data`. */
+const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count) {
+    *count = (int)(buffer_bytes(&self->lane[lane]) / sizeof(struct lane_stretch));
+    return (const void *)self->lane[lane].data;
+}
+
+const struct timeline_mark *timeline_marks(const struct timeline *self, int *count) {
+    *count = (int)(buffer_bytes(&self->marks) / sizeof(struct timeline_mark));
+    return (const void *)self->marks.data;
+}
+
+/* ---- lanes ---- */
+
+/* Joins neighbours that are both shorter than grain_us, or joined already, into one stretch of
+ * LANE_MIXED.  The last stretch still grows, and is left alone.  Returns the new count. */
+static int join_short_stretches(struct lane_stretch *stretch, int count, int64_t grain_us) {
+    int kept = 0;
+    bool follows_short = false;
+
+    for (int i = 0; i < count; i++) {
+        const bool is_short =
+            i + 1 < count && (stretch[i].state == LANE_MIXED ||
+                              stretch[i + 1].from_us - stretch[i].from_us < grain_us);
+        if (is_short && follows_short)
+            stretch[kept - 1].state = LANE_MIXED;
+        else
+            stretch[kept++] = stretch[i];
+        follows_short = is_short;
+    }
+
+    return kept;
+}
+
+void timeline_set(struct timeline *self, int lane, struct lane_stretch stretch) {
+    struct buffer *buffer = &self->lane[lane];
+    struct lane_stretch *all = (void *)buffer->data;
+    int count = (int)(buffer_bytes(buffer) / sizeof stretch);
+
+    /* A stretch that has lasted no time is replaced. */
+    if (count > 0 && stretch.from_us <= all[count - 1].from_us)
+        stretch.from_us = all[--count].from_us;
+    for (int64_t grain_us = 1; count == TIMELINE_STRETCHES_MAX ||
+                               (grain_us > 1 && count > TIMELINE_STRETCHES_MAX * 3 / 4);
+         grain_us *= 2)
+        count = join_short_stretches(all, count, grain_us);
+    buffer->end = (size_t)count * sizeof stretch;
+
+    const struct lane_stretch last = count > 0 ? all[count - 1] : (struct lane_stretch){ 0 };
+    if (last.state != stretch.state || last.detail != stretch.detail)
+        self->lacks_memory |= !buffer_add(buffer, &stretch, sizeof stretch);
+}
+
+/* ---- marks ---- */
+
+/* Lets each mark stand for the marks of its kind that follow it within grain_us.  Returns the new
+ * count. */
+static int join_close_marks(struct timeline_mark *mark, int count, int64_t grain_us) {
+    struct timeline_mark *last[MARK_FAILURE + 1] = { NULL };
+    int kept = 0;
+
+    for (int i = 0; i < count; i++) {
+        struct timeline_mark *earlier = last[mark[i].kind];
+        if (earlier != NULL && mark[i].t_us - earlier->t_us < grain_us) {
+            earlier->others += 1 + mark[i].others;
+        } else {
+            mark[kept] = mark[i];
+            last[mark[kept].kind] = &mark[kept];
+            kept++;
+        }
+    }
+
+    return kept;
+}
+
+void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
+                       const char *label) {
+    static const char ellipsis[] = "…";
+    struct timeline_mark mark = { .t_us = t_us, .kind = kind };
+    struct text text = text_in(mark.label, sizeof mark.label - strlen(ellipsis));
+    text_addf(&text, "%s", label);
+    if (text.cut)
+        memcpy(mark.label + text.length, ellipsis, sizeof ellipsis);
+
+    int count = (int)(buffer_bytes(&self->marks) / sizeof mark);
+    if (count == TIMELINE_MARKS_MAX) {
+        for (int64_t grain_us = 1; count > TIMELINE_MARKS_MAX * 3 / 4; grain_us *= 2)
+            count = join_close_marks((void *)self->marks.data, count, grain_us);
+        self->marks.end = (size_t)count * sizeof mark;
+    }
+
+    self->lacks_memory |= !buffer_add(&self->marks, &mark, sizeof mark);
+}
+
+/* ---- writes ---- */
+
+/* Makes the bins twice as wide. */
+static void widen_bins(struct timeline *self) {
+    for (int i = 0; i < TIMELINE_BINS; i++) {
+        const struct write_bin narrow = self->bin[i];
+        self->bin[i] = (struct write_bin){ 0 };
+        self->bin[i / 2].acknowledged += narrow.acknowledged;
+        self->bin[i / 2].lost += narrow.lost;
+    }
+
+    self->bin_us *= 2;
+}
+
+void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
+                         bool lost) {
+    /* The times of a foreign trace may be anything. */
+    first_us = time_min(time_max(first_us, 0), TRACE_TIME_MAX_US);
+    last_us = time_min(time_max(last_us, first_us), TRACE_TIME_MAX_US);
+    if (count == 0)
+        return;
+    while (last_us / self->bin_us >= TIMELINE_BINS)
+        widen_bins(self);
+
+    uint64_t placed = 0;
+    for (int64_t i = first_us / self->bin_us; placed < count; i++) {
+        const int64_t bin_end_us = (i + 1) * self->bin_us;
+        uint64_t by_then = count;
+        if (bin_end_us <= last_us) {
+            const double share = (double)(bin_end_us - first_us) / (double)(last_us - first_us);
+            by_then = 1 + (uint64_t)(share * (count - 1));
+        }
+
+        *(lost ? &self->bin[i].lost : &self->bin[i].acknowledged) += by_then - placed;
+        placed = by_then;
+    }
+
+    *(lost ? &self->lost : &self->acknowledged) += count;
+}
+
+/* ---- close-ups ---- */
+
+/* Does one of these windows contain the instant? */
+static bool is_shown(const struct timeline_window *windows, int count, int64_t t_us) {
+    for (int i = 0; i < count; i++) {
+        if (windows[i].from_us <= t_us && t_us < windows[i].until_us)
+            return true;
+    }
+    return false;
+}
+
+/* Returns the longest stretch of downtime or split brain that is shorter than below_us, and in
+ * none of the windows that are `chosen`.  Without one, the window that it returns is empty. */
+static struct timeline_window longest_unseen(const struct timeline *self, int64_t below_us,
+                                             const struct timeline_window *chosen, int count) {
+    struct timeline_window best = { self, 0, 0 };
+
+    for (int lane = TIMELINE_DOWNTIME; lane <= TIMELINE_SPLIT_BRAIN; lane++) {
+        int stretches;
+        const struct lane_stretch *stretch = timeline_stretches(self, lane, &stretches);
+
+        for (int i = 0; i < stretches; i++) {
+            const int64_t from_us = stretch[i].from_us;
+            const int64_t until_us = i + 1 < stretches ? stretch[i + 1].from_us : self->end_us;
+            if (stretch[i].state != LANE_NONE && until_us - from_us < below_us &&
+                until_us - from_us > best.until_us - best.from_us &&
+                !is_shown(chosen, count, from_us))
+                best = (struct timeline_window){ self, from_us, until_us };
+        }
+    }
+
+    return best;
+}
+
+int timeline_close_ups(struct timeline_window whole,
+                       struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]) {
+    /* A stretch below this part of the whole is too narrow to tell what led to it. */
+    enum { READABLE_PART = 50 };
+    const int64_t below_us = (whole.until_us - whole.from_us) / READABLE_PART;
+    int count = 0;
+
+    for (; count < TIMELINE_CLOSE_UPS_MAX; count++) {
+        struct timeline_window next = longest_unseen(whole.timeline, below_us, out, count);
+        const int64_t length_us = next.until_us - next.from_us;
+        if (length_us < US_PER_MS)
+            break;
+
+        /* The cause lies before the stretch, so that side gets the wider margin. */
+        next.from_us = time_max(next.from_us - 3 * length_us, whole.from_us);
+        next.until_us = time_min(next.until_us + 2 * length_us, whole.until_us);
+
+        int place = count;
+        for (; place > 0 && out[place - 1].from_us > next.from_us; place--)
+            out[place] = out[place - 1];
+        out[place] = next;
+    }
+
+    return count;
+}

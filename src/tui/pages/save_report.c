@@ -1,0 +1,147 @@
+/* Makes a report from the history of the dashboard.  That of a run is like the report of `run`, and
+ * that of log files like the report of `outage`.  The browser has no reports. */
+#include "tui/pages/save_report.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/output.h"
+#include "judge/verdict.h"
+#include "logs/report/account.h"
+#include "logs/report/chronicle.h"
+#include "logs/report/from_trace.h"
+#include "report/account_report.h"
+#include "report/document.h"
+#include "report/files.h"
+#include "report/repeat.h"
+#include "report/run_record.h"
+#include "report/sections.h"
+#include "run/history.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/subject.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/save.h"
+
+/* Returns a record of the events that the history still has, or NULL without memory. */
+static struct run_record *record_history(const struct dashboard *d) {
+    static struct moment earliest; /* large */
+    const struct history *history = &d->playhead->history;
+    struct event event;
+    struct run_record *record = run_record_new(&d->session->header);
+    if (record == NULL)
+        return NULL;
+
+    if (history->first > 0)
+        run_record_skip(record, history_view(history, &earliest, history->first)->state);
+    for (size_t number = history->first; number < history->count; number++)
+        run_record_event(record, history_get(history, number, &event));
+
+    run_record_end(record, dashboard_newest_us(d));
+    return record;
+}
+
+static void describe_run(const struct dashboard *d, const struct run_record *record,
+                         struct document *document) {
+    const struct verdict verdict =
+        verdict_of(&d->session->monitor, record->timeline.end_us, NULL, 0);
+    sections_add_run_title(document, &record->header);
+    sections_add_verdict(document, verdict.exit, verdict.reason);
+    if (verdict.caveat != NULL)
+        document_add(document, BLOCK_PARAGRAPH, "%s", verdict.caveat);
+    sections_add_numbers(document, &record->summary, &record->header);
+    sections_add_course(document, record);
+
+    document_add(document, BLOCK_HEADING, "How to repeat it");
+    repeat_add_recorded(document, record);
+    sections_add_settings(document, &record->header);
+}
+
+static void describe_logs(const struct dashboard *d, const struct run_record *record,
+                          struct document *document) {
+    const struct history *history = &d->playhead->history;
+    struct from_trace *reader = from_trace_begin(&record->header);
+    struct account account = { 0 };
+    struct event event;
+    for (size_t number = history->first; reader != NULL && number < history->count; number++)
+        from_trace_event(reader, history_get(history, number, &event));
+
+    struct chronicle *chronicle = reader != NULL ? from_trace_end(reader, false) : NULL;
+    if (chronicle != NULL && account_make(&account, chronicle, false) == ERR_NONE)
+        account_report(document, &account, record);
+    else
+        document->lacks_memory = true;
+
+    document_add(document, BLOCK_REMARK,
+                 "This report was written from the dashboard. `ringleader outage LOG... --report "
+                 "FILE` also tells how much was read, and has the command that repeats it.");
+    account_free(&account);
+    chronicle_free(chronicle);
+}
+
+/* Writes the document to a new file, whose extension is known.  On false, *info says why not. */
+static bool write_new(const struct dashboard *d, const struct document *document, const char *file,
+                      struct err_info *info) {
+    enum document_format format = DOCUMENT_HTML;
+    (void)document_format_of(file, &format);
+
+    FILE *out = output_new(file, d->scripted, info);
+    const bool has_memory = out == NULL || document_write(document, format, out);
+    if (!output_close_new(out, file, info))
+        return false;
+    if (has_memory)
+        return true;
+
+    unlink(file);
+    output_refuse(file, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+    return false;
+}
+
+/* Makes the report, and writes it to `file` and, unless that is "", to `second`. */
+static bool write_files(struct dashboard *d, const char *file, const char *second) {
+    struct document document = { 0 };
+    struct err_info info;
+    struct run_record *record = record_history(d);
+    if (record == NULL)
+        return answer_refuse(d, "%s", err_text(ERR_NO_MEMORY));
+
+    if (subject_info[record->header.subject].has_log_events)
+        describe_logs(d, record, &document);
+    else
+        describe_run(d, record, &document);
+
+    const bool is_written = write_new(d, &document, file, &info) &&
+                            (second[0] == '\0' || write_new(d, &document, second, &info));
+    document_free(&document);
+    run_record_free(record);
+    if (!is_written)
+        return answer_refuse(d, "%s", info.text);
+
+    answer_with(d, "wrote the report to %s%s", file, second[0] != '\0' ? " and .md" : "");
+    return true;
+}
+
+bool save_report(struct dashboard *d, const char *path) {
+    char file[SAVE_PATH_BYTES], second[SAVE_PATH_BYTES] = "";
+    enum document_format format;
+    if (IN_BROWSER)
+        return answer_refuse(d, "reports are written by the version for the terminal");
+    if (d->reading)
+        return answer_refuse(d, "the recording is still being read; try again in a moment");
+
+    save_name_file(path, ".html", file);
+    if (!document_format_of(file, &format))
+        return answer_refuse(d, "expected the name of a file that ends in .html or .md");
+    if (path[0] == '\0')
+        text_format(second, sizeof second, "%.*s.md", (int)(strlen(file) - strlen(".html")), file);
+
+    return write_files(d, file, second);
+}
+
+void save_report_by_key(struct dashboard *d) {
+    save_report(d, "");
+}
