@@ -44,6 +44,7 @@ struct run_record {
 
     enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
     int64_t split_until_us;            /* of logs: when the split brain ends, or TIME_NEVER */
+    int64_t certain_until_us;          /* from when that is only possible, or TIME_NEVER */
     struct run_record *next;           /* for an owner that keeps a list of them */
 };
 

@@ -10,6 +10,7 @@
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
+#include "trace/header.h"
 #include "trace/summary.h"
 
 static bool has_damage(const struct survey_row *row) {
@@ -23,7 +24,11 @@ static void add_head(struct document *document, const struct survey *survey, int
     struct text title = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     text_add(&title, "What faults cost ");
-    sections_name_subject(&survey->header, &title);
+    if (survey->header.programs.system[0] != '\0')
+        header_add_system(&survey->header, &title);
+    else
+        sections_name_subject(&survey->header, &title);
+
     survey_describe_method(survey, &method);
     survey_conclude(survey, &conclusion);
     sections_add_title(document, title.data, method.data);

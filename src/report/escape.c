@@ -21,6 +21,30 @@ void escape_html(FILE *out, const char *string) {
     }
 }
 
+/* Returns the length of a word such as `kill-all` with its backticks, or 0 if none begins at `at`.
+ * Our own sentences quote names so, and nothing in such a word can be markup. */
+static size_t quoted_word_bytes(const char *line, const char *at) {
+    if (*at != '`' || (at > line && at[-1] != ' '))
+        return 0;
+
+    const size_t letters = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz-");
+    return letters > 0 && at[letters + 1] == '`' && at[letters + 2] != '`' ? letters + 2 : 0;
+}
+
+void escape_html_sentence(FILE *out, const char *string) {
+    for (const char *at = string; *at != '\0';) {
+        struct text character = text_local(VISIBLE_BYTES);
+        const size_t quoted = quoted_word_bytes(string, at);
+        if (quoted > 0) {
+            print(out, "<code>%.*s</code>", (int)quoted - 2, at + 1);
+            at += quoted;
+        } else {
+            at += text_add_visible(&character, at);
+            escape_html(out, character.data);
+        }
+    }
+}
+
 /* Would the character at `at` be markup?  Some are only at the beginning of a line, where they
  * make a list or a heading, and some only in an address, which would become a link. */
 static bool is_markup(const char *line, const char *at) {
@@ -41,6 +65,13 @@ void escape_markdown(FILE *out, const char *string) {
     string += strspn(string, " ");
 
     for (const char *at = string; *at != '\0';) {
+        const size_t quoted = quoted_word_bytes(string, at);
+        if (quoted > 0) {
+            print(out, "%.*s", (int)quoted, at);
+            at += quoted;
+            continue;
+        }
+
         const char first = *at;
         if (is_markup(string, at))
             fputc('\\', out);

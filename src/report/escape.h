@@ -6,6 +6,8 @@
 
 /* For the content of an HTML or SVG element, and for an attribute in quotes. */
 void escape_html(FILE *out, const char *string);
+/* Likewise for the content of an HTML element, but a plain word in backticks becomes code. */
+void escape_html_sentence(FILE *out, const char *string);
 /* For a paragraph, a heading or a table cell of GitHub's Markdown.  The text mentions nobody, and
  * refers to no issue. */
 void escape_markdown(FILE *out, const char *string);

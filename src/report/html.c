@@ -119,7 +119,8 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         print(out, "<p class=\"verdict %s\">", tone_styles[block->tone]);
         if (block->cell[0][0] != '\0')
             put_between(out, "<strong>", block->cell[0], "</strong> ");
-        put_between(out, "<span>", block->cell[1], "</span></p>\n");
+        escape_html_sentence(out, block->cell[1]);
+        fputs("</p>\n", out);
         break;
     case BLOCK_NUMBER:
         return put_numbers(out, block);

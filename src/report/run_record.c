@@ -165,6 +165,12 @@ static void pass_time(struct run_record *self, int64_t until_us) {
          t_us = state_next_change(&self->state, t_us))
         update_nodes(self, t_us);
 
+    if (self->certain_until_us <= until_us) {
+        timeline_set(&self->timeline, TIMELINE_SPLIT_BRAIN,
+                     (struct lane_stretch){ self->certain_until_us, LANE_POSSIBLE_SPLIT_BRAIN, 0 });
+        self->certain_until_us = TIME_NEVER;
+    }
+
     if (self->split_until_us <= until_us) {
         timeline_set(&self->timeline, TIMELINE_SPLIT_BRAIN,
                      (struct lane_stretch){ .from_us = self->split_until_us });
@@ -243,11 +249,18 @@ static void take_logged(struct run_record *self, const struct event *event) {
     case LOGGED_OUTAGE_OVER:
         set_lane(self, TIMELINE_DOWNTIME, event->t_us, LANE_NONE);
         break;
-    case LOGGED_TWO_ACT: /* for as long as it is certain */
+    case LOGGED_TWO_ACT:
         set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_SPLIT_BRAIN);
         self->split_until_us = time_plus(event->t_us, time_max(event->least_us, 1));
+        self->certain_until_us = TIME_NEVER;
+        /* What a range has beyond its lower end is only possible.  A tenth more is just noise. */
+        if (time_minus(event->most_us, event->least_us) > event->least_us / 10) {
+            self->certain_until_us = self->split_until_us;
+            self->split_until_us = time_plus(event->t_us, event->most_us);
+        }
         break;
-    case LOGGED_TWO_MAY: /* for as long as it is possible */
+    case LOGGED_TWO_MAY:
+        self->certain_until_us = TIME_NEVER;
         set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_POSSIBLE_SPLIT_BRAIN);
         self->split_until_us = time_plus(event->t_us, time_max(event->most_us, 1));
         break;
@@ -340,6 +353,7 @@ struct run_record *run_record_new(const struct trace_header *header) {
     self->intervals.put = on_interval;
     self->header = *header;
     self->split_until_us = TIME_NEVER;
+    self->certain_until_us = TIME_NEVER;
     self->summary = summary_unmeasured();
     state_init(&self->state, header);
     story_init(&self->story);
