@@ -88,7 +88,8 @@ TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
         write_for(100, REFUSES, KEEPS);
     }
     writes_describe(&writes, &report);
-    EXPECT_TEXT(report.data, "322 acknowledged, 130 of them lost, written to A from 5.1 s to 18.0 s");
+    EXPECT_TEXT(report.data,
+                "322 acknowledged, 130 of them lost, written to A from 5.1 s to 18.0 s");
     EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, all 3.0 s, two leaders 9.9 s");
     EXPECT_TEXT(cost_since(9), "longest pause 0.0 s, [...]");
     assert_int_equal(writes_fate(&writes, A, 0, 5 * US_PER_S), WRITES_KEPT);

@@ -81,14 +81,12 @@ TEST(it_ends_by_expecting_agreement_among_those_that_can_agree) {
 
 TEST(what_is_not_guaranteed_is_only_a_comment) {
     open_ring("nodes 3\nquorum majority");
-    STORY(act,
-          "loss 90   => # not guaranteed in this run: +0s expect agreement within [...]\n"
-          "loss 0    => +0s expect agreement within [...]\n"
-          "cut A > B => # hard to say: +0s expect agreement [...]\n");
+    STORY(act, "loss 90   => # not guaranteed in this run: +0s expect agreement within [...]\n"
+               "loss 0    => +0s expect agreement within [...]\n"
+               "cut A > B => # hard to say: +0s expect agreement [...]\n");
     open_ring("nodes 2\nquorum none");
     type(":partition A | B\n");
-    EXPECT_TEXT(written(),
-                "[...]\n# not guaranteed in this run: +0s expect agreement in A [...]");
+    EXPECT_TEXT(written(), "[...]\n# not guaranteed in this run: +0s expect agreement in A [...]");
     pass(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
     EXPECT_TEXT(written(), "[...]\n+0s expect agreement in A within [...]");
 }

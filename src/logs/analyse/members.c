@@ -599,11 +599,10 @@ enum err members_find(struct analyzer *analyzer, struct err_info *info) {
     }
 
     if (self.full)
-        return err_describe(
-            info, ERR_TRACE,
-            "these are the logs of more than %d nodes; name those of one cluster, "
-            "without its clients and agents",
-            NODES_MAX);
+        return err_describe(info, ERR_TRACE,
+                            "these are the logs of more than %d nodes; name those of one cluster, "
+                            "without its clients and agents",
+                            NODES_MAX);
 
     find_shared_hosts(&self);
     for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++)
