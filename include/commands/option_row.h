@@ -58,16 +58,20 @@ struct option_row {
 #define QUIET_OPTION \
     { "quiet", "", "print only failures and the verdict", .letter = 'q' }
 #define JOBS_OPTION \
-    { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+    { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', \
+      .min = 1, .max = JOBS_MAX }
 #define JUDGE_OPTION \
-    { "require", "P", "exit with 3 if property P, or any for `all`, could not be checked (ringleader list properties)", TAKES_PROPERTIES, \
-      .words = property_words }
+    { "require", "P", \
+      "exit with 3 if property P, or any for `all`, could not be checked " \
+      "(ringleader list properties)", \
+      TAKES_PROPERTIES, .words = property_words }
 #define SPEED_OPTION \
     { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
 #define LOGS_OPTION \
     { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
 #define TRACE_OPTION \
-    { "trace", "FILE", .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
+    { "trace", "FILE", \
+      .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
 #define REPORT_OPTION \
     { "report", "FILE", \
       .help = "write a report with a timeline: FILE.html or FILE.md (repeatable)" }
