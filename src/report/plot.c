@@ -131,8 +131,10 @@ static struct plot_piece column_content(struct lane_walk *walk, int64_t from_us,
     }
 
     /* One of many roles would be a false picture: all nodes might seem to lead at once. */
-    if (walk->of_node && brief_count > 3 && brief_sum_us > width_us / 2)
-        return (struct plot_piece){ .stretch = { from_us, LANE_MIXED }, .until_us = until_us };
+    if (walk->of_node && brief_count > 3 && brief_sum_us > width_us / 2) {
+        const struct lane_stretch mixed = { .from_us = from_us, .state = LANE_MIXED };
+        return (struct plot_piece){ .stretch = mixed, .until_us = until_us };
+    }
 
     return brief.stretch.state != LANE_NONE ? brief : middle;
 }
