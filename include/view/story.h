@@ -112,6 +112,8 @@ void story_time(struct story *self, const struct state *state, int64_t now_us);
  * index[i] is set to the place in `self` of step i of the result. */
 struct story story_fit(const struct story *self, int rows, int picked,
                        int index[static STORY_STEPS_MAX]);
+/* Are two steps the same in all their fields? */
+bool story_step_equal(const struct story_step *one, const struct story_step *other);
 /* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
 bool story_step_is_cause(const struct story_step *step);
 /* Returns the step's symbol, which is one column wide. */

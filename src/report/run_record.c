@@ -83,7 +83,7 @@ static void copy_steps(struct run_record *self, const struct story *before,
                        const struct story *story, const struct event *event) {
     for (int i = 0; i < story->count; i++) {
         const struct story_step *step = &story->step[i];
-        if (i < before->count && memcmp(step, &before->step[i], sizeof *step) == 0)
+        if (i < before->count && story_step_equal(step, &before->step[i]))
             continue;
 
         int count;

@@ -61,6 +61,33 @@ static const struct {
 } kinds[] = { STORY_KINDS(X) };
 #undef X
 
+/* A step has padding, so its bytes cannot be compared.  Of each union, the widest member stands for
+ * all. */
+bool story_step_equal(const struct story_step *one, const struct story_step *other) {
+    const bool same_time = one->t_us == other->t_us && one->first_us == other->first_us &&
+                           one->last_us == other->last_us && one->first == other->first &&
+                           one->last == other->last && one->times == other->times;
+
+    const bool same_matter = one->kind == other->kind && one->command == other->command &&
+                             one->delay_us == other->delay_us && one->term == other->term &&
+                             one->property == other->property &&
+                             one->hits_leader == other->hits_leader &&
+                             one->has_rival == other->has_rival;
+
+    const bool same_nodes = set_equal(one->who, other->who) && one->node == other->node &&
+                            one->from == other->from && one->to == other->to &&
+                            one->other_member == other->other_member;
+
+    const bool same_counts = one->votes == other->votes && one->nodes == other->nodes &&
+                             one->voters == other->voters && one->need == other->need;
+
+    bool same_sides = one->side_count == other->side_count;
+    for (int i = 0; i < one->side_count && same_sides; i++)
+        same_sides = set_equal(one->side[i], other->side[i]);
+
+    return same_time && same_matter && same_nodes && same_counts && same_sides;
+}
+
 bool story_step_is_cause(const struct story_step *step) {
     return kinds[step->kind].is_cause;
 }
