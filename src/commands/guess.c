@@ -160,8 +160,8 @@ static void insert_word(struct line *self, int at, const char *word) {
 
 static void remove_word(struct line *self, int at) {
     self->count--;
-    memmove(&self->word[at], &self->word[at + 1],
-            (size_t)(self->count - at) * sizeof self->word[0]);
+    for (int i = at; i < self->count; i++)
+        self->word[i] = self->word[i + 1];
 }
 
 /* Replaces a word by those of `meant`, which ends with NULL. */

@@ -21,18 +21,18 @@
 #include "scenario/setting.h"
 #include "trace/header.h"
 
-/* Returns the file of this option if it is a --report, and not the same as an earlier one. */
-static const char *report_path(const struct options *options, int index) {
+/* Is this option a --report whose file no earlier one has named? */
+static bool is_new_report(const struct options *options, int index) {
     const struct option_given *given = &options->given[index];
     if (!text_equal(given->name, "report"))
-        return NULL;
+        return false;
 
     for (const struct option_given *earlier = options->given; earlier < given; earlier++) {
         if (text_equal(earlier->name, "report") && text_equal(earlier->text, given->text))
-            return NULL;
+            return false;
     }
 
-    return given->text;
+    return true;
 }
 
 int report_job_open(struct report_job *self, const struct options *options) {
@@ -41,9 +41,9 @@ int report_job_open(struct report_job *self, const struct options *options) {
     *self = (struct report_job){ .options = options };
 
     for (int i = 0; i < options->given_count && err == ERR_NONE; i++) {
-        if (report_path(options, i) != NULL)
-            err = report_file_check(options_overwrite_policy(options), report_path(options, i),
-                                    &info);
+        if (is_new_report(options, i))
+            err =
+                report_file_check(options_overwrite_policy(options), options->given[i].text, &info);
     }
 
     return setup_fail(err, &info);
@@ -55,9 +55,9 @@ int report_job_close(struct report_job *self, int code) {
     fflush(stdout); /* so that the line about a report comes after the results */
 
     for (int i = 0; i < options->given_count && has_content; i++) {
-        const char *path = report_path(options, i);
+        const char *path = options->given[i].text;
         struct err_info info = { "" };
-        if (path == NULL)
+        if (!is_new_report(options, i))
             continue;
 
         const enum err err =

@@ -70,7 +70,7 @@ void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry
     /* A leader that resumes may have led all along.  The analysis then has the same period twice,
      * with the two nodes exchanged.
      * Case: Redis with Sentinel, tests/logs/series/valkey. */
-    const bool same = self->of_logs && last != NULL && last->older == rivalry->newer &&
+    const bool same = self->of_logs && count > 0 && last->older == rivalry->newer &&
                       last->newer == rivalry->older && last->both_acted == rivalry->both_acted &&
                       rivalry->from.to_us < latest_end_us(last);
     if (!same) {
