@@ -34,7 +34,7 @@ enum {
     SLIM_PANEL_COLS = 18,
     SLIM_INSET = 4,
     SLIM_GAP_MIN = 3,
-    SLIM_TALL_GAP = 7, /* with so much left for the story, its panels get their full height */
+    SLIM_TALL_GAP = 6, /* with so much left for the story, its panels get their full height */
 
     SHORT_STORY_COLS = 25,
     STORY_COLS = 42, /* for whole sentences */
