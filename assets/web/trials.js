@@ -3,7 +3,7 @@
 //
 // A verdict is { holds, text, details, line, trace, at }; all but the first two may be missing.
 // line: of the source, where it has thrown.  trace: the bytes of a recording that shows it at the
-// moment `at`, such as '800 ms'.
+// moment `at`, such as '0.800 s'.
 import { start } from './run.js';
 
 export const PROGRAM = 'election.js';
@@ -76,7 +76,7 @@ export async function test([, name, text], source, signal) {
   if (verdict) return { ...verdict, isFatal: true };
   if (code === 0) return { holds: true, text: '' };
   const first = forPage(JSON.parse(out).runs[0].failures[0] ?? '');
-  return { holds: false, text: first, trace, at: /at (\d+ ms)/.exec(first)?.[1] };
+  return { holds: false, text: first, trace, at: /\bat ([\d.]+ s):/.exec(first)?.[1] };
 }
 
 // progress(states) is called some times a second.
