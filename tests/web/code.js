@@ -37,7 +37,7 @@ await claims({
 
   async 'the example runs, passes test and check, and the hint breaks it'() {
     const page = await open('#code');
-    await shows(page, /election.js[^]*(candidate|leads)/);
+    await shows(page, /election.js[^]*(◆ candidate|★ leader)/);
     const [, line] = await shows(page, /in line (\d+), change store/, SAID);
     assert.match(RAFT.split('\n')[line - 1], /store\(\[term, votedFor\]\)/);
     await press(page, 'Random tests');
@@ -104,7 +104,7 @@ await claims({
       let lives = 0;
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
       me.mark = 1;`, 'Run');
-    await shows(page, 'candidate');
+    await shows(page, /◆ candidate|★ leader/); // so a vote has been stored
     await page.keyboard.type(':kill all\n:revive all\n');
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
@@ -139,7 +139,7 @@ await claims({
     await page.keyboard.press('Tab');
     assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'TEXTAREA');
     await page.locator('#screen').press('Space');
-    await shows(page, /paused/i);
+    await shows(page, 'STOPPED');
     assert.doesNotMatch(await text(page), /down/);
   },
 

@@ -204,7 +204,8 @@ await claims({
     await tap(page, 'more');
     await tap(page, 'library');
     await shows(page, /✓ What a leader is/);
-    const top = async words => (await page.getByText(words).boundingBox()).y;
+    const top = async words =>
+      (await page.locator('#screen').getByText(words).boundingBox()).y;
     const row = await top('How many votes');
     assert.ok(row - await top('Terms number') >= 44);
     await page.touchscreen.tap(180, row + 40);
