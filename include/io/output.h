@@ -54,6 +54,8 @@ enum err output_close(FILE *file, const char *path, struct err_info *info);
 
 /* Call it after writing to `out`: it remembers the errno of the first write that failed. */
 void output_note(FILE *out);
+/* Call it if a part of stdout is missing for lack of memory; output_end() then reports that. */
+void output_lacks_memory(void);
 /* Flushes stdout, and returns the final exit code.  A reader that has gone (`| head -1`) is no
  * error; a full disk is reported and gives 4, but 1 stays 1. */
 int output_end(int exit_code);

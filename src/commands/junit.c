@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "base/time.h"
+#include "io/output.h"
 #include "io/print.h"
 
 /* Prints `markup` as it is, and then `text` with XML's special characters escaped. */
@@ -58,6 +59,7 @@ void junit_begin(struct junit *self, FILE *out, const char *suite) {
     /* Without memory the cases are written at once, and the reader has to count them. */
     self->cases = out;
     print_head(self, false);
+    output_lacks_memory();
 }
 
 /* Closes the element that is open within a case, if there is one. */
@@ -118,6 +120,8 @@ void junit_end(struct junit *self) {
         print_head(self, true);
         if (self->buffer != NULL)
             print_lines(self->out, self->buffer);
+        else
+            output_lacks_memory();
         free(self->buffer);
     }
 

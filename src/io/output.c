@@ -131,6 +131,11 @@ FILE *output_new(const char *path, bool below, struct err_info *info) {
 }
 
 static int output_errno;
+static bool is_stdout_incomplete;
+
+void output_lacks_memory(void) {
+    is_stdout_incomplete = true;
+}
 
 /* Remembers the errno of the first write that failed, which later calls would overwrite. */
 void output_note(FILE *out) {
@@ -163,6 +168,12 @@ bool output_close_new(FILE *file, const char *path, struct err_info *info) {
 
 /* Flushes stdout, and returns the program's final exit code, which a failed write makes worse. */
 int output_end(int exit_code) {
+    if (is_stdout_incomplete) {
+        print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
+        is_stdout_incomplete = false; /* report it once */
+        exit_code = exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+    }
+
     if (fflush(stdout) == 0 && !ferror(stdout))
         return exit_code;
 
