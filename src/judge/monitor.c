@@ -178,8 +178,7 @@ static bool program_hint(const struct monitor *self, struct text *out) {
     if (given)
         text_addf(out, "nobody sends `%s`, but ", type);
     else
-        text_add(out, "no node reports its role. If the program was written for Maelstrom, give "
-                      "--leader-sends with one of: ");
+        text_add(out, "no node reports its role; a Maelstrom node needs --leader-sends ");
 
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
         text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
