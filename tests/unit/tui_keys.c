@@ -13,7 +13,6 @@
 #include "tui/pages/page_links.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
-#include "tui/pages/save.h"
 #include "tui/script.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
@@ -48,13 +47,13 @@ static const struct way {
 };
 enum { WAYS = COUNT_OF(ways) };
 
-/* The keys of a page, except those whose effect is not on the screen. */
+/* The keys of a page, except those that quit or write a file. */
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
     for (int i = keymap_of_page(&pages_of_ring, page, keys); i-- > 0;) {
         key_function *function = keys[i]->press;
-        if (function == key_quit || function == save_by_key || function == save_screen_by_key)
+        if (function == key_quit || (keys[i]->flags & KEY_WRITES))
             continue;
         if (keys[i]->label[0] != '^')
             count += key_codes(keys[i], out + count);
@@ -117,8 +116,7 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
             if (d.playhead->past)
                 press('n');
             type(way->type);
-            if (codes[i] != 'S' && codes[i] != 'w')
-                press(codes[i]);
+            press(codes[i]);
             press(CODE_ENTER);
             assert_int_equal(d.branch->command_log->count, recorded);
             assert_int_equal(d.branch->speed_permille, 1000);
