@@ -62,6 +62,7 @@ enum {
     OVERDUE_HOPS = 60,   /* a program's heartbeat period is unknown */
     LONG_HEAD_COLS = 22, /* of a panel that holds "A ◇ pre-candidate" between its corners */
     PANEL_LINES = 4,
+    EDGE_HEARTBEAT_COLS = 8, /* that " ♥ 0.2 s " takes from the label of a side */
 };
 
 struct panel {
@@ -129,11 +130,20 @@ static void put_longest(const struct panel *panel, const char *label, enum style
     put_pair(panel, label, style, *figures);
 }
 
-/* Draws a label, and the age of the node's last heartbeat: as a warning if a node that waits for
- * the next one has waited too long. */
-static void put_heartbeat(const struct panel *panel, const char *label) {
+/* Returns the style for the age of the last heartbeat: a warning if a node that waits for the next
+ * one has waited too long. */
+static enum style heartbeat_style(const struct panel *panel, int64_t age_us) {
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
+    /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
+    const int64_t overdue_us =
+        scene->programs ? OVERDUE_HOPS * timers->hop_us : timers->heartbeat_us + timers->ring_us;
+    return panel->runs && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
+}
+
+/* Draws a label, and the age of the node's last heartbeat. */
+static void put_heartbeat(const struct panel *panel, const char *label) {
+    const struct scene *scene = panel->scene;
     if (panel->state->heartbeat_us == TIME_PAST) {
         /* A program may get heartbeats without saying whom it follows. */
         static const char *const none[] = { "no heartbeat yet", "no ♥ yet", "no ♥", NULL };
@@ -142,16 +152,12 @@ static void put_heartbeat(const struct panel *panel, const char *label) {
         return;
     }
 
-    /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
-    const int64_t overdue_us =
-        scene->programs ? OVERDUE_HOPS * timers->hop_us : timers->heartbeat_us + timers->ring_us;
     const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
     const struct short_text age = figure_time(age_us);
     const char *const figures[] = { text_temp("heartbeat %s ago", age.data),
                                     text_temp("♥ %s ago", age.data), text_temp("♥ %s", age.data),
                                     NULL };
-    put_longest(panel, label, panel->runs && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
-                figures);
+    put_longest(panel, label, heartbeat_style(panel, age_us), figures);
 }
 
 /* Draws a line such as "term 3   ♥ 0.2 s ago".  On the left is the term, or for a program without
@@ -383,19 +389,21 @@ static void put_line(const struct panel *panel, int line) {
 }
 
 /* Returns the line to show if there is space for only one: that with term and heartbeat.  But
- * lessons are about leases and votes, and a program's trouble must not be missed. */
+ * lessons are about leases and votes, which a node that is down does not have, and a program's
+ * trouble must not be missed. */
 static int only_line(const struct panel *panel) {
     const bool has_trouble =
         panel->report->error[0] != '\0' || set_has(panel->scene->state->hung_disks, panel->node);
-    return has_trouble || dashboard_shows_lesson(panel->scene->d) ? 1 : 0;
+    const bool is_taught = dashboard_shows_lesson(panel->scene->d) && panel->status != STATUS_DOWN;
+    return has_trouble || is_taught ? 1 : 0;
 }
 
 /* ---- the frame ---- */
 
 /* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if programs
  * have names of their own.  `frame` is the style of the blanks between the words.
- * `is_wide` says that the longest role fits. */
-static void put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
+ * `is_wide` says that the longest role fits.  Returns the column after the heading. */
+static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
     const enum style style = look_of_status[panel->status].style;
@@ -425,7 +433,8 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     /* Column 0 is the frame's corner, 1 the cursor's arrow, and 2 the node's letter. */
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
 
-    for (int i = 0, col = 2; i < 4; i++) {
+    int col = 2;
+    for (int i = 0; i < 4; i++) {
         if (words[i][0] == '\0')
             continue;
         col += cells_text(cells, outer, 0, col, styles[i], words[i]);
@@ -434,6 +443,8 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
 
     if (selected)
         cells_mark(cells, outer, 0, 2, 1, true);
+
+    return col;
 }
 
 /* Returns the nodes of a side that can vote: they are awake, and have joined the membership. */
@@ -452,29 +463,68 @@ static struct short_text side_label(const struct scene *self, int side, int leng
 }
 
 /* Draws on the panel's bottom edge, at least 2 columns from each end, the side that the node is on,
- * or the group that the partition dialog would put it into. */
-static void put_side(const struct panel *panel, struct rect outer, int side, enum style frame) {
+ * or the group that the partition dialog would put it into.  It tries to leave `spare_cols` free.
+ * Returns the label's width, or 0 if there is none. */
+static int put_side(const struct panel *panel, struct rect outer, int side, enum style frame,
+                    int spare_cols) {
     const struct scene *scene = panel->scene;
     if (page_on_top(scene->d) == &partition_page) {
         /* links_group[] counts the groups from 0, and the keys from 1. */
-        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame,
-                        text_temp(" group %u? ", links_group[scene->in_first[panel->node]] + 1u));
-        return;
+        const char *group =
+            text_temp(" group %u? ", links_group[scene->in_first[panel->node]] + 1u);
+        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
+        return text_columns(group);
     }
 
     if (scene->sides == 1 || page_on_top(scene->d) == &cut_page ||
         !set_has(voters_of(scene, side), panel->node))
-        return;
+        return 0;
 
     /* All panels get the same length. */
+    const int cols = outer.cols - 4 - spare_cols;
     int length = 2;
     for (int i = 0; i < scene->sides; i++) {
-        while (length > 0 && text_columns(side_label(scene, i, length).data) > outer.cols - 4)
+        while (length > 0 && text_columns(side_label(scene, i, length).data) > cols)
             length--;
     }
 
-    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame,
-                    side_label(scene, side, length).data);
+    const struct short_text label = side_label(scene, side, length);
+    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, label.data);
+    return text_columns(label.data);
+}
+
+/* Draws the term on the top edge, to the right of the heading, which ends before head_col.  A
+ * narrow panel has "t2" for "term 2". */
+static void put_term_on_edge(const struct panel *panel, struct rect outer, int head_col) {
+    if (panel->scene->programs && panel->state->term == TERM_NONE)
+        return;
+
+    /* The heading ends with a blank, which the term's first blank may cover. */
+    const int cols = outer.cols - head_col;
+    const char *term = text_temp(" term %s ", words_term(panel->state->term).data);
+    if (text_columns(term) > cols)
+        term = text_temp(" t%s ", words_term(panel->state->term).data);
+    if (text_columns(term) <= cols)
+        draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term);
+}
+
+/* Draws the age of the last heartbeat at the left of the bottom edge, if it fits beside the label
+ * of the side, which has side_cols columns. */
+static void put_heartbeat_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
+    const struct scene *scene = panel->scene;
+    if (subject_info[scene->view->header.subject].sends_packets)
+        return;
+
+    const char *heartbeat = scene->programs ? " ♥ ? " : " no ♥ ";
+    enum style style = STYLE_DIM;
+    if (panel->state->heartbeat_us != TIME_PAST) {
+        const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
+        heartbeat = text_temp(" ♥ %s ", figure_time(age_us).data);
+        style = heartbeat_style(panel, age_us);
+    }
+
+    if (text_columns(heartbeat) + side_cols <= outer.cols - 3)
+        cells_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
 }
 
 /* Chooses the style of the frame: red for one of several leaders (once a real system has started
@@ -496,7 +546,8 @@ static enum style frame_style(const struct panel *panel, int side) {
 }
 
 /* Draws a node's panel at its place on the ring: the frame (dashed if it is down), the heading,
- * the label of its side in a partition, and as many lines as fit. */
+ * the label of its side in a partition, and as many lines as fit.  If its only line is needed for
+ * something else, the term and the last heartbeat move onto the frame. */
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
     /* scene_place() is the node's position on the ring.  The stage has a panel for each
      * position, which scene_rect() moves to its place on the screen. */
@@ -518,14 +569,21 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
         cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
 
-    put_head(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS);
-    put_side(&panel, outer, side, frame);
-
     /* Inside the frame, with one more blank on the left and on the right. */
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
+    const int first_line = panel.line.rows > 1 ? 0 : only_line(&panel);
+    const bool uses_edges = first_line > 0 && panel.state->started;
 
-    for (int line = panel.line.rows > 1 ? 0 : only_line(&panel);
-         line < PANEL_LINES && panel.line.rows > 0; line++) {
+    const int head_col =
+        put_head(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS && !uses_edges);
+    const int side_cols =
+        put_side(&panel, outer, side, frame, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
+    if (uses_edges) {
+        put_term_on_edge(&panel, outer, head_col);
+        put_heartbeat_on_edge(&panel, outer, side_cols);
+    }
+
+    for (int line = first_line; line < PANEL_LINES && panel.line.rows > 0; line++) {
         put_line(&panel, line);
         panel.line.row++;
         panel.line.rows--;
