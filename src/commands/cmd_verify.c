@@ -29,6 +29,7 @@
 #include "logs/read/reader.h"
 #include "logs/report/chronicle.h"
 #include "logs/report/from_analysis.h"
+#include "logs/report/from_trace.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
@@ -50,10 +51,11 @@ struct verifier {
     struct trace_source source;
     struct monitor monitor;
     struct outcome outcome;
-    bool prints_notes;  /* violations that do not fail the run */
-    struct event cause; /* of logs: the current event */
-    uint64_t line_no;   /* of the current event */
-    uint64_t events;    /* in the trace, its violations included */
+    struct from_trace *logged; /* collects the periods of a trace of logs; else NULL */
+    bool prints_notes;         /* violations that do not fail the run */
+    struct event cause;        /* of logs: the current event */
+    uint64_t line_no;          /* of the current event */
+    uint64_t events;           /* in the trace, its violations included */
 };
 
 /* Appends "FILE:LINE:1: violated at MOMENT" for the logged event that caused a violation. */
@@ -121,6 +123,9 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         last = event;
         self->line_no = self->source.lines.line_no;
         self->events++;
+        if (self->logged != NULL)
+            from_trace_event(self->logged, &event);
+
         for (;;) {
             answer = trace_source_next(&self->source, &next, &err, info);
             if (answer != ENGINE_EVENT || next.kind != EVENT_VIOLATION)
@@ -191,17 +196,22 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
     return ERR_NONE;
 }
 
-/* Takes the four numbers from the analysis of log files, as `outage` does; their events alone do
- * not tell them.  ERR_NO_MEMORY. */
-static enum err take_numbers_of_logs(struct verifier *self, struct err_info *info) {
-    struct chronicle *chronicle = from_analysis(self->source.analysis);
+/* Takes the four numbers of log files, or of a trace that was made of them, from their chronicle,
+ * as `outage` does.  Returns false if memory has run out. */
+static bool take_numbers_of_logs(struct verifier *self, bool cut_short) {
+    struct chronicle *chronicle = NULL;
+    if (self->logged != NULL)
+        chronicle = from_trace_end(self->logged, cut_short);
+    else if (self->source.analysis != NULL)
+        chronicle = from_analysis(self->source.analysis);
+
+    self->logged = NULL;
     if (chronicle == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+        return false;
 
     self->outcome.summary = chronicle_summary(chronicle);
-    self->outcome.is_analysed = true;
     chronicle_free(chronicle);
-    return ERR_NONE;
+    return true;
 }
 
 /* Judges the open trace source into self->outcome, and closes it.  Returns an error if it could
@@ -212,6 +222,10 @@ static enum err judge_source(struct verifier *self, const struct options *option
     self->sink.put = on_event;
     monitor_init(&self->monitor, &self->source.header, &self->sink);
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
+    const bool of_logs = subject_info[self->source.header.subject].has_log_events;
+    if (of_logs && self->source.analysis == NULL)
+        self->logged = from_trace_begin(&self->source.header);
+
     enum err err = judge_events(self, info);
     /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
@@ -220,8 +234,8 @@ static enum err judge_source(struct verifier *self, const struct options *option
     if (err == ERR_NONE)
         err = check_counts(self, info);
 
-    if (err == ERR_NONE && self->source.analysis != NULL)
-        err = take_numbers_of_logs(self, info);
+    if (of_logs && !take_numbers_of_logs(self, err == ERR_CUT_SHORT) && err == ERR_NONE)
+        err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     self->outcome.cut_short = err == ERR_CUT_SHORT;
     trace_source_close(&self->source);

@@ -41,7 +41,6 @@ struct outcome {
     const char *caveat;                    /* as in struct verdict */
     char hint[OUTCOME_LINE_BYTES];         /* that --leader-sends is missing or wrong, or "" */
     struct summary summary;                /* the four numbers */
-    bool is_analysed; /* of logs: `summary` comes from their analysis; else it is empty */
     struct availability availability;
     struct writes writes;   /* of a real system's clients */
     struct logs_state logs; /* for logs, instead of `availability` */

@@ -99,27 +99,10 @@ static void put_failures(struct report *self, const struct outcome *outcome) {
     if (outcome->again[0] != '\0' && !outcome->look_repeats)
         put_line(self, text_temp("again: %s", outcome->again));
     else if (outcome->scenario_file != NULL && outcome->has_results && !outcome->look_repeats)
-        put_line(self,
-                 text_temp("again: the same command with --seed %" PRIu64, outcome->header.seed));
+        put_line(self, text_temp("again: the same command with --seed %" PRIu64,
+                                 outcome->header.seed));
     if (outcome->look[0] != '\0')
         put_line(self, outcome->look);
-}
-
-/* Returns the line with the numbers of a run.  It is valid until the next call. */
-static const char *numbers_line(const struct outcome *outcome) {
-    static char line[128];
-    if (!subject_info[outcome->header.subject].has_log_events || outcome->is_analysed)
-        return print_numbers(&outcome->summary, 0);
-
-    /* A trace that was made of logs has only the range of their longest outage. */
-    const struct duration_range longest = outcome->logs.longest;
-    struct text range = text_local(64);
-    duration_range_describe(longest, &range);
-    if (longest.most_us == 0)
-        return "no outage is logged";
-
-    return text_format(line, sizeof line, "longest outage %s%s", range.data,
-                       longest.assumed ? " if the clocks agree" : "");
 }
 
 /* ---- text ------------------------------------------------------------------------------------ */
@@ -217,7 +200,7 @@ static void put_text(struct report *self, const struct outcome *outcome) {
     if (is_broken_off(outcome))
         return;
 
-    put_line(self, numbers_line(outcome));
+    put_line(self, print_numbers(&outcome->summary, 0));
     put_writes(self, outcome);
     put_remarks(self, outcome, self->is_verbose);
     if (outcome->verdict.exit != EXIT_HOLDS)
@@ -355,7 +338,7 @@ static void put_tap(struct report *self, const struct outcome *outcome) {
     put_yaml_summary(out, &outcome->summary);
     fputs("  ...\n", out);
     if (!is_broken_off(outcome))
-        print(out, "# %s\n", numbers_line(outcome));
+        print(out, "# %s\n", print_numbers(&outcome->summary, 0));
 }
 
 /* Writes one outcome as a JUnit test case, whose time is cluster time.  A violation is a
@@ -371,7 +354,7 @@ static void put_junit(struct report *self, const struct outcome *outcome) {
     if (is_broken_off(outcome))
         return;
 
-    junit_output(&self->junit, numbers_line(outcome));
+    junit_output(&self->junit, print_numbers(&outcome->summary, 0));
     put_remarks(self, outcome, true);
 }
 

@@ -48,6 +48,7 @@
 #include "tui/model/speed.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/logs_draw.h"
+#include "tui/pages/logs_numbers.h"
 #include "tui/pages/main_ring.h"
 #include "tui/pages/page_main.h"
 #include "tui/pages/scene.h"
@@ -349,9 +350,14 @@ static int draw_side_by_side(const struct show *show, struct rect rect) {
 
 /* Draws the main page in the best layout that fits: a ring, panels side by side, or a list. */
 static void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    enum { STORY_COLS = 78, AIRY_ROWS = 16 };
+    enum { STORY_COLS = 78, AIRY_ROWS = 15, NUMBERS_FROM_ROWS = 8 };
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
+    if (rect.rows >= NUMBERS_FROM_ROWS) {
+        logs_numbers_draw(d, below(rect, rect.rows - 1), cells);
+        rect.rows--;
+    }
+
     /* A margin of one column on each side. */
     rect.col++;
     rect.cols -= 2;
@@ -456,16 +462,14 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
 
 /* ---- the status line ------------------------------------------------------------------------- */
 
-/* Draws the status line: who leads, the longest outage unless the headline is about that very
- * one, and the violations found.  It also takes the clock if the screen has no title row. */
+/* Draws the status line: who leads, and the violations found.  It also takes the clock if the
+ * screen has no title row. */
 static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     const struct logs_state *logs = &d->view->state->logs;
-    const struct duration_range longest = logs->longest;
     /* outage_us is when the current outage began, or TIME_NEVER if there is none.  The headline
      * is about that outage while no member can act. */
-    const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
-                             logs->outage.most_us == longest.most_us;
+    const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs));
     const struct names names = logs_names(d);
     struct strip strip = { .separator = " · " };
     struct situation situation;
@@ -481,14 +485,6 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
         strip_add(&strip, 11, STYLE_PLAIN, "%s", situation.says[2]);
     if (in_headline && logs->outage.assumed)
         strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
-
-    if (!in_headline && longest.most_us > 0) {
-        words = strip_begin(&strip, 1, STYLE_PLAIN);
-        text_add(&words, "longest outage ");
-        duration_range_describe(longest, &words);
-        if (longest.assumed)
-            text_add(&words, " if clocks agree");
-    }
 
     strip.right = true;
 
