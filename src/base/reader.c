@@ -390,14 +390,14 @@ bool reader_duration(struct reader *self, int64_t *out_us) {
 
 /* Reads a duration whose unit may also be a timer of the protocol, as in "2P". */
 bool reader_counted(struct reader *self, struct duration *out) {
-    return read_duration(self, 0, true, "a duration such as 200ms, 1.5s or 2P", out);
+    return read_duration(self, 0, true, "a duration such as 200ms or 1.5s", out);
 }
 
 /* Reads a point in time.  *relative says whether it began with a plus sign. */
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts(self, "+");
     /* A plus sign is the one byte to skip. */
-    return read_duration(self, *relative, true, "a time such as 2s, +200ms or +2P", out);
+    return read_duration(self, *relative, true, "a time such as 2s or +200ms", out);
 }
 
 /* Reads a percentage, as parts in a million. */

@@ -57,7 +57,7 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
         text_add(out, "; shrinking");
     } else if (now->judged > 0) {
         /* The pass for liveness has begun.  Adding 1 keeps its share below 100 %. */
-        text_addf(out, "; L1 %" PRIu64 "%%", 100 * now->judged / (now->states + 1));
+        text_addf(out, "; liveness %" PRIu64 "%%", 100 * now->judged / (now->states + 1));
     } else if (shrunk > 0) {
         /* Both by_levels and 1 / shrunk say how many times `seconds` it takes to get one state
          * off the queue: if each costs `depth` more expansions, or at the recent rate of

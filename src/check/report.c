@@ -390,7 +390,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
         /* The search ran to its end, but had to leave out some moves. */
         print(out,
               "NOT complete: %" PRIu64 " moves led to a term too far ahead, %" PRIu64
-              " found no room for a message",
+              " overflowed a message queue",
               stats->beyond_terms, stats->overflows);
     } else if (self->fails) {
         /* No property is broken, so the failure is that no program ever leads.  `wake` is the

@@ -639,11 +639,11 @@ static void put_finding(struct writer *out, const char *missing, const struct fi
 
     if (finding->seen[0] != '\0') {
         writer_put(out, "seen", finding->seen);
-        put_wrapped(out, text_format(seen, sizeof seen, "seen: %s", finding->seen));
+        put_wrapped(out, text_format(seen, sizeof seen, "observed: %s", finding->seen));
     }
 
     if (finding->command[0] != '\0')
-        writer_show(out, "command", finding->command, "         look: %s\n");
+        writer_show(out, "command", finding->command, "         to see it: %s\n");
 }
 
 /* Writes a mark: its points and title, and the reason if it earned none.  is_repeat says that an

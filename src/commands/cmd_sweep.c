@@ -119,14 +119,14 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
                 request->as_found ? "" : "shrunk to ", failure->faults, plural(failure->faults),
                 failure->nodes, short_time((int64_t)failure->t_us).data);
     /* VERSION_COMMENT is a shell comment with a %s for the version. */
-    writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, sum->version);
+    writer_text(out, "  to repeat: %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
-        writer_text(out, "  look:     add --out DIR to that command to keep the trace\n");
+        writer_text(out, "  to replay: add --out DIR to that command to keep the trace\n");
     else
-        writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.data,
+        writer_text(out, "  to replay: ringleader replay %s" VERSION_COMMENT "\n", trace.data,
                     program_version);
     if (failure->scenario[0] != '\0')
-        writer_text(out, "  scenario: ringleader run %s%s%s\n", scenario.data,
+        writer_text(out, "  scenario:  ringleader run %s%s%s\n", scenario.data,
                     programs != NULL ? " -- " : "", programs != NULL ? programs->command : "");
 }
 
@@ -291,7 +291,7 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
         writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
     /* Only --merge fills in `missing`, with the shards that are absent or unfinished. */
     if (sum->missing[0] != '\0')
-        writer_text(out, "; run again: --shard %s", sum->missing);
+        writer_text(out, "; still to run: --shard %s", sum->missing);
 
     writer_unjudged(out, "not_judged", &sum->counts.unjudged);
     writer_text(out, "\n");

@@ -73,10 +73,30 @@ void help_properties(struct manual *out) {
                    property_info[i].help);
 }
 
+/* Says how it shows that a rule is broken.  `caught` is a list of properties, such as "S1/S3", or
+ * words such as "livelock". */
+static void add_symptom(const char *caught, struct text *out) {
+    bool is_property = false;
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        if (strstr(caught, property_name(i)) == NULL)
+            continue;
+
+        text_addf(out, "%s %s (%s)", is_property ? " or" : "violates", property_name(i),
+                  property_info[i].title);
+        is_property = true;
+    }
+
+    if (!is_property)
+        text_add(out, text_equal(caught, "livelock") ? "causes a livelock" : "makes terms rise");
+}
+
 void help_rules(struct manual *out) {
-    for (enum rule i = 0; i < RULE_COUNT; i++)
-        manual_row(out, rule_table[i].name,
-                   text_temp("%s (found as: %s)", rule_table[i].change, rule_table[i].caught));
+    for (enum rule i = 0; i < RULE_COUNT; i++) {
+        struct text words = text_local(200);
+        text_addf(&words, "%s; this ", rule_table[i].change);
+        add_symptom(rule_table[i].caught, &words);
+        manual_row(out, rule_table[i].name, words.data);
+    }
 }
 
 /* Writes the row of an option, as "-n, --nodes N" and its help.  An option without help shows

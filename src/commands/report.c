@@ -97,9 +97,9 @@ static void put_failures(struct report *self, const struct outcome *outcome) {
 
     /* Whatever else is missing, the seed of a run that we played is always told. */
     if (outcome->again[0] != '\0' && !outcome->look_repeats)
-        put_line(self, text_temp("again: %s", outcome->again));
+        put_line(self, text_temp("to repeat: %s", outcome->again));
     else if (outcome->scenario_file != NULL && outcome->has_results && !outcome->look_repeats)
-        put_line(self, text_temp("again: the same command with --seed %" PRIu64,
+        put_line(self, text_temp("to repeat: run the same command with --seed %" PRIu64,
                                  outcome->header.seed));
     if (outcome->look[0] != '\0')
         put_line(self, outcome->look);

@@ -155,13 +155,13 @@ static void write_look(const struct options *options, const struct scenario_job 
     struct text look = text_in(outcome->look, sizeof outcome->look), *out = &look;
     const char *trace = job->trace;
     if (trace[0] != '\0' && !text_equal(trace, "-")) {
-        text_add(out, "look: ");
+        text_add(out, "to replay: ");
     } else if (job->header.engine != ENGINE_SIM || text_equal(job->source, "-")) {
-        text_add(out, "to look: run it with --trace FILE, then ");
+        text_add(out, "to replay: run it with --trace FILE, then ");
         trace = "FILE";
     } else {
         trace = "look.jsonl";
-        text_addf(out, "look: ringleader run -q --trace %s", trace);
+        text_addf(out, "to replay: ringleader run -q --trace %s", trace);
         add_arguments(options, job, out);
         text_add(out, "; ");
         outcome->look_repeats = true;

@@ -136,16 +136,16 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
 
     /* `standing` is the pre-vote of the built-in election. */
     if (asks_for(self, STATUS_PRE_CANDIDATE))
-        return "a program that stands for election is a `candidate`";
+        return "a program that requests votes is a `candidate`";
 
     /* PROPERTY_COUNT stands for any property. */
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
     if (run->subject == SUBJECT_SYSTEM)
-        return "this property is not judged in real systems";
+        return "this property is not checked in real systems";
 
-    return "this property is judged only in the built-in election; the nodes run programs";
+    return "this property is checked only in the built-in election; the nodes run programs";
 }
 
 /* ---- reading and printing -------------------------------------------------------------------- */

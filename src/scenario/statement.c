@@ -85,7 +85,8 @@ const char *const statement_help[][2] = {
     { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh cluster" },
     { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
     { "2P, 0.5H, 1TH ...",
-      "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
+      "DUR, D: multiples of a timer. P is the vote timeout, H the heartbeat interval, L the lease, "
+      "E the pre-vote interval, TH the hop timeout, d a hop, and R a round of the ring" },
     { NULL },
 };
 /* clang-format on */

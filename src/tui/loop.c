@@ -88,7 +88,7 @@ static void go_to_opening(struct dashboard *d) {
         /* It is false if no violation has been read so far. */
         if (!playhead_before_violation(d->playhead))
             return;
-        answer_with(d, "the step before things go wrong: . steps forward, Space plays");
+        answer_with(d, "this is just before the first failure: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
         playhead_to(d->playhead, loop.opening_us);
         /* last_us is the time of the last event that has been read. */

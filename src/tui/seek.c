@@ -323,7 +323,7 @@ static void step(struct dashboard *d) {
         if (given->mark == NULL || text_equal(given->mark, link_mark(d).data))
             return;
 
-        answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
+        answer_refuse(d, "the link is incomplete, changed or of another version: this may differ");
         d->answered_us += ERROR_US;
     }
 }

@@ -178,7 +178,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_if(out, "`revive %s` (the key r) starts it from stable storage", to);
         break;
     case DROP_FULL:
-        why_guard(out, false, "the queue has room: the queue of %s is full", to);
+        why_guard(out, false, "the message fits into the queue: that of %s is full", to);
         why_if(out, "a receiver that is not paused empties its queue");
         break;
     /* Any other loss is by the fault `loss`. */

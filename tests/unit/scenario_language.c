@@ -186,11 +186,11 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
 
 TEST(a_wrong_amount_is_reported_with_its_range) {
     STORY(reprint,
-          "delay          => 6: " ENDS "a duration such as 200ms, 1.5s or 2P\n"
+          "delay          => 6: " ENDS "a duration such as 200ms or 1.5s\n"
           "delay 40       => 7: `40` needs a unit: us, ms, s or m\n"
           "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
-          "delay 4h       => 7: expected a duration such as 200ms, 1.5s or 2P, not `4h`\n"
-          "delay 4p       => 7: expected a duration such as 200ms, 1.5s or 2P, not `4p`\n"
+          "delay 4h       => 7: expected a duration such as 200ms or 1.5s, not `4h`\n"
+          "delay 4p       => 7: expected a duration such as 200ms or 1.5s, not `4p`\n"
           "delay 1000.1P  => 7: too long: expected at most 1000 of a timer\n"
           "delay 1000001s => 7: too long: expected at most 1000000s\n"
           "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
@@ -211,7 +211,7 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "expect leader A B within 1s => 17: expected one of in, within or for, not `B`\n"
           "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within or for\n"
           "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
-          "expect agreement within => 24: " ENDS "a duration such as 200ms, 1.5s or 2P\n"
+          "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
           "expect stable within 1s => 15: expected `for`, not `within`\n"
           "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
           "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
@@ -427,7 +427,7 @@ TEST(completion_ignores_what_follows_the_cursor_and_describes_what_it_cannot_off
     assert_int_equal(offered.start, strlen("kill "));
     EXPECT_TEXT(offered.hint, "one of a node (A to C), leader, next, others, [...] or all");
     STORY(complete, "delay _");
-    EXPECT_TEXT(offered.hint, "a duration such as 200ms, 1.5s or 2P");
+    EXPECT_TEXT(offered.hint, "a duration such as 200ms or 1.5s");
 }
 
 /* ---- conditions ---- */
@@ -486,7 +486,7 @@ TEST(expect_wait_and_breakpoints_give_the_same_errors) {
           "role A boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
           "down, paused or candidate, not `boss`\n"
           "stable x    => 8: expected `for`, not `x`\n"
-          "agreement for x => 15: expected a duration such as 200ms, 1.5s or 2P, not `x`\n");
+          "agreement for x => 15: expected a duration such as 200ms or 1.5s, not `x`\n");
 }
 
 static void breakpoint(const char *line, struct text *out) {
@@ -596,8 +596,8 @@ TEST(a_bad_timed_line_is_reported_with_line_and_column) {
                 "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
-                "+ 5s kill A      => 1:1: expected a time such as 2s, +200ms or +2P, not `+`\n"
-                "-5s kill A       => 1:1: expected a time such as 2s, +200ms or +2P, not `-5s`\n"
+                "+ 5s kill A      => 1:1: expected a time such as 2s or +200ms, not `+`\n"
+                "-5s kill A       => 1:1: expected a time such as 2s or +200ms, not `-5s`\n"
                 "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
                 "1s end;2s kill A => 2:1: nothing can come after `end`\n"
                 "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"

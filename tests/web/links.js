@@ -41,7 +41,7 @@ await claims({
     assert.match(link, /#[-.%A-Za-z0-9]+[A-Za-z0-9]$/);
     const other = await open(link);
     await showsTheSame(page, other);
-    assert.doesNotMatch(await text(other), /author/);
+    assert.doesNotMatch(await text(other), /link is incomplete/);
     await press(other, 'Space', 'b');
     await shows(other, LEADS);
     await page.goBack();

@@ -63,7 +63,7 @@ void key_read_on(struct dashboard *d) {
     }
 
     answer_refuse(d, dashboard_shows_lesson(d) ? "the lesson continues once this step is done"
-                                               : "nothing waits for Enter");
+                                               : "there is nothing to confirm");
     /* An echo is shown only briefly. */
     d->answer_echo = true; /* it may not be true for long */
 }

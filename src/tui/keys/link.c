@@ -126,7 +126,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (!d->actions.text.cut && !out->cut)
         return NULL;
 
-    return "no link: too much was done; :save keeps it as a file";
+    return "no link: the session is too long; :save keeps it as a file";
 }
 
 static char link_line[LINK_BYTES], link_kept[LINK_BYTES];

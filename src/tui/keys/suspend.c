@@ -29,5 +29,5 @@ void suspend_by_key(struct dashboard *d) {
     if (display_has_terminal())
         suspend_process(d);
     else
-        answer_refuse(d, "--no-terminal: there is none to give back");
+        answer_refuse(d, "the program cannot be suspended with --no-terminal");
 }

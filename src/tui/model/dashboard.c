@@ -25,7 +25,7 @@
  * simulates the run again from its first event, so it needs the simulator and the whole history. */
 const char *dashboard_why_no_branch(const struct dashboard *d) {
     if (!subject_info[d->session->header.subject].takes_faults)
-        return "logs can only be looked at: ? lists their keys";
+        return "faults cannot be injected into logs; ? lists the keys";
     if (!d->live && !d->playhead->past) /* only a snapshot shows a trace as the present */
         return "this is a snapshot, so keys cannot act on it";
     if (!subject_info[d->session->header.subject].can_be_simulated)

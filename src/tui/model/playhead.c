@@ -349,5 +349,5 @@ const struct view *playhead_view(const struct playhead *self) {
 /* Returns `words`, which say that there is nothing earlier, unless earlier events were dropped. */
 const char *playhead_none_before(const struct playhead *self, const char *words) {
     return self->history.first == 0 ? words
-                                    : "what happened before is forgotten; --memory keeps more";
+                                    : "earlier events are no longer kept; --memory keeps more";
 }

@@ -141,7 +141,7 @@ void progress_forget(struct dashboard *d) {
     }
 
     if (wrong == NULL)
-        answer_with(d, "forgotten: no lesson is done");
+        answer_with(d, "your progress is reset: no lesson is done");
     else
         answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
 }

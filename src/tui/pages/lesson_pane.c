@@ -298,7 +298,7 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
      * because no detour was possible.  `failed` says that the remark is about a failure. */
     const bool remarks = player->this_page.remark[0] != '\0';
     const char *remark =
-        remarks ? player->this_page.remark : "you changed the ring, so the text may not apply";
+        remarks ? player->this_page.remark : "you changed the cluster, so the text may not apply";
     const enum style tone = remarks && !player->this_page.failed ? STYLE_GOOD : STYLE_WARN;
     if (off_track || !(remarks || d->lesson.differs))
         return;

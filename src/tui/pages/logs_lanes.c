@@ -444,7 +444,7 @@ static const struct key keys[] = {
     { "Z X", key_lanes_zoom, "more, less", "more lines of the logs, or fewer", .also = "x" },
     { "PgUp PgDn", key_lanes_move, "scroll", "earlier, later; Home: the beginning",
       .also = "WheelUp WheelDown Home" },
-    { "End", key_follow, "follow", .help = "follow what happens; pick nothing" },
+    { "End", key_follow, "follow", .help = "clear the selection, and follow new events" },
     { "Left Right", key_select, .help = "select another node" },
     { 0 },
 };

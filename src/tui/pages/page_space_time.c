@@ -859,7 +859,7 @@ static const struct key keys[] = {
     { "Z X", zoom, "zoom", "zoom in or out", .also = "x" },
     { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",
       .also = "WheelUp WheelDown Home" },
-    { "End", follow, "follow", .help = "follow what happens; pick nothing" },
+    { "End", follow, "follow", .help = "clear the selection, and follow new events" },
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
       .when = IF_BUILTIN },
     { "a", toggle_acks, "routine", .when = IF_SYSTEM },
