@@ -1,0 +1,91 @@
+#!/usr/bin/env python3
+"""What a user reads has the words of assets/manual/glossary.md, and not those that they replaced.
+
+It reads the sentences among the string literals of the C sources, and the texts in assets/.  A
+literal without a blank is a name in a trace or an option's earlier spelling, and so is a single
+word in `backquotes`.  Those must stay as they are, and are not looked at.
+"""
+import glob
+import re
+import sys
+
+# A regular expression for each word that has no place here, and what to say instead.
+REPLACED = {
+    r"stall(s|ed|ing)?|freez(es?|ing)|frozen?": "pause",
+    r"time-outs?": "timeout",
+    r"confirmed writes?|writes? (is |are )?(confirmed|gone)": "acknowledged or lost writes",
+    r"promis(e[sd]?|ing)": "vote, vote timeout",
+    r"candidac(y|ies)|stands? for election": "pre-vote, candidate",
+    r"(un)?judg(e[sd]?|ing)": "check",
+    r"worlds?": "cluster, configuration",
+    r"dut(y|ies)": "periodic work",
+    r"shipped": "default",
+    r"cut off|cuts? the ring": "partition",
+    r"watchers?": "Sentinel",
+    r"muted?|deaf": "one-way partition",
+    r"struck off": "removed from the membership",
+    r"dead": "down",
+    r"(^ *|to )look:|^ *again:": "to replay:, to repeat:",
+}
+
+TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md", "assets/*.md",
+         "assets/scenarios/*", "assets/ci/*", "assets/debian/control", "assets/web/page.html",
+         "README.md"]
+
+# Files that list other words on purpose, so that a user who types one of them is understood.
+SYNONYM_FILES = {"src/base/spelling.c", "src/commands/guess.c"}
+
+# Literals with a blank that are data: scripts and traces rely on them.  The first is the list of
+# options that `check` accepts, and the last is for a compiler.
+DATA = re.compile(r'"(memory time jobs .*|not judged|cut off|dead acks|dead messages'
+                  r'|no vote: it has promised .*|whom it promised .*|it has promised that .*'
+                  r'|not read back: .*|POSIX promises .*)"')
+
+C_TOKEN = re.compile(r"""/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*\"""", re.S)
+NOT_PROSE = re.compile(r"<!-- also:.*?-->|`[\w-]+`|`not judged`")
+
+
+def read(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
+def sentences_of_source(path):
+    """Yields the line number and the text of each string literal that is meant for people."""
+    source = read(path)
+    for token in C_TOKEN.finditer(source):
+        literal = token.group()
+        if literal.startswith('"') and " " in literal and not DATA.fullmatch(literal):
+            yield source.count("\n", 0, token.start()) + 1, literal[1:-1]
+
+
+def all_sentences():
+    """Yields the path, the line number and the text of everything that a user can read."""
+    for pattern in ("src/**/*.[ch]", "include/**/*.h"):
+        for path in sorted(set(glob.glob(pattern, recursive=True)) - SYNONYM_FILES):
+            for number, text in sentences_of_source(path):
+                yield path, number, text
+
+    for pattern in TEXTS:
+        for path in sorted(glob.glob(pattern)):
+            for number, line in enumerate(read(path).splitlines(), 1):
+                yield path, number, line
+
+
+def main():
+    rules = [(re.compile(rf"(?<!\w)({words})(?!\w)", re.I), better)
+             for words, better in REPLACED.items()]
+    complaints = 0
+    for path, number, text in all_sentences():
+        prose = NOT_PROSE.sub("", text)
+        for words, better in rules:
+            found = words.search(prose)
+            if found:
+                print(f"{path}:{number}: `{found.group().strip()}` is a word of our own: say {better}")
+                complaints += 1
+
+    return 1 if complaints else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
