@@ -100,11 +100,14 @@ await claims({
   },
 
   async 'chance can be repeated, a node has its own scope, and only the store outlives it'() {
-    const page = await tried(`${RAFT.replace('random(150)', '150 * Math.random()')}
+    const page = await open('#code');
+    const [, example] = await shows(page, /seed (\d+)/);
+    await tried(`${RAFT.replace('random(150)', '150 * Math.random()')}
       let lives = 0;
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
-      me.mark = 1;`, 'Run');
-    await shows(page, /◆ candidate|★ leader/); // so a vote has been stored
+      me.mark = 1;`, 'Run', page);
+    // A vote must be stored before the kill. Until this run begins, the screen shows the example's.
+    await shows(page, RegExp(`seed (?!${example} )[^]*(◆ candidate|★ leader)`));
     await page.keyboard.type(':kill all\n:revive all\n');
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
