@@ -353,7 +353,9 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
     enum { STORY_COLS = 78, AIRY_ROWS = 15, NUMBERS_FROM_ROWS = 8 };
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
-    if (rect.rows >= NUMBERS_FROM_ROWS) {
+
+    /* The browser version lacks the analysis of logs, from which the numbers come. */
+    if (!IN_BROWSER && rect.rows >= NUMBERS_FROM_ROWS) {
         logs_numbers_draw(d, below(rect, rect.rows - 1), cells);
         rect.rows--;
     }
