@@ -21,7 +21,6 @@
 #include "tui/model/intake.h"
 #include "tui/model/past.h"
 #include "tui/pages/pages.h"
-#include "tui/pages/save.h"
 #include "tui/pages/scene.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/codes.h"
@@ -47,8 +46,7 @@ static int any_code(void) {
     const int at = below(keymap_of_page(d.page_set, page_on_top(&d), keys));
     const struct key *key = keys[at];
     const int count = key_codes(key, codes);
-    const bool quits_or_writes =
-        key->press == key_quit || key->press == save_by_key || key->press == save_screen_by_key;
+    const bool quits_or_writes = key->press == key_quit || (key->flags & KEY_WRITES);
     return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
 
