@@ -817,16 +817,30 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     return agreed || sent_us > since_us + state->elect.timers.promise_us;
 }
 
-/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
- * if no side can elect, and ends the incident if one node leads steadily. */
-static void settle(struct story *self, const struct state *state, int64_t now_us) {
+/* Do the leaders amount to a split brain?  An old leader that has not heard of the new term, and
+ * cannot commit, does not. */
+static bool is_split_brain(const struct state *state, struct node_set leaders, int64_t now_us) {
     enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
+    const struct availability *availability = &state->availability;
+    if (!leaders_conflict(leaders))
+        return false;
+
+    const bool lingers =
+        subject_info[state->subject].reports_roles && state_old_leaders_linger(state, leaders);
+    if (!subject_info[state->subject].is_polled)
+        return !lingers || leaders_conflict(availability->able);
+
+    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
+    return !lingers && leaders_conflict(availability->leaders) &&
+           now_us - availability->since_us > POLL_US;
+}
+
+/* Looks at the nodes once all events of the instant now_us are in.  Adds a step for a split brain
+ * or if no side can elect, and ends the incident if one node leads steadily. */
+static void settle(struct story *self, const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders), leader = set_first(leaders);
-    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
-    const bool lasts = leaders_conflict(state->availability.leaders) &&
-                       now_us - state->availability.since_us > POLL_US;
-    if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
+    if (is_split_brain(state, leaders, now_us))
         add_two_leaders(self, state, leaders, now_us);
     if (self->over)
         return;

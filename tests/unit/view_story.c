@@ -57,12 +57,13 @@ TEST(a_late_follower_has_a_line_of_its_own) {
     a_leads();
     STORY(tell, "1000 isolate A\n"
                 "1300 B leads term 2\n"
+                "1400 C is follower in term 2\n"
                 "1400 C follows B\n"
                 "9000 heal\n"
                 "9100 A is follower\n"
                 "9100 A follows B\n"
                 "story => 1000 partition: A | BC; 1300 B leads term 2; "
-                "1300 split brain: A and B lead; 1400 C follows B; 9000 links are healed; "
+                "1400 C follows B; 9000 links are healed; "
                 "9100 A steps down; 9100 A follows B\n");
     a_leads();
     STORY(tell, "1000 isolate A\n"
@@ -125,11 +126,19 @@ TEST(lost_writes_are_counted_as_of_their_time) {
                 "acknowledged writes lost\n");
 }
 
+TEST(an_old_leader_that_cannot_commit_is_no_split_brain) {
+    a_leads();
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n"
+                "2400 C follows B\n"
+                "story => 1000 partition: A | BC; 1300 B leads term 2; 2400 C follows B\n");
+}
+
 TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
     a_leads();
     STORY(tell, "1000 isolate A\n"
                 "1200 B is candidate in term 2\n"
-                "1300 B leads term 2\n"
+                "1300 B leads term 2 until 99000\n"
                 "1400 C follows B\n"
                 "rows 3 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain\n"
                 "9000 heal\n"
@@ -156,7 +165,7 @@ TEST(a_short_story_never_reads_as_a_longer_failover) {
 TEST(a_story_that_overflows_keeps_its_first_new_leader) {
     a_leads();
     STORY(tell, "1000 isolate A\n"
-                "1300 B leads term 2\n");
+                "1300 B leads term 2 until 99000\n");
     for (int i = 0; i < STORY_STEPS_MAX; i++)
         STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "stalls" : "wakes"));
 

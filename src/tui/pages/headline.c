@@ -35,7 +35,7 @@ struct node_set headline_leaders(const struct state *state, int64_t now_us, bool
      * leaders_conflict() means more than one. */
     const struct node_set leaders = situation_leaders(state, now_us);
     *lingers =
-        reports_roles && leaders_conflict(leaders) && situation_old_leaders_linger(state, leaders);
+        reports_roles && leaders_conflict(leaders) && state_old_leaders_linger(state, leaders);
     return leaders;
 }
 
