@@ -9,7 +9,7 @@ say its lease expires, because the votes for it stay valid at least that long.
 +0s  built-in expect no leader in minority within 20P
 +0s  expect leader in majority within 20P
 
-say The old leader stopped when its lease expired. Only after that could the
++1P  say The old leader stopped when its lease expired. Only after that could the
 say majority elect another.
 say See what each node believes (press b).
 wait key b

@@ -12,18 +12,21 @@ struct state;
 struct failover {
     int64_t from_us, length_us;
     uint8_t old_leader, new_leader;
+    bool is_by_fault; /* from_us is when a fault struck the old leader */
 };
 
 /* Part of struct availability.  A time that has not happened is TIME_PAST. */
 struct failovers {
     uint64_t count;
-    struct failover longest, last; /* only if count > 0 */
-    uint8_t leader;                /* the node that was elected last, or NODE_NONE */
-    int64_t lost_us;               /* since when it cannot act as the leader */
-    int64_t struck_us;             /* when a fault last took it away or partitioned it */
-    int64_t spared_us;             /* when that fault ended; TIME_NEVER while it lasts */
-    int64_t cut_us[NODES_MAX];     /* when its link with each node was cut, while that lasts */
-    struct node_set cut;           /* the nodes with which it has no working link */
+    /* These two are valid if count > 0.  The longest is among those that a fault caused, if there
+     * are any: an election after a repair is not what the fault's failover took. */
+    struct failover longest, last;
+    uint8_t leader;            /* the node that was elected last, or NODE_NONE */
+    int64_t lost_us;           /* since when it cannot act as the leader */
+    int64_t struck_us;         /* when a fault last took it away or partitioned it */
+    int64_t spared_us;         /* when that fault ended; TIME_NEVER while it lasts */
+    int64_t cut_us[NODES_MAX]; /* when its link with each node was cut, while that lasts */
+    struct node_set cut;       /* the nodes with which it has no working link */
     bool is_shutting_down;
 };
 

@@ -42,7 +42,7 @@ enum leadership {
 
 struct summary {
     /* Each of these four may be SUMMARY_UNMEASURED. */
-    int64_t failover_us;    /* the longest */
+    int64_t failover_us;    /* see `longest` in struct failovers */
     int64_t downtime_us;    /* the total */
     int64_t split_brain_us; /* the total */
     int64_t lost_writes;
@@ -66,6 +66,9 @@ struct summary summary_unmeasured(void);
 /* Returns the numbers from the start of the run to now_us, which must not be before the state's
  * last event.  For log files nothing is measured: their analysis uses summary_set_range(). */
 struct summary summary_of(const struct state *state, int64_t now_us);
+/* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
+ * split brain asks here: nodes that merely claim to lead are not in one. */
+struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
 /* Sets one of the three times to a range.  Its plain value becomes the upper end, or
  * SUMMARY_UNMEASURED if the range has none. */
 void summary_set_range(struct summary *self, enum summary_number number,
@@ -106,8 +109,8 @@ struct summary_interval {
 };
 
 /* Finds the intervals while a state is folded.  Those of downtime and of split brain add up to the
- * numbers of summary_of(), and the longest failover is its failover time.  Those of one number come
- * in order.  Begin with zeroes and `put`. */
+ * numbers of summary_of(), and one of the failovers is its failover time.  Those of one number
+ * come in order.  Begin with zeroes and `put`. */
 struct summary_intervals {
     void (*put)(struct summary_intervals *self, const struct summary_interval *interval);
 

@@ -99,6 +99,10 @@ struct event;
 
 /* Folds the next event of a trace into the writes.  Events of other kinds are ignored. */
 void writes_event(struct writes *self, const struct event *event);
+/* Does this EVENT_ACKNOWLEDGED, which is not folded yet, add to the time in which two leaders
+ * acknowledged writes?  If so, *out has those leaders and the stretch that it extends or begins. */
+bool writes_show_two_leaders(const struct writes *self, const struct event *event,
+                             struct write_rivalry *out);
 /* From t_us on these nodes claim to lead.  are_apart: there is no path between any two of them. */
 void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart);
 /* Describes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */

@@ -30,7 +30,7 @@
     X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
     X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
     X(LAPSE, "☆", WARN, false, "$'s lease expires", "")                                            \
-    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the votes for $ expire")                  \
+    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the first vote for $ expires")            \
     X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
     X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                       \
     X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
@@ -38,7 +38,8 @@
     X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
     X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
     X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
-    X(TWO_LEADERS, "!", BAD, false, "split brain", "split brain: @ lead")                          \
+    X(TWO_LEADERS, "!", WARN, false, "@ claim to lead", "") /* but may not be able to commit */    \
+    X(SPLIT_BRAIN, "!", BAD, false, "split brain", "split brain: @ lead")                          \
     X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */              \
     X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")        \
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \

@@ -57,3 +57,7 @@ void situation_describe_link(const struct state *state, uint8_t from, uint8_t to
 /* The nodes to show as leaders.  A program without a lease never stops leading while it is stalled,
  * so it counts only if no running node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
+
+/* Do these programs lead in different terms, without leases?  Then the older ones have just not
+ * heard of the newest yet, which is legal. */
+bool situation_old_leaders_linger(const struct state *state, struct node_set leaders);

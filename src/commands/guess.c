@@ -380,6 +380,13 @@ static bool asks_for_report(const struct line *self, int at) {
     return text_equal(value, "html") || text_equal(value, "md") || text_equal(value, "markdown");
 }
 
+/* Is the word after `at` the name of a file for results, as in `--junit results.xml`? */
+static bool is_followed_by_result_file(const struct line *self, int at) {
+    const char *next = at + 1 < self->count ? self->word[at + 1] : "";
+    return has_ending(next, ".xml") || has_ending(next, ".json") || has_ending(next, ".tap") ||
+           has_ending(next, ".csv");
+}
+
 /* Rewrites or explains the option at word `at`, which the command does not have.  One that it
  * cannot guess is left to the parser. */
 static enum err guess_option(struct line *self, int at, struct err_info *info) {
@@ -396,6 +403,9 @@ static enum err guess_option(struct line *self, int at, struct err_info *info) {
     } else if (word[1] != '-' && strlen(word) > 2 &&
                find_option(self, text_temp("-%s", word)) != NULL) {
         return err_describe(info, ERR_USAGE, "`%.60s` needs two dashes: -%.60s", word, word);
+    } else if (is_format(self, name) && is_followed_by_result_file(self, at)) {
+        return err_describe(info, ERR_USAGE, "results go to stdout: --format %s > %.100s", name,
+                            self->word[at + 1]);
     } else if (is_format(self, name)) {
         replace_word(self, at, WORD_LIST("--format", name));
     } else if (plays && program_named(name) != NULL) {

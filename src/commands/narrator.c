@@ -67,8 +67,9 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const struct timers *timers = &elect->timers;
-    print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
-          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine),
+    const char *meaning = elect->policy == QUORUM_ACTIVE ? " (a majority of the live nodes)" : "";
+    print(out, "%s: %d nodes, quorum %s%s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
+          elect->nodes, quorum_table[elect->policy].name, meaning, engine_name(header->engine),
           header->seed);
     print(out,
           "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",

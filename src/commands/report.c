@@ -130,7 +130,7 @@ static void put_counts(struct report *self, const struct outcome *outcome) {
 static void put_number_details(struct report *self, const struct outcome *outcome) {
     const struct summary *summary = &outcome->summary;
     if (summary->failovers > 1)
-        put_line(self, text_temp("%" PRIu64 " failovers, of which the longest is shown",
+        put_line(self, text_temp("%" PRIu64 " failovers; the longest after a fault is shown",
                                  summary->failovers));
 
     if (summary->longest.length_us > 0) {

@@ -129,8 +129,8 @@ static bool table_has(const struct survey *self, const char *word) {
 struct survey_legend survey_legend(const struct survey *self) {
     /* The second meaning is for a service without clients, of which only the roles are known. */
     static const char *const columns[SUMMARY_NUMBERS][2] = {
-        [SUMMARY_FAILOVER] = { "The time until a new leader took over.",
-                               "The time until a new leader took over." },
+        [SUMMARY_FAILOVER] = { "The time from the fault until a new leader took over.",
+                               "The time from the fault until a new leader took over." },
         [SUMMARY_DOWNTIME] = { "The total time in which no durable write was acknowledged.",
                                "The total time in which no node led." },
         [SUMMARY_SPLIT_BRAIN] = { "The total time in which two leaders acknowledged writes.",

@@ -614,7 +614,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
     if (!writes_ready(&state->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
     } else if (state->has_clients) {
-        if (!writes_read_back(&state->writes))
+        if (!writes_are_checked(&state->writes))
             out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
         /* Polled members have no limit unless the user gives `overlap`. */
         if (self->overlap_us == TIME_NEVER)

@@ -283,7 +283,7 @@ static void add_actions(struct document *document, const struct run_record *reco
 
 static enum tone step_tone(const struct story_step *step) {
     switch (step->kind) {
-    case STORY_TWO_LEADERS:
+    case STORY_SPLIT_BRAIN:
     case STORY_LOST:
     case STORY_VIOLATION:
     case STORY_ERROR:

@@ -109,19 +109,29 @@ void failovers_command(struct failovers *self, const struct state *state,
     self->is_shutting_down |= command->kind == COMMAND_SHUTDOWN;
 }
 
+/* Is `one` rather the failover time of a run than `other`? */
+static bool outranks(const struct failover *one, const struct failover *other) {
+    if (one->is_by_fault != other->is_by_fault)
+        return one->is_by_fault;
+    return one->length_us > other->length_us;
+}
+
 /* Records that `successor` has taken over at t_us. */
 static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
                            uint8_t successor) {
     /* An old leader that has not noticed yet loses its leadership at this instant. */
     const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
     int64_t from_us = lost_us;
+    bool is_by_fault = true;
     if (blames_fault(self, state, lost_us))
         from_us = self->struck_us;
     else if (self->cut_us[successor] != TIME_PAST)
         from_us = time_min(self->cut_us[successor], lost_us);
+    else
+        is_by_fault = false;
 
-    self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor };
-    if (self->count++ == 0 || self->last.length_us > self->longest.length_us)
+    self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor, is_by_fault };
+    if (self->count++ == 0 || outranks(&self->last, &self->longest))
         self->longest = self->last;
 }
 

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/failovers.h"
+#include "trace/leaders.h"
 #include "trace/logged.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -101,6 +102,17 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
     }
 
     return self;
+}
+
+struct node_set summary_split_brain_at(const struct state *state, int64_t now_us) {
+    const struct availability now = state_availability(state, now_us);
+    if (!leaders_conflict(now.leaders))
+        return SET_EMPTY;
+
+    /* now.since_us is when these nodes began to claim the leadership together. */
+    if (state->has_clients)
+        return writes_cost(&state->writes, now.since_us, now_us).two_nodes;
+    return knows_who_commits(state) && leaders_conflict(now.able) ? now.able : SET_EMPTY;
 }
 
 void summary_set_range(struct summary *self, enum summary_number number,

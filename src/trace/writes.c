@@ -252,6 +252,32 @@ void writes_event(struct writes *self, const struct event *event) {
     }
 }
 
+/* A listener that keeps the last unbroken stretch with two leaders in a struct write_rivalry. */
+static void keep_last_overlap(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    struct write_rivalry *last = context;
+    if (is_pause)
+        return;
+
+    if (from_us != last->until_us)
+        last->from_us = from_us;
+    last->until_us = until_us;
+}
+
+bool writes_show_two_leaders(const struct writes *self, const struct event *event,
+                             struct write_rivalry *out) {
+    struct writes after = *self;
+    writes_event(&after, event);
+
+    *out = (struct write_rivalry){ TIME_PAST, TIME_PAST, SET_EMPTY };
+    const struct write_listener listener = { keep_last_overlap, out };
+    if (count_cost(&after, 0, event->t_us, &listener).two_us <=
+        writes_cost(self, 0, event->t_us).two_us)
+        return false;
+
+    out->nodes = writes_cost(&after, out->from_us, event->t_us).two_nodes;
+    return leaders_conflict(out->nodes);
+}
+
 /* Have several nodes of the rivalry acknowledged writes in it shortly before t_us? */
 static bool rivals_write(const struct writes *self, const struct write_rivalry *rivalry,
                          int64_t t_us) {

@@ -14,15 +14,20 @@
 #include "judge/verdict.h"
 #include "run/second_run.h"
 #include "run/session.h"
+#include "threads/sys.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/logs_numbers.h"
 
 static struct parting_run {
     char name[160];
     struct verdict verdict;
 } runs[2];
 static int run_count;
+/* Logs have no verdict.  Their numbers are known only if all of them have been read. */
+static bool are_logs;
+static struct summary numbers_of_logs;
 static bool is_ascii; /* the dashboard was drawn without Unicode */
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
@@ -45,9 +50,11 @@ void parting_note(const struct dashboard *d) {
     struct text label = text_local(100);
     run_count = 0;
     is_ascii = d->ascii;
-    /* The numbers of logs come from their analysis, which `outage` prints. */
-    if (subject_info[d->session->header.subject].has_log_events)
+    are_logs = !IN_BROWSER && subject_info[d->session->header.subject].has_log_events;
+    if (are_logs) {
+        numbers_of_logs = d->reading ? summary_unmeasured() : *logs_numbers(d);
         return;
+    }
 
     if (d->second != NULL)
         second_run_label(d->second, false, &label);
@@ -63,6 +70,10 @@ void parting_note(const struct dashboard *d) {
 }
 
 void parting_print(FILE *out) {
+    const unsigned style = is_ascii ? SUMMARY_ASCII : 0;
+    if (are_logs)
+        print(out, "In these logs: %s\n", print_numbers(&numbers_of_logs, style));
+
     for (const struct parting_run *run = runs; run < runs + run_count; run++) {
         const struct verdict *verdict = &run->verdict;
         /* After an error there is no verdict, and the error has been printed. */
@@ -75,8 +86,7 @@ void parting_print(FILE *out) {
         const bool tells_writes = strstr(verdict->reason, writes.data) != NULL;
 
         print_verdict_line(out, verdict_word(verdict->exit), run->name, verdict->reason);
-        print(out, VERDICT_INDENT "%s\n",
-              print_numbers(&verdict->summary, is_ascii ? SUMMARY_ASCII : 0));
+        print(out, VERDICT_INDENT "%s\n", print_numbers(&verdict->summary, style));
         if (!tells_writes)
             print(out, VERDICT_INDENT "%s\n", writes.data);
     }

@@ -50,6 +50,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -150,7 +151,7 @@ static void choose_steps(const struct story *self, int count, int picked,
                            fault,
                            lead,
                            first_of(self, STORY_LOST, 0),
-                           first_of(self, STORY_TWO_LEADERS, 0),
+                           first_of(self, STORY_SPLIT_BRAIN, 0),
                            first_of(self, STORY_VIOLATION, 0),
                            lead < 0 ? last : -1, /* Without a new leader, this is the outcome. */
                            last_cause,
@@ -174,7 +175,7 @@ struct story story_fit(const struct story *self, int rows, int picked,
                        int index[static STORY_STEPS_MAX]) {
     bool kept[STORY_STEPS_MAX];
     choose_steps(self, rows, picked, kept);
-    const int split = first_of(self, STORY_TWO_LEADERS, 0);
+    const int split = first_of(self, STORY_SPLIT_BRAIN, 0);
     const bool hides_split = split >= 0 && !kept[split];
 
     struct story fitted = *self;
@@ -683,23 +684,50 @@ static void add_lost(struct story *self, const struct state *before, const struc
     append(self, step);
 }
 
-/* Adds that these nodes lead at once, unless the story already tells of as many.  More leaders at
- * nearly the same time join that step; later ones get a step of their own. */
-static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
-                            int64_t now_us) {
-    struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
-    if (step != NULL && set_count(leaders) <= set_count(step->who))
-        return;
-
-    step = joinable(self, state, STORY_TWO_LEADERS, now_us);
-    if (step != NULL)
-        join(step, state, leaders, now_us);
-    else
-        step = story_add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
-    step->who = leaders;
+/* Has the incident a step of this kind that names at least as many nodes? */
+static bool tells_of_as_many(struct story *self, enum story_kind kind, struct node_set nodes) {
+    const struct story_step *step = self->over ? NULL : find(self, kind, NODE_NONE, false);
+    return step != NULL && set_count(nodes) <= set_count(step->who);
 }
 
-/* Adds a violation as damage.  One of S2 (single leader) is told as a split brain instead. */
+/* Adds that these nodes claim to lead at once, or that they are in a split brain, unless the story
+ * already tells of as many.  More leaders at nearly the same time join that step; later ones get a
+ * step of their own.  With clients, only their writes show a split brain: see on_acknowledged(). */
+static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
+                            int64_t now_us) {
+    if (tells_of_as_many(self, STORY_SPLIT_BRAIN, leaders))
+        return;
+
+    const struct node_set split =
+        state->has_clients ? SET_EMPTY : summary_split_brain_at(state, now_us);
+    const enum story_kind kind = set_is_empty(split) ? STORY_TWO_LEADERS : STORY_SPLIT_BRAIN;
+    const struct node_set who = set_is_empty(split) ? leaders : split;
+    if (tells_of_as_many(self, kind, who))
+        return;
+
+    struct story_step *step = joinable(self, state, kind, now_us);
+    if (step != NULL)
+        join(step, state, who, now_us);
+    else
+        step = story_add(self, state, kind, now_us, NODE_NONE);
+    step->who = who;
+}
+
+/* Adds a split brain, as damage, when the clients first report writes that two leaders acknowledged
+ * at the same time.  They report in batches, so the step is dated back to when that began, but not
+ * to before the previous step. */
+static void on_acknowledged(struct story *self, const struct state *before,
+                            const struct event *event) {
+    struct write_rivalry overlap;
+    if (!before->has_clients || self->count == 0 || first_of(self, STORY_SPLIT_BRAIN, 0) >= 0 ||
+        !writes_show_two_leaders(&before->writes, event, &overlap))
+        return;
+
+    const int64_t t_us = time_max(overlap.from_us, self->step[self->count - 1].t_us);
+    append(self, new_step(before, STORY_SPLIT_BRAIN, t_us, NODE_NONE))->who = overlap.nodes;
+}
+
+/* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct node_set leaders = state_leaders(before, event->t_us);
@@ -817,30 +845,16 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     return agreed || sent_us > since_us + state->elect.timers.promise_us;
 }
 
-/* Do the leaders amount to a split brain?  An old leader that has not heard of the new term, and
- * cannot commit, does not. */
-static bool is_split_brain(const struct state *state, struct node_set leaders, int64_t now_us) {
-    enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
-    const struct availability *availability = &state->availability;
-    if (!leaders_conflict(leaders))
-        return false;
-
-    const bool lingers =
-        subject_info[state->subject].reports_roles && state_old_leaders_linger(state, leaders);
-    if (!subject_info[state->subject].is_polled)
-        return !lingers || leaders_conflict(availability->able);
-
-    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
-    return !lingers && leaders_conflict(availability->leaders) &&
-           now_us - availability->since_us > POLL_US;
-}
-
-/* Looks at the nodes once all events of the instant now_us are in.  Adds a step for a split brain
- * or if no side can elect, and ends the incident if one node leads steadily. */
+/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
+ * if no side can elect, and ends the incident if one node leads steadily. */
 static void settle(struct story *self, const struct state *state, int64_t now_us) {
+    enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders), leader = set_first(leaders);
-    if (is_split_brain(state, leaders, now_us))
+    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
+    const bool lasts = leaders_conflict(state->availability.leaders) &&
+                       now_us - state->availability.since_us > POLL_US;
+    if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
         add_two_leaders(self, state, leaders, now_us);
     if (self->over)
         return;
@@ -957,6 +971,9 @@ void story_event(struct story *self, const struct state *before, const struct ev
     case EVENT_FOLLOW:
         if (reports_roles)
             on_follow(self, before, event);
+        break;
+    case EVENT_ACKNOWLEDGED:
+        on_acknowledged(self, before, event);
         break;
     case EVENT_LOST:
         add_lost(self, before, event);

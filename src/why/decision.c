@@ -387,10 +387,10 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
                               "would have expired");
         if (decider->tried_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("the pre-vote interval has passed: the last pre-vote by itself or a "
-                          "better candidate was %s, and the pre-vote interval is %s",
-                          words_ago(time_minus(decision->t_us, decider->tried_us)).data,
-                          short_time(decision->timers->pre_vote_interval_us).data);
+        return why_phrase("the pre-vote interval has passed: it waits %s after a pre-vote before "
+                          "it tries again, and the last one was %s",
+                          short_time(decision->timers->pre_vote_interval_us).data,
+                          words_ago(time_minus(decision->t_us, decider->tried_us)).data);
     case HAS_TURN:
         /* Node 0 has the first turn, and does not wait. */
         if (decision->node == 0)
@@ -515,7 +515,8 @@ static void describe_clause(const struct decision *decision, struct clause claus
     why_guard(out, holds, "%s", words.data);
     /* This is the line that why_guard() has just added; the short form of an answer leaves out
      * minor ones. */
-    out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
+    const bool is_told_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
+    out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held) || is_told_below;
     /* YES can fail only if the test was skipped, so `rule` is a real one here. */
     if (clause.outcome == YES && !holds)
         (void)why_broken(decision->state, rule, out);

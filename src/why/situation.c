@@ -43,6 +43,7 @@
 #include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "why/why.h"
@@ -85,6 +86,18 @@ static struct node_set unaware(const struct state *state, uint8_t leader, int64_
     return reported ? set : SET_EMPTY;
 }
 
+/* The first two of these nodes that are in the same term; empty if their terms all differ. */
+static struct node_set pair_in_one_term(const struct state *state, struct node_set set) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        for (uint8_t j = i + 1; j < state->elect.nodes; j++) {
+            if (set_has(set, i) && set_has(set, j) && state->node[i].term == state->node[j].term)
+                return set_with(set_of(i), j);
+        }
+    }
+
+    return SET_EMPTY;
+}
+
 /* The nodes that have this status, without those that are known to have no quorum in reach. */
 static struct node_set with_status(const struct state *state, enum node_status status,
                                    int64_t now_us) {
@@ -106,6 +119,24 @@ struct node_set situation_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set awake = set_and(leaders, state_awake(state));
     return set_is_empty(awake) || !subject_info[state->subject].reports_roles ? leaders : awake;
+}
+
+/* Are all but one of these leaders merely out of date?  That takes different terms and no
+ * leases, and that no two leaders have acknowledged writes at once. */
+bool situation_old_leaders_linger(const struct state *state, struct node_set leaders) {
+    /* two_us: for how long two leaders have both confirmed clients' writes, since the set of
+     * leaders last changed. */
+    if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
+        return false;
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const struct state_node *node_state = &state->node[node];
+        if (set_has(leaders, node) &&
+            (node_state->term == TERM_NONE || node_state->lease_us != TIME_NEVER))
+            return false;
+    }
+
+    return set_is_empty(pair_in_one_term(state, leaders));
 }
 
 bool situation_has_started(const struct state *state) {
@@ -170,7 +201,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
         /* `refused` counts the node's writes that the fence has turned away. */
         if (!set_has(leaders, node) || state->node[node].refused == 0)
             continue;
-        if (!set_is_empty(state_pair_in_one_term(state, leaders)))
+        if (!set_is_empty(pair_in_one_term(state, leaders)))
             break; /* the fence cannot help */
         out->remedy = REMEDY_NONE;
         return why_phrase("%s lead; the resource has refused a write of %s", who.data,
@@ -201,7 +232,7 @@ static struct phrase rival_members(const struct state *state, struct node_set le
                                    struct synopsis *out) {
     const uint8_t newest = newest_leader(state, leaders);
     const struct node_set old = set_without(leaders, newest);
-    const bool lingers = state_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     out->tone = lingers ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
@@ -211,7 +242,10 @@ static struct phrase rival_members(const struct state *state, struct node_set le
                           verb(old, "has", "have"), node_name(newest),
                           of_term(state->node[newest].term).data);
     const bool apart = !set_has(state_component(state, newest), set_first(old));
-    return why_phrase("split brain: %s %s lead%s", words_names(leaders).data, both_or_all(leaders),
+    const bool is_split = !set_is_empty(summary_split_brain_at(state, state->now_us));
+    return why_phrase(is_split ? "split brain: %s %s acknowledge writes%s"
+                               : "%s %s claim to lead%s",
+                      words_names(leaders).data, both_or_all(leaders),
                       apart ? ", and cannot reach each other" : "");
 }
 
@@ -222,7 +256,7 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     const uint8_t newest = newest_leader(state, leaders);
     const struct state_node *node_state = &state->node[newest];
     const struct node_set old = set_without(leaders, newest), able = state->availability.able;
-    const bool lingers = state_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     out->tone = lingers && !leaders_conflict(able) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
@@ -633,7 +667,7 @@ static void describe_groups(const struct state *state, struct text *out) {
  * legal, if it is.  Returns which case it is. */
 static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
                                                  struct text *says, struct text *means) {
-    const bool lingers = state_old_leaders_linger(state, leaders);
+    const bool lingers = situation_old_leaders_linger(state, leaders);
     text_addf(says, "%s lead at once", words_names(leaders).data);
     /* It is called legal only if a leader needs a majority to commit, and at most one has that. */
     if (lingers && subject_info[state->subject].commits_by_majority &&
@@ -726,7 +760,7 @@ static enum beliefs_case describe_programs(const struct state *state, int64_t no
 static enum beliefs_case describe_election(const struct state *state, int64_t now_us,
                                            struct text *says, struct text *means) {
     const struct node_set leaders = situation_leaders(state, now_us);
-    const struct node_set pair = state_pair_in_one_term(state, state_claimants(state));
+    const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
 
     if (leaders_conflict(leaders) || !set_is_empty(pair))

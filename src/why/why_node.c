@@ -253,7 +253,10 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     out->line[out->count - 1].on_request = true;
     why_guard(out, !promised, "%s", decision_free_guard(state, node, now_us, !promised).data);
     guard_reach(state, node, out);
-    why_guard(out, false, "a candidate: it has not started a pre-vote");
+    /* A node that keeps trying is a follower between its pre-votes. */
+    why_guard(out, false, "a candidate: %s",
+              node_state->tried_us != TIME_PAST ? "it has not won a pre-vote"
+                                                : "no pre-vote of its own is under way");
     /* With RULE_PROMISE broken, a vote for another is no promise that could be renewed. */
     if (promised && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))

@@ -29,5 +29,11 @@ int main(void) {
            pty_has(&pty, 0, "PASS  quorum majority, after "),
        "each of two clusters has its own verdict");
     pty_close(&pty);
+
+    visit((const char *const[]){ "replay", "tests/logs/series/redis-clocks", NULL },
+          "split brain 60.0 s");
+    ok(pty_has(&pty, 0, "In these logs: failover 6.2 to 7.4 s"),
+       "logs have the numbers of `outage`");
+    pty_close(&pty);
     return tap_end();
 }

@@ -85,7 +85,7 @@ TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
                 "\n"
                 "Legend (`ringleader help results` defines the four numbers):\n"
                 "  partition          The leader is partitioned from all other nodes.\n"
-                "  failover time      The time until a new leader took over.\n"
+                "  failover time      The time from the fault until a new leader took over.\n"
                 "  downtime           The total time in which no durable write was acknowledged.\n"
                 "  split brain        The total time in which two leaders acknowledged writes.\n"
                 "  lost writes        Acknowledged writes that a later read did not find.\n"

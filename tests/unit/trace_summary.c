@@ -94,6 +94,18 @@ TEST(downtime_is_the_total_and_failover_the_longest) {
                 "downtime 300-330\n");
 }
 
+TEST(a_slower_election_after_the_repair_is_not_the_failover_of_the_fault) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "10 A leads term 1\n"
+                "1000 A stops\n"
+                "1300 B leads term 2\n"
+                "2000 A starts\n"
+                "5000 B is follower\n"
+                "7000 C leads term 3\n"
+                "8000 numbers => failover 300 ms, downtime 2.3 s, no split brain\n");
+}
+
 TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
     begin(SUBJECT_PROGRAM, false);
     STORY(play, "0 ABC starts\n"

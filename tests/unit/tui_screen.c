@@ -324,7 +324,7 @@ TEST(every_panel_has_role_term_and_last_heartbeat) {
                 const char *wanted = node == 0 ? "leader" : "follower";
                 if (nodes > 4 && (node == 1 || node == 2))
                     wanted = node == 1 ? "paused" : "down";
-                const char *age = text_equal(wanted, "down") ? "for" : "heartbeat";
+                const char *age = text_equal(wanted, "down") ? "" : "heartbeat";
                 EXPECT_TEXT(text_of(stage->panel[node]),
                             text_temp("[...]%s[...]term 1 [...]%s [...] s[...]", wanted, age));
             }

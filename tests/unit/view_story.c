@@ -5,6 +5,7 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "view/story.h"
 
 #include "trace_rig.h"
@@ -63,7 +64,7 @@ TEST(a_late_follower_has_a_line_of_its_own) {
                 "9100 A is follower\n"
                 "9100 A follows B\n"
                 "story => 1000 partition: A | BC; 1300 B leads term 2; "
-                "1400 C follows B; 9000 links are healed; "
+                "1300 A and B claim to lead; 1400 C follows B; 9000 links are healed; "
                 "9100 A steps down; 9100 A follows B\n");
     a_leads();
     STORY(tell, "1000 isolate A\n"
@@ -131,12 +132,42 @@ TEST(an_old_leader_that_cannot_commit_is_no_split_brain) {
     STORY(tell, "1000 isolate A\n"
                 "1300 B leads term 2\n"
                 "2400 C follows B\n"
-                "story => 1000 partition: A | BC; 1300 B leads term 2; 2400 C follows B\n");
+                "story => 1000 partition: A | BC; 1300 B leads term 2; "
+                "1300 A and B claim to lead; 2400 C follows B\n");
+}
+
+/* The client of a real system reports that `node` acknowledged writes in this time. */
+static void acknowledge(uint8_t node, int from_ms, int until_ms) {
+    take_time(text_temp("%d ", until_ms + 100));
+    struct event event = blank_event(EVENT_ACKNOWLEDGED, node);
+    event.by_leader = true;
+    event.write_count = 10;
+    event.first_write_us = MS(from_ms);
+    event.last_write_us = MS(until_ms);
+    put(&event);
+}
+
+TEST(with_clients_a_split_brain_begins_when_both_leaders_acknowledge_writes) {
+    a_leads();
+    seen.subject = SUBJECT_SYSTEM;
+    seen.has_clients = true;
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n");
+    acknowledge(A, 20, 2000);
+    STORY(tell, "story => [...] 2100 A and B claim to lead\n");
+
+    acknowledge(B, 2400, 3000);
+    STORY(tell, "story => [...] 2100 A and B claim to lead\n");
+
+    acknowledge(A, 2100, 3100);
+    acknowledge(B, 3100, 4000);
+    STORY(tell, "story => [...] 2100 A and B claim to lead; 2400 split brain: A and B lead\n");
 }
 
 TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
     a_leads();
-    STORY(tell, "1000 isolate A\n"
+    STORY(tell, "900 A leads term 1 until 99000\n"
+                "1000 isolate A\n"
                 "1200 B is candidate in term 2\n"
                 "1300 B leads term 2 until 99000\n"
                 "1400 C follows B\n"
@@ -164,7 +195,8 @@ TEST(a_short_story_never_reads_as_a_longer_failover) {
 
 TEST(a_story_that_overflows_keeps_its_first_new_leader) {
     a_leads();
-    STORY(tell, "1000 isolate A\n"
+    STORY(tell, "900 A leads term 1 until 99000\n"
+                "1000 isolate A\n"
                 "1300 B leads term 2 until 99000\n");
     for (int i = 0; i < STORY_STEPS_MAX; i++)
         STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "stalls" : "wakes"));

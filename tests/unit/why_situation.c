@@ -259,7 +259,7 @@ TEST(an_election_of_programs_is_told_by_their_roles_alone) {
 }
 
 static bool old_leader_lingers(void) {
-    return state_old_leaders_linger(&ring, situation_leaders(&ring, trace.now_us));
+    return situation_old_leaders_linger(&ring, situation_leaders(&ring, trace.now_us));
 }
 
 TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
@@ -269,7 +269,7 @@ TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
           "1410 B is candidate in term 2\n"
           "1410 B leads term 2\n"
           "1410 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (heal)\n"
-          "1410 story => partition A|BC; B is a candidate; B leads term 2\n");
+          "1410 story => partition A|BC; B is a candidate; B leads term 2; AB claim to lead\n");
     assert_true(set_count(situation_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
     put_line("C leads term 2");
     assert_false(old_leader_lingers());

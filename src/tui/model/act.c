@@ -50,8 +50,8 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     struct text command = text_local(ANSWER_BYTES);
     command_print(commands, &command);
     if (forks) {
-        answer_with(d, "branch %d: %s; %sB lists all", d->branches.count, command.data,
-                    d->branch->paused ? "Space lets it run, " : "");
+        answer_with(d, "branch %d: %s in the past (simulated); %skey B lists all",
+                    d->branches.count, command.data, d->branch->paused ? "Space runs it, " : "");
     } else if (d->answer[0] == '\0') {
         answer_with(d, "%s", command.data);
         /* An echo is shown only briefly, and any warning replaces it. */

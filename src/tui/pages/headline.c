@@ -19,6 +19,7 @@
 #include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/term.h"
 #include "tui/draw/look.h"
 #include "tui/draw/style.h"
@@ -26,18 +27,6 @@
 #include "tui/pages/scene.h"
 #include "why/situation.h"
 #include "why/words.h"
-
-/* Returns the nodes that claim to lead.  Sets *lingers if several programs do, but only because
- * an old leader has not yet heard of the newer term, which is no violation. */
-struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers) {
-    const bool reports_roles = subject_info[state->subject].reports_roles;
-    /* A stalled program without a lease is among these only if no running node leads.
-     * leaders_conflict() means more than one. */
-    const struct node_set leaders = situation_leaders(state, now_us);
-    *lingers =
-        reports_roles && leaders_conflict(leaders) && state_old_leaders_linger(state, leaders);
-    return leaders;
-}
 
 /* Adds the lines that name all programs that are candidates.  Returns their style, or STYLE_WARN
  * if there is no candidate and nothing was added. */
@@ -128,8 +117,7 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
  * several leaders, a leader that has lost its quorum but still has its lease, and a healthy one. */
 enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
-    bool lingers;
-    const struct node_set leaders = headline_leaders(state, self->now_us, &lingers);
+    const struct node_set leaders = situation_leaders(state, self->now_us);
     /* availability.since_us is when the set of leaders that can act last changed. */
     struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
@@ -149,16 +137,25 @@ enum style headline_describe(const struct scene *self, struct text *out) {
 
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
-    if (lingers) {
+    const struct node_set split = summary_split_brain_at(state, self->now_us);
+    if (!set_is_empty(split)) {
+        /* The row of the four numbers says for how long. */
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\n", words_names(split).data,
+                  set_count(split) == 2 ? "both" : "all");
+        return STYLE_BAD;
+    }
+
+    /* An old leader that has not yet heard of the newer term is no violation. */
+    if (leaders_conflict(leaders) && subject_info[state->subject].reports_roles &&
+        situation_old_leaders_linger(state, leaders)) {
         text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).data,
                   since.data);
         return STYLE_WARN;
     }
 
     if (leaders_conflict(leaders)) {
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).data,
-                  set_count(leaders) == 2 ? "both" : "all", since.data);
-        return STYLE_BAD;
+        text_addf(out, "★ %s\nclaim to lead\nfor %s\n", words_names(leaders).data, since.data);
+        return STYLE_WARN;
     }
 
     if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {

@@ -11,7 +11,5 @@
 
 #pragma once
 
-/* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
-struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers);
 /* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
 enum style headline_describe(const struct scene *self, struct text *out);

@@ -33,8 +33,8 @@ static struct summary sum_up(const struct history *history, const struct trace_h
     return summary;
 }
 
-/* Returns the numbers, which are computed again only when the history has changed. */
-static const struct summary *numbers_of(const struct dashboard *d) {
+/* They are computed again only when the history has changed. */
+const struct summary *logs_numbers(const struct dashboard *d) {
     static struct summary summary;
     static uint64_t run;
     static size_t count;
@@ -51,7 +51,7 @@ static const struct summary *numbers_of(const struct dashboard *d) {
 void logs_numbers_draw(const struct dashboard *d, struct rect rect, struct cells *cells) {
     /* A narrow screen leaves out the items with the lowest weight. */
     enum { WEIGHT_UNMEASURED = 1, WEIGHT_MEASURED = 10, WEIGHT_DAMAGE = 20 };
-    const struct summary *summary = numbers_of(d);
+    const struct summary *summary = logs_numbers(d);
     struct strip strip = { .separator = " · " };
 
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {

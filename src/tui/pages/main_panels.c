@@ -184,7 +184,8 @@ static void put_term(const struct panel *panel) {
     const struct short_text since = figure_time(time_minus(scene->now_us, since_us));
     if (panel->status == STATUS_DOWN) {
         const char *const figures[] = { text_temp("down for %s", since.data),
-                                        text_temp("for %s", since.data), NULL };
+                                        text_temp("down %s", since.data),
+                                        text_temp("✖ %s", since.data), NULL };
         put_longest(panel, label.data, STYLE_PLAIN, figures);
     } else if (subject_info[scene->view->header.subject].sends_packets) {
         put_pair(panel, label.data, STYLE_PLAIN,
@@ -215,7 +216,7 @@ static void put_revive(const struct panel *panel) {
     /* The keys 1 to 9 select a node, and 0 the tenth. */
     const bool is_next = targets_revive(d) == node;
     put_text(panel, STYLE_DIM,
-             is_next ? "r revives it" : text_temp("%d r revives it", (node + 1) % 10));
+             is_next ? "r revives it" : text_temp("%d, then r, revives it", (node + 1) % 10));
 }
 
 /* Draws the line about voting: a leader's lease (as a warning in its last quarter), a follower's

@@ -223,7 +223,7 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
         /* A heading is copied, because `line` is overwritten before add() writes it. */
         if (line.style == STYLE_TITLE)
             help->heading = memcpy(heading, line.label, sizeof heading);
-        else if (!IN_BROWSER || !text_equal(line.label, "q"))
+        else if (!IN_BROWSER || !(text_equal(line.label, "q") || text_equal(line.label, "E")))
             add(help, line.label, line.style, text, "");
     }
 

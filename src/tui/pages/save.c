@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -24,15 +25,31 @@
 #include "tui/pages/screen.h"
 #include "tui/themes.h"
 
+/* Makes a name from the local time that no file has yet, even if a key is pressed twice in a
+ * second. */
+static void make_up_name(const char *extension, char out[SAVE_PATH_BYTES]) {
+    enum { TRIES_MAX = 99 };
+    const time_t now = time(NULL);
+    char stem[40] = "ringleader";
+    struct tm local;
+    if (localtime_r(&now, &local) != NULL)
+        (void)strftime(stem, sizeof stem, "ringleader-%Y%m%d-%H%M%S", &local);
+
+    text_format(out, SAVE_PATH_BYTES, "%s%s", stem, extension);
+    for (int number = 2; number <= TRIES_MAX && access(out, F_OK) == 0; number++)
+        text_format(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension);
+}
+
 /* Makes the name of the file from what the user typed.  It adds `extension` if the path has
  * none, and "" becomes a name with the local time, such as "ringleader-20261217-162400.ring". */
 void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
-    const time_t now = time(NULL);
+    if (*path == '\0') {
+        make_up_name(extension, out);
+        return;
+    }
+
     const char *slash = strrchr(path, '/');
-    struct tm local;
     text_copy(out, SAVE_PATH_BYTES, path);
-    if (*path == '\0' && localtime_r(&now, &local) != NULL)
-        (void)strftime(out, SAVE_PATH_BYTES, "ringleader-%Y%m%d-%H%M%S", &local);
     if (strchr(slash == NULL ? path : slash, '.') == NULL)
         text_copy(out + strlen(out), SAVE_PATH_BYTES - strlen(out), extension);
 }

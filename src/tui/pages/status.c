@@ -34,6 +34,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "tui/draw/cells.h"
@@ -179,21 +180,21 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
 /* ---- the status line ---- */
 
-/* Adds who leads to the status line: nobody, one node, several of which the older merely have
- * not heard of the new term (`lingers`), or a split brain. */
+/* Adds who leads to the status line: nobody, one node, several that claim to, or several in a
+ * split brain. */
 static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
-    bool lingers;
-    const struct node_set leaders = headline_leaders(state, d->now_us, &lingers);
+    const struct node_set leaders = situation_leaders(state, d->now_us);
+    const struct node_set split = summary_split_brain_at(state, d->now_us);
     const struct short_text names = words_names(leaders);
     if (!writes_ready(&state->writes)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
-    } else if (lingers) {
-        strip_add(strip, 20, STYLE_WARN, "★ %s lead", names.data);
+    } else if (!set_is_empty(split)) {
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", words_names(split).data);
     } else if (leaders_conflict(leaders)) {
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.data);
+        strip_add(strip, 20, STYLE_WARN, "★ %s claim to lead", names.data);
     } else {
         /* TERM_NONE: a program that reports no term. */
         const uint32_t term = state->node[set_first(leaders)].lease_term;
