@@ -78,6 +78,7 @@ void account_report(struct document *document, const struct account *account,
     for (size_t i = 1; i < account->finding.count; i++)
         document_add(document, BLOCK_PARAGRAPH, "%s", account->finding.data[i]);
     sections_add_numbers(document, summary, &record->header);
+    add_each(document, BLOCK_PARAGRAPH, &account->incident);
 
     document_add(document, BLOCK_HEADING, "Timeline");
     sections_add_timeline(document, record, record->timeline.end_us);

@@ -41,8 +41,9 @@ enum account_table_kind {
 
 /* The members are in the order in which they are shown. */
 struct account {
-    struct account_texts finding; /* whole sentences, the most important first; at least one */
-    struct summary summary;       /* the four numbers */
+    struct account_texts finding;  /* whole sentences, the most important first; at least one */
+    struct summary summary;        /* the four numbers */
+    struct account_texts incident; /* whole sentences: how it began, and how the logs end */
     char source[2048]; /* what was read: "etcd: the logs of A, B and C, 2026-12-23, …" */
     struct account_table table[ACCOUNT_TABLE_COUNT];
     struct account_texts notes;   /* whole sentences: the clocks, other elections, damaged lines */

@@ -260,7 +260,7 @@ static void find_incident(struct wording *self) {
         if (chronicle->analysis != NULL)
             evidence_cite(self, i, partition);
         SAY(self, ".");
-        wording_file(self, &self->account->finding);
+        wording_file(self, &self->account->incident);
 
         if (chronicle->analysis != NULL)
             evidence_precursor(self, i);
@@ -385,11 +385,28 @@ static void next_remark(struct wording *self) {
         SAY(self, "; ");
 }
 
+/* Returns how a node came to lead again without an election.  That depends on how its last lead
+ * ended: only a pause is followed by "resumed". */
+static const char *return_words(const struct chronicle *chronicle, size_t item) {
+    const struct lead *leads = chronicle->leads.data;
+    enum ending ending = ENDING_UNKNOWN;
+    for (size_t i = item; i > 0 && ending == ENDING_UNKNOWN; i--) {
+        if (leads[i - 1].node == leads[item].node)
+            ending = leads[i - 1].ending;
+    }
+
+    if (!chronicle->of_logs || ending == ENDING_PAUSED || ending == ENDING_FROZEN)
+        return "resumed";
+    if (ending == ENDING_DIED || ending == ENDING_STOPPED)
+        return "restarted as the leader";
+    return "led again";
+}
+
 /* Appends what happened to a leader, in the order of time. */
 static void say_course(struct wording *self, size_t item) {
     const struct lead *lead = &self->chronicle->leads.data[item];
     if (lead->resumed)
-        SAY(self, "resumed");
+        SAY(self, "%s", return_words(self->chronicle, item));
 
     if (lead->ready.from_us - lead->from.to_us >= WORTH_TELLING_US) {
         next_remark(self);
@@ -811,6 +828,7 @@ static void free_texts(struct account_texts *texts) {
 
 void account_free(struct account *self) {
     free_texts(&self->finding);
+    free_texts(&self->incident);
     free_texts(&self->notes);
     free_texts(&self->unknown);
     free_texts(&self->details);

@@ -149,10 +149,13 @@ static void put_table(const struct account_table *table, int cols, struct line_s
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
-/* Writes the four numbers, indented.  A line ends only between two of them. */
+/* Writes the four numbers of all incidents together.  A line ends only between two of them. */
 static void put_numbers(const struct summary *summary, int cols, struct line_sink *to) {
-    static const char separator[] = " · ";
+    static const char separator[] = " · ", label[] = "Totals: ";
     struct text numbers = text_local(LINE_BYTES), line = text_local(LINE_BYTES);
+    const char *lead = label;
+    if (summary_value(summary, SUMMARY_FAILOVER) != SUMMARY_UNMEASURED)
+        text_add(&numbers, "longest ");
     summary_describe(summary, 0, &numbers);
     if (summary->leadership != LEADERSHIP_NEVER) {
         text_add(&numbers, separator);
@@ -172,7 +175,11 @@ static void put_numbers(const struct summary *summary, int cols, struct line_sin
             line = text_in(line.data, line.bytes);
         }
 
-        text_addf(&line, "%s%s", line.length > 0 ? separator : "  ", number);
+        if (line.length > 0)
+            text_addf(&line, "%s%s", separator, number);
+        else
+            text_addf(&line, "%-*s%s", (int)strlen(label), lead, number);
+        lead = "";
     }
 
     to->put(to, line.data);
@@ -181,6 +188,7 @@ static void put_numbers(const struct summary *summary, int cols, struct line_sin
 void account_text_story(const struct account *account, int cols, struct line_sink *to) {
     put_each("", &account->finding, cols, to);
     put_numbers(&account->summary, cols, to);
+    put_each("", &account->incident, cols, to);
     to->put(to, "");
     put_wrapped("", account->source, cols, to);
 

@@ -140,7 +140,7 @@ void evidence_precursor(struct wording *self, size_t lead) {
         wording_time(self, "Before that, at ", entry->at);
         SAY(self, ", %s warned of %s.", wording_name(self, entry->member),
             words[0] != '\0' ? words : "trouble");
-        wording_file(self, &self->account->finding);
+        wording_file(self, &self->account->incident);
         return;
     }
 
@@ -155,7 +155,7 @@ void evidence_precursor(struct wording *self, size_t lead) {
         wording_time(self, "Before that, at ", absence->from);
         SAY(self, ", %s %s.", wording_name(self, absence->member),
             ending_table[absence->kind].words);
-        wording_file(self, &self->account->finding);
+        wording_file(self, &self->account->incident);
         return;
     }
 }
@@ -202,7 +202,7 @@ void evidence_last_attempt(struct wording *self) {
         SAY(self, " in %s %u", analysis->system->term, term);
 
     SAY(self, ". The outcome is not in these logs.");
-    wording_file(self, &self->account->finding);
+    wording_file(self, &self->account->incident);
 }
 
 /* ---- what the logs cannot tell --------------------------------------------------------------- */
