@@ -179,6 +179,9 @@ static void add_measured_case(struct junit *junit, const struct survey *survey,
     junit_output(junit, numbers.data);
     if (remark.length > 0)
         junit_output(junit, remark.data);
+    if (row->violated && !survey->strict)
+        junit_output(junit, "This fault would fail a run. A survey only measures; with --strict, "
+                            "this test case fails.");
 
     for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
         struct text words = text_local(SURVEY_WORDS_BYTES);
@@ -202,6 +205,14 @@ static void print_junit(FILE *out, const struct survey *survey) {
     }
 
     junit_end(&junit);
+
+    /* XML has no place for the conclusion, which also says what --strict would make of it. */
+    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
+    survey_conclude(survey, &conclusion);
+    if (out == stdout) {
+        fflush(out);
+        print_wrapped(stderr, "", conclusion.data);
+    }
 }
 
 /* ---- any format ------------------------------------------------------------------------- */

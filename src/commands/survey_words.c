@@ -75,6 +75,31 @@ static void describe_detail(const struct survey_detail *detail, struct text *out
     }
 }
 
+/* Returns a time as summary_time() shows it from one second on: to the nearest tenth. */
+static int64_t as_shown_us(int64_t us) {
+    const int64_t tenth_us = US_PER_S / 10;
+    return us < US_PER_S ? us : (us + tenth_us / 2) / tenth_us * tenth_us;
+}
+
+/* Returns the detail of a phase, such that the downtimes of the two phases add up to that in the
+ * table.  They would not by themselves: each is rounded, and the first outage begins with the last
+ * write before the fault.  So the first phase with an outage gets what the other leaves.  Half a
+ * second or more is an outage of its own before the fault, and stays apart. */
+static struct survey_detail detail_to_show(const struct survey_row *row, enum survey_phase phase) {
+    struct survey_detail detail = phase == SURVEY_DURING ? row->during : row->after;
+    const int64_t during_us = row->during.no_writes_us, after_us = row->after.no_writes_us;
+    const int64_t total_us = row->summary.downtime_us;
+    if (during_us == TIME_NEVER || after_us == TIME_NEVER || total_us == SUMMARY_UNMEASURED)
+        return detail;
+
+    const int64_t before_us = total_us - during_us - after_us;
+    const enum survey_phase first = during_us > 0 ? SURVEY_DURING : SURVEY_AFTER;
+    if (phase == first && detail.no_writes_us > 0 && before_us >= 0 && before_us < US_PER_S / 2)
+        detail.no_writes_us =
+            as_shown_us(total_us) - (first == SURVEY_DURING ? as_shown_us(after_us) : 0);
+    return detail;
+}
+
 /* Appends who leads at the end of a row's run, and what became of the writes. */
 static void describe_end(const struct survey_row *row, struct text *out) {
     const uint8_t leader = set_count(row->leaders) == 1 ? set_first(row->leaders) : NODE_NONE;
@@ -106,7 +131,8 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
         describe_end(row, out);
     } else {
         text_addf(out, "%s the fault, ", phase == SURVEY_DURING ? "During" : "After");
-        describe_detail(phase == SURVEY_DURING ? &row->during : &row->after, out);
+        const struct survey_detail detail = detail_to_show(row, phase);
+        describe_detail(&detail, out);
     }
 
     text_add_char(out, '.');

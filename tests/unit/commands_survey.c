@@ -99,6 +99,17 @@ TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
     assert_int_equal(survey_row_exit(&survey, row), EXIT_VIOLATED);
 }
 
+TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
+    struct survey_row *row = record(TIME_NEVER);
+    row->summary.downtime_us = 5980 * US_PER_MS;
+    row->during = (struct survey_detail){ .no_writes_us = 2210 * US_PER_MS };
+    row->after = (struct survey_detail){ .no_writes_us = 3740 * US_PER_MS };
+    EXPECT_TEXT(printed(SURVEY_TEXT, true),
+                "[...] 6.0 s [...]\n"
+                "    During the fault, no durable write was acknowledged for 2.3 s.\n"
+                "    After the fault, no durable write was acknowledged for 3.7 s.\n[...]");
+}
+
 TEST(verbose_tells_the_time_of_the_fault_from_the_time_after_it) {
     record(TIME_NEVER);
     EXPECT_TEXT(printed(SURVEY_TEXT, true),
