@@ -18,10 +18,9 @@ void judge_writes_check(struct monitor *monitor) {
     if (monitor->state.writes.lost <= monitor->may_lose)
         return;
 
-    /* The violation's text has only its heading; writes_describe() adds how many writes were
-     * acknowledged and how many of them are lost. */
+    /* The violation's text has only its heading; writes_describe_loss() adds the rest. */
     struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
-    writes_describe(&monitor->state.writes, &text);
+    writes_describe_loss(&monitor->state.writes, &text);
     monitor->may_lose = monitor->state.writes.lost;
 }
 

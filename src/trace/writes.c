@@ -353,16 +353,9 @@ static void describe_span(struct write_span span, struct text *out) {
         text_addf(out, " from %s to %s", from.data, to.data);
 }
 
-/* Writes how many writes were acknowledged and how many of them are lost, with where and when
- * each node took those.  It says that none is lost only once they have been read back. */
-void writes_describe(const struct writes *self, struct text *out) {
+/* Writes where and when each node took the writes that are lost. */
+static void describe_lost_spans(const struct writes *self, struct text *out) {
     const char *before = ", written";
-    text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
-    if (self->lost > 0)
-        text_addf(out, ", %s of them lost", short_count(self->lost).data);
-    else if (writes_read_back(self))
-        text_add(out, ", none of them lost");
-
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (self->node[i].lost == 0)
             continue;
@@ -370,6 +363,23 @@ void writes_describe(const struct writes *self, struct text *out) {
         describe_span(self->node[i].lost_span, out);
         before = ",";
     }
+}
+
+/* Writes how many writes were acknowledged and how many of them are lost.  It says that none is
+ * lost only once they have been read back. */
+void writes_describe(const struct writes *self, struct text *out) {
+    text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
+    if (self->lost > 0)
+        text_addf(out, ", %s of them lost", short_count(self->lost).data);
+    else if (writes_read_back(self))
+        text_add(out, ", none of them lost");
+    describe_lost_spans(self, out);
+}
+
+void writes_describe_loss(const struct writes *self, struct text *out) {
+    text_addf(out, "%s acknowledged write%s lost so far", short_count(self->lost).data,
+              plural(self->lost));
+    describe_lost_spans(self, out);
 }
 
 /* Writes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
