@@ -18,6 +18,7 @@ import http.client
 import json
 import os
 import platform
+import re
 import subprocess
 import sys
 import time
@@ -48,6 +49,10 @@ def key(text):
 def version():
     words = subprocess.check_output(["etcd", "--version"], text=True).split()
     print("etcd", words[words.index("Version:") + 1])
+    defaults = subprocess.getoutput("etcd --help")  # this file changes none of them
+    for name, value in re.findall(r"--(heartbeat-interval|election-timeout|pre-vote) '(\w+)'",
+                                  defaults):
+        print(f"{name}={value}")
 
 
 def start():

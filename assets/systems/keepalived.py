@@ -28,6 +28,7 @@ from pathlib import Path
 ADDRESS, PORT = "10.77.0.250", 7000
 VRRP, VRRP_GROUP, IP_FREEBIND = 112, "224.0.0.18", 15
 SHORT_SETTINGS = {"version": "3", "advert_int": "0.5"}  # version 2 has only whole seconds
+TIMEOUTS = SHORT_SETTINGS if os.getenv("TIMEOUTS") == "short" else {}
 WRITES = Path(os.getenv("SHARED_DIR", ""), "writes")
 
 
@@ -35,7 +36,7 @@ def settings():
     """Understands `name`, `name=value`, `'name value'` and `--name NUMBER`."""
     found = {"state": "BACKUP", "interface": "eth0", "virtual_router_id": "1",
              "priority": str(max(1, 210 - 10 * int(os.environ["NUMBER"]))),
-             **(SHORT_SETTINGS if os.environ["TIMEOUTS"] == "short" else {})}
+             **TIMEOUTS}
     for line in re.sub(r"\n(?=\d)", " ", "\n".join(sys.argv[2:])).splitlines():
         name, _, value = line.lstrip("-").replace("=", " ", 1).partition(" ")
         found[name] = value
@@ -44,6 +45,8 @@ def settings():
 
 def version():
     print("keepalived", re.search(r"Keepalived v(\S+)", subprocess.getoutput("keepalived -v"))[1])
+    for name, value in TIMEOUTS.items():
+        print(f"{name}={value}")
 
 
 def serve():

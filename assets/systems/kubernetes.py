@@ -34,6 +34,7 @@ WRITES = "/api/v1/namespaces/default/configmaps"
 COMPETES, LEADS = Path("/run/competes"), Path("/run/leads")  # they exist while the scheduler does
 SHORT = ["--leader-elect-lease-duration=3s", "--leader-elect-renew-deadline=2s",
          "--leader-elect-retry-period=0.5s"]
+TIMEOUTS = SHORT if ENV.get("TIMEOUTS") == "short" else []
 TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 API = http.client.HTTPSConnection(API_NODE, 6443, timeout=1, context=TLS)
@@ -57,6 +58,8 @@ def version():
         sys.exit("kube-apiserver, etcd or openssl is missing")
     print(subprocess.check_output(["kube-scheduler", "--version"], text=True).replace(" v", " "),
           end="")
+    for flag in TIMEOUTS:
+        print(flag.lstrip("-"))
 
 
 def run_api_server():
@@ -101,7 +104,7 @@ def start():
         "users": [{"name": "ring", "user": {"token": "ring"}}],
         "clusters": [{"name": "ring", "cluster": cluster}]}))
     command = ["kube-scheduler", "--kubeconfig=kubeconfig", "--secure-port=0",
-               *(SHORT if ENV["TIMEOUTS"] == "short" else []), *sys.argv[2:]]
+               *TIMEOUTS, *sys.argv[2:]]
     while not request("/readyz"):  # a scheduler that comes too early backs off for long
         time.sleep(0.3)
     stops = []

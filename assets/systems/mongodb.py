@@ -39,6 +39,8 @@ URI = f"mongodb://{','.join(NODES)}/?replicaSet=ring" + "".join(
 
 def version():
     print("MongoDB", subprocess.check_output(["mongod", "--version"], text=True).split()[2][1:])
+    for option in OPTIONS:
+        print(option.replace("--setParameter=", ""))
 
 
 def initiate(mongod, settings):

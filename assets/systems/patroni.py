@@ -34,6 +34,10 @@ SETTINGS = ("ttl=", "loop_wait=", "retry_timeout=", "failsafe_mode=", "check_tim
             "synchronous_mode=", "synchronous_mode_strict=", "synchronous_node_count=",
             "maximum_lag_on_", "primary_st", "master_st", "postgresql.")  # how they begin
 ENV = os.environ
+SHORT = ENV.get("TIMEOUTS") == "short"
+TIMEOUTS = ["ttl=5", "loop_wait=1", "retry_timeout=2",
+            "postgresql.parameters.wal_retrieve_retry_interval=1s"] if SHORT else []
+ETCD_TIMEOUTS = ["--election-timeout=500"] if SHORT else []
 HOSTS = [ENV.get("NODE"), *ENV.get("PEERS", "").split()]
 BIN = max(Path("/usr/lib/postgresql").glob("*/bin/postgres")).parent
 FAILURES = (psycopg2.Error, OSError)
@@ -48,16 +52,14 @@ def version():
         sys.exit("etcd or its Python module is missing")
     postgres = subprocess.check_output([BIN / "postgres", "--version"], text=True).split()[2]
     print(f"PostgreSQL {postgres}, Patroni {metadata.version('patroni')}")
+    print(*TIMEOUTS, *(flag.replace("--", "etcd.") for flag in ETCD_TIMEOUTS), sep="\n")
 
 
 def settings():
     """As in Debian's template, an old primary is rewound or copied anew."""
     result = {"check_timeline": True, "postgresql": {
         "use_pg_rewind": True, "remove_data_directory_on_rewind_failure": True}}
-    if ENV["TIMEOUTS"] == "short":
-        result.update(ttl=5, loop_wait=1, retry_timeout=2)
-        result["postgresql"]["parameters"] = {"wal_retrieve_retry_interval": "1s"}
-    for option in sys.argv[2:]:
+    for option in TIMEOUTS + sys.argv[2:]:
         if not option.startswith(SETTINGS) or "=" not in option:
             sys.exit(f"invalid option {option}: try ttl=20 or postgresql.parameters.NAME=VALUE")
         path, value = option.split("=", 1)
@@ -101,7 +103,7 @@ def start():
         "--initial-cluster", ",".join(f"{host}=http://{host}:2380" for host in HOSTS),
         f"--listen-peer-urls=http://{ip}:2380", f"--initial-advertise-peer-urls=http://{node}:2380",
         "--listen-client-urls=http://0.0.0.0:2379", f"--advertise-client-urls=http://{ip}:2379",
-        "--pre-vote", *(["--election-timeout=500"] if ENV["TIMEOUTS"] == "short" else []),
+        "--pre-vote", *ETCD_TIMEOUTS,
     ], start_new_session=True)  # SIGTERM must not reach it: Patroni needs it for a switchover
     while "." not in get("2379/version").get("etcdcluster", ""):  # or Patroni sleeps for 5 s
         if etcd.poll() is not None:

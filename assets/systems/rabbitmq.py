@@ -30,6 +30,8 @@ import pika
 
 ENV = os.environ
 HOSTS = [ENV.get("NODE"), *ENV.get("PEERS", "").split()]
+SHORT = ["raft.adaptive_failure_detector.poll_interval=1000", "net_ticktime=8"]
+TIMEOUTS = SHORT if ENV.get("TIMEOUTS") == "short" else []
 # Does what `rabbitmqctl eval` does, without starting an Erlang for each question.
 EVALUATOR = """spawn(fun() ->
     {ok, Socket} = gen_udp:open(5600, [{ip, loopback}]),
@@ -51,6 +53,7 @@ MESSAGES = """{ok, Count, _} =
 def version():
     home = Path(shutil.which("rabbitmq-server")).resolve().parent.parent
     print("RabbitMQ", next(home.glob("plugins/rabbit-*")).name.split("-")[1])
+    print(*TIMEOUTS, sep="\n")
 
 
 def start():
@@ -60,8 +63,7 @@ def start():
              "log.console.use_colors=off"]
     for i, host in enumerate(sorted(HOSTS), 1):
         lines.append(f"cluster_formation.classic_config.nodes.{i}=rabbit@{host}")
-    if ENV["TIMEOUTS"] == "short":
-        lines += ["raft.adaptive_failure_detector.poll_interval=1000", "net_ticktime=8"]
+    lines += TIMEOUTS
     Path("rabbitmq.conf").write_text("\n".join(lines + sys.argv[2:]) + "\n")  # the last line counts
     Path(".erlang.cookie").touch(0o600)
     Path(".erlang.cookie").write_text("ring")

@@ -30,6 +30,7 @@ NODE, NODES = os.getenv("NODE"), os.getenv("NODES", "").split()
 SLOTS = ("2-16383", "0", "1")  # of the first three nodes
 SHORT_SETTINGS = {"cluster-node-timeout": 2000, "min-replicas-max-lag": 2,
                   "repl-diskless-sync-delay": 0}
+TIMEOUTS = SHORT_SETTINGS if os.getenv("TIMEOUTS") == "short" else {}
 links = {}
 
 
@@ -88,6 +89,8 @@ def options():
 
 def version():
     print("Redis", re.search(r"v=(\S+)", subprocess.getoutput("redis-server --version"))[1])
+    for name, value in TIMEOUTS.items():
+        print(f"{name}={value}")
 
 
 def first_table():
@@ -106,7 +109,7 @@ def start():
         Path("nodes.conf").write_text("".join(first_table()))
     settings = {"protected-mode": "no", "cluster-enabled": "yes",
                 "cluster-require-full-coverage": "no",
-                **(SHORT_SETTINGS if os.environ["TIMEOUTS"] == "short" else {}), **options()}
+                **TIMEOUTS, **options()}
     Path("redis.conf").write_text("".join(f"{name} {value}\n" for name, value in settings.items()))
     os.execvp("redis-server", ["redis-server", "redis.conf"])
 

@@ -31,6 +31,7 @@ SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "p
                      "master-reboot-down-after-period")
 SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000,
                   "min-replicas-max-lag": 2, "repl-diskless-sync-delay": 0}
+SHORT_TILT_MS = 1000
 links = {}
 
 
@@ -83,11 +84,15 @@ def options():
     return {name: " ".join(values) or '""' for name, *values in lines}
 
 
+def own_settings():
+    return {"quorum": MAJORITY, **(SHORT_SETTINGS if SHORT else {})}
+
+
 def configure():
     first, *others = addresses = [socket.gethostbyname(node) for node in NODES]
-    settings = {**(SHORT_SETTINGS if SHORT else {}), **options()}
+    settings = {**own_settings(), **options()}
     redis = ["protected-mode no"] + [f"replicaof {first} {REDIS}"] * (NODE != NODES[0])
-    sentinel = [f"monitor main {first} {REDIS} {settings.pop('quorum', MAJORITY)}"]
+    sentinel = [f"monitor main {first} {REDIS} {settings.pop('quorum')}"]
     # Sentinel would find the others by itself, but that takes up to ten seconds.
     sentinel += [f"known-replica main {address} {REDIS}" for address in others]
     for number, address in enumerate(addresses, 1):
@@ -104,6 +109,10 @@ def configure():
 
 def version():
     print("Redis", re.search(r"v=(\S+)", subprocess.getoutput("redis-server --version"))[1])
+    for name, value in own_settings().items():
+        print(f"{name}={value}")
+    if SHORT:
+        print(f"tilt-period={SHORT_TILT_MS}")
 
 
 def start():
@@ -123,7 +132,7 @@ def start():
             sys.exit(f"Redis does not start with these options: {' '.join(sys.argv[2:])}")
     if SHORT:  # a Sentinel that was paused does nothing for 30 s; Redis 6 cannot change that
         with contextlib.suppress(OSError, Refused):
-            ask("SENTINEL DEBUG tilt-period 1000", port=SENTINEL)
+            ask(f"SENTINEL DEBUG tilt-period {SHORT_TILT_MS}", port=SENTINEL)
     os.wait()
     sys.exit(1)
 

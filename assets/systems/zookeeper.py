@@ -31,6 +31,10 @@ from kazoo.handlers.threading import KazooTimeoutError
 
 ENV = os.environ
 SHORT = ENV.get("TIMEOUTS") == "short"
+TIMEOUTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}
+if SHORT:
+    TIMEOUTS.update({"tickTime": 400, "cnxTimeout": 1000,
+                     "fastleader.maxNotificationInterval": 1000})
 JARS = Path("/usr/share/java")
 
 
@@ -39,15 +43,16 @@ def version():
     if not jar or not shutil.which("java"):
         sys.exit("ZooKeeper or Java is missing")
     print("ZooKeeper", jar.stem.split("-")[1])
+    for name, value in TIMEOUTS.items():
+        print(f"{name}={value}")
 
 
 def start():
     os.chdir(ENV["NODE_DIR"])
     lines = [f"dataDir={ENV['NODE_DIR']}", "clientPort=2181", "admin.enableServer=false",
-             "4lw.commands.whitelist=*", "tickTime=2000", "initLimit=10", "syncLimit=5"]
+             "4lw.commands.whitelist=*"]
     lines += [f"server.{i}={name}:2888:3888" for i, name in enumerate(ENV["NODES"].split(), 1)]
-    if SHORT:
-        lines += ["tickTime=400", "cnxTimeout=1000", "fastleader.maxNotificationInterval=1000"]
+    lines += [f"{name}={value}" for name, value in TIMEOUTS.items()]
     for option in sys.argv[2:]:
         key, _, value = option.partition("=")
         if not value or key.startswith("-"):

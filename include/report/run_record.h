@@ -10,6 +10,7 @@
 
 #include "base/node.h"
 #include "report/timeline.h"
+#include "scenario/roles.h"
 #include "threads/buffer.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -36,8 +37,10 @@ struct run_record {
     struct trace_header header;
     struct state state;
     struct story story; /* of the current incident */
+    struct role_tracker tracker;
     struct timeline timeline;
     struct record_list actions; /* of struct event: commands, expectations and violations */
+    struct record_list roles;   /* of struct roles, one for each action */
     struct record_list steps;   /* of struct record_step */
     int64_t from_us;            /* 0, unless the earliest events are unknown */
     struct summary summary;     /* after run_record_end(); for logs nothing is measured */
@@ -64,6 +67,8 @@ void run_record_end(struct run_record *self, int64_t now_us);
 /* Return the items of the two lists, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);
 const struct record_step *run_record_steps(const struct run_record *self, int *count);
+/* Returns what the nodes of the action with this index were, if that is a command. */
+const struct roles *run_record_roles(const struct run_record *self, int action);
 /* Is this one of the actions an expectation that was not met, or a violation that nobody asked
  * for? */
 bool run_record_is_failure(const struct event *action);

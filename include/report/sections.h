@@ -13,8 +13,10 @@
 #include "trace/header.h"
 #include "trace/summary.h"
 
-/* Adds what is under test, in few words: "Redis 7.0.15", "raft", "the built-in election". */
+/* Adds what is under test, in few words: "etcd 3.4.23", "raft", "the built-in election". */
 void sections_name_subject(const struct trace_header *header, struct text *out);
+/* The same with the timeouts of a real system, for a title: "etcd 3.4.23, short timeouts". */
+void sections_name_setup(const struct trace_header *header, struct text *out);
 /* Adds a sentence that says what ran, on how many nodes, and in which kind of time. */
 void sections_describe_run(const struct trace_header *header, struct text *out);
 

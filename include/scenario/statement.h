@@ -13,6 +13,7 @@
 #include "scenario/condition.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "trace/state.h"
 
 enum statement_kind {
     STATEMENT_COMMAND,
@@ -74,7 +75,12 @@ struct who_context {
     const struct elect_config *elect;
     uint8_t leader; /* for `leader` */
     uint8_t first;  /* for `next`, `others`, `minority`, `majority`: who led at their first use */
+    struct node_set followers; /* `follower` is one of these; see who_followers() */
 };
+
+/* Returns the nodes other than `leader` that run, are not paused, and have a working link to it.
+ * Without a leader there are none. */
+struct node_set who_followers(const struct state *state, uint8_t leader);
 
 /* Returns the nodes that `words`, a bit for each enum who, stand for.  `minority` and `majority`
  * are computed from the number of nodes: all nodes count as voters. */

@@ -143,6 +143,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 /* What WHO can be besides names: symbol, word, help */
 #define WHO_WORDS(X)                                                                               \
     X(LEADER, "leader", "who leads now")                                                           \
+    X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
     X(NEXT, "next", "the node after the leader")                                                   \
     X(OTHERS, "others", "all but the leader")                                                      \
     X(MINORITY, "minority", "the leader and those after it, the most that are fewer than half")    \

@@ -27,9 +27,11 @@ struct programs {
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     /* Only for a real system (assets/manual/systems.md). */
-    char system[NAME_BYTES]; /* "Redis 7.0.15"; "" for the user's own service */
-    char timeouts[8];        /* "short", or "shipped" for the system's defaults */
-    int64_t max_lost;        /* how many acknowledged writes W1 (durability) lets be lost */
+    char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own service */
+    char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own service */
+    char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
+    char timeouts[8];                  /* "short", or "shipped" for the system's defaults */
+    int64_t max_lost; /* how many acknowledged writes W1 (durability) lets be lost */
     /* Not in the trace; "" and 0 mean the system's own. */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
     int64_t failover_us;                              /* how long a failover takes, P */

@@ -24,10 +24,7 @@ static void add_head(struct document *document, const struct survey *survey, int
     struct text title = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     text_add(&title, "What faults cost ");
-    if (survey->header.programs.system[0] != '\0')
-        header_add_system(&survey->header, &title);
-    else
-        sections_name_subject(&survey->header, &title);
+    sections_name_setup(&survey->header, &title);
 
     survey_describe_method(survey, &method);
     survey_conclude(survey, &conclusion);

@@ -10,6 +10,7 @@
 #include "io/print.h"
 #include "report/document.h"
 #include "report/run_record.h"
+#include "scenario/roles.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
@@ -177,7 +178,10 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     text_add(&command, " -");
     settings_print_program(&settings, &command);
 
-    document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times:");
+    document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times%s:",
+                 record->header.engine == ENGINE_SIM
+                     ? ""
+                     : ", into the nodes that then have the same roles");
     if (!code_open(&code, document))
         return;
 
@@ -189,7 +193,10 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
         struct text statement = text_local(600);
         if (action[i].kind != EVENT_COMMAND || !command_disturbs(action[i].command.kind))
             continue;
-        command_print(&action[i].command, &statement);
+
+        const struct roles *roles = run_record_roles(record, i);
+        roles_print(roles, &action[i].command, &record->header, &statement);
+        print_lines(code.out, roles_warning(roles, &record->header));
         print_timed(code.out, record, action[i].t_us, statement.data);
     }
 

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "report/timeline.h"
+#include "scenario/roles.h"
 #include "threads/buffer.h"
 #include "trace/command.h"
 #include "trace/cuts.h"
@@ -53,6 +54,13 @@ const struct event *run_record_actions(const struct run_record *self, int *count
 const struct record_step *run_record_steps(const struct run_record *self, int *count) {
     *count = (int)(buffer_bytes(&self->steps.items) / sizeof(struct record_step));
     return (const void *)self->steps.items.data;
+}
+
+const struct roles *run_record_roles(const struct run_record *self, int action) {
+    static const struct roles unknown; /* for lack of memory */
+    if ((size_t)action >= buffer_bytes(&self->roles.items) / sizeof(struct roles))
+        return &unknown;
+    return (const struct roles *)(const void *)self->roles.items.data + action;
 }
 
 bool run_record_is_failure(const struct event *action) {
@@ -270,9 +278,11 @@ static void take_logged(struct run_record *self, const struct event *event) {
 }
 
 /* Lists a command, an expectation or a violation, and marks it if it is a fault or a failure. */
-static void take_action(struct run_record *self, const struct event *event) {
+static void take_action(struct run_record *self, const struct event *event,
+                        const struct roles *roles) {
     struct text label = text_local(400);
     add_item(self, &self->actions, event, sizeof *event);
+    add_item(self, &self->roles, roles, sizeof *roles);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
         const struct command *command = &event->command;
@@ -311,6 +321,7 @@ void run_record_event(struct run_record *self, const struct event *event) {
     follow_story(self, event);
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
     state_event(&self->state, event);
+    const struct roles roles = role_tracker_event(&self->tracker, event, &self->state);
 
     switch (event->kind) {
     case EVENT_COMMAND:
@@ -319,7 +330,7 @@ void run_record_event(struct run_record *self, const struct event *event) {
     case EVENT_READY:
         /* The violations in logs repeat what their analysis has found. */
         if (!is_of_logs(self))
-            take_action(self, event);
+            take_action(self, event, &roles);
         break;
     case EVENT_ACKNOWLEDGED:
     case EVENT_LOST:
@@ -388,6 +399,7 @@ void run_record_free(struct run_record *self) {
 
     timeline_free(&self->timeline);
     free(self->actions.items.data);
+    free(self->roles.items.data);
     free(self->steps.items.data);
     free(self);
 }

@@ -8,12 +8,15 @@
 
 #include "base/calendar.h"
 #include "base/error.h"
+#include "base/node.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/version.h"
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
 #include "report/document.h"
+#include "report/explain.h"
 #include "report/run_record.h"
 #include "report/timeline.h"
 #include "scenario/setting.h"
@@ -23,11 +26,14 @@
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/names.h"
+#include "trace/property.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
 #include "why/words.h"
+
+#define MOMENT_US (200 * US_PER_MS) /* two steps of logs so close together are told as one */
 
 static bool is_of_logs(const struct trace_header *header) {
     return subject_info[header->subject].has_log_events;
@@ -35,15 +41,29 @@ static bool is_of_logs(const struct trace_header *header) {
 
 /* ---- the head ---- */
 
+/* Adds the title of a real system and its version, without saying its name twice. */
+static void name_system(const struct programs *programs, struct text *out) {
+    if (text_starts(programs->system, programs->title))
+        text_addf(out, "%s", programs->system);
+    else
+        text_addf(out, "%s (%s)", programs->title, programs->system);
+}
+
 void sections_name_subject(const struct trace_header *header, struct text *out) {
     if (is_of_logs(header))
         text_addf(out, "%s", header->logs.system);
     else if (header->programs.system[0] != '\0')
-        text_addf(out, "%s", header->programs.system);
+        name_system(&header->programs, out);
     else if (subject_info[header->subject].runs_command)
         text_addf(out, "%s", header->programs.command);
     else
         text_add(out, "the built-in election");
+}
+
+void sections_name_setup(const struct trace_header *header, struct text *out) {
+    sections_name_subject(header, out);
+    if (header->programs.system[0] != '\0')
+        text_addf(out, ", %s timeouts", spelling_current(header->programs.timeouts));
 }
 
 void sections_describe_run(const struct trace_header *header, struct text *out) {
@@ -78,7 +98,7 @@ void sections_add_run_title(struct document *document, const struct trace_header
     else
         text_add(&title, "A test of ");
 
-    sections_name_subject(header, &title);
+    sections_name_setup(header, &title);
     sections_describe_run(header, &about);
     sections_add_title(document, title.data, about.data);
 }
@@ -91,10 +111,17 @@ void sections_add_verdict(struct document *document, int exit, const char *reaso
 }
 
 void sections_add_unjudged(struct document *document, const struct unjudged *unjudged) {
-    struct text words = text_local(2000);
-    unjudged_describe(unjudged, &words);
-    if (words.length > 0)
-        document_add(document, BLOCK_REMARK, "Not checked in this run: %s.", words.data);
+    for (enum property property = 0; property < PROPERTY_COUNT; property++) {
+        const enum unjudged_reason why = unjudged->why[property];
+        if (why == UNJUDGED_NOT)
+            continue;
+
+        /* A limit that nobody has set is no gap in the result: the numbers are all there. */
+        if (why != UNJUDGED_RECOVER && why != UNJUDGED_OVERLAP)
+            document_add(document, BLOCK_REMARK, "This test could not check that %s (%s).",
+                         property_info[property].help,
+                         why == UNJUDGED_CLIENT ? "it had no clients" : unjudged_reason(why));
+    }
 }
 
 /* ---- the four numbers ---- */
@@ -245,10 +272,8 @@ static void add_gap(struct document *document, const struct record_list *list, i
                      short_count(list->left_out).data);
 }
 
-/* Adds a table of the commands, the expectations and the violations.  The first command of each
- * kind is explained. */
+/* Adds a table of the commands, the expectations and the violations. */
 static void add_actions(struct document *document, const struct run_record *record) {
-    bool explained[COMMAND_COUNT] = { false };
     int count;
     const struct event *action = run_record_actions(record, &count);
     if (count == 0) {
@@ -256,18 +281,16 @@ static void add_actions(struct document *document, const struct run_record *reco
         return;
     }
 
-    document_add(document, BLOCK_LOG, ">Time\tCommand or check\t~Meaning");
+    document_add(document, BLOCK_LOG, ">Time\tCommand or check\t~What it did");
     for (int i = 0; i < count; i++) {
         const struct command *command = &action[i].command;
-        struct text words = text_local(600);
+        struct text words = text_local(600), effect = text_local(600);
         enum tone tone = run_record_is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
-        const char *meaning = "";
 
         if (action[i].kind == EVENT_COMMAND) {
             command_print(command, &words);
             tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
-            meaning = explained[command->kind] ? "" : command_means(command);
-            explained[command->kind] = true;
+            explain_command(command, run_record_roles(record, i)->leader, &record->header, &effect);
         } else if (action[i].kind == EVENT_EXPECT) {
             event_add_statement(action[i].statement, &record->header.elect.timers, &words);
             text_add(&words, action[i].met ? ": met" : ": not met");
@@ -277,7 +300,7 @@ static void add_actions(struct document *document, const struct run_record *reco
 
         add_gap(document, &record->actions, i);
         document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s",
-                           words_moment(action[i].t_us).data, words.data, meaning);
+                           words_moment(action[i].t_us).data, words.data, effect.data);
     }
 }
 
@@ -297,6 +320,25 @@ static enum tone step_tone(const struct story_step *step) {
     }
 }
 
+/* Adds the time of an event of logs.  A split brain is an event when the newer leader can act, but
+ * the findings count it from the election.  If that was a moment before, the story does, too. */
+static void add_logged_time(const struct logs_header *logs, const struct event *line,
+                            struct text *out) {
+    struct event shown = *line;
+    const enum logged_kind what = line->logged.what;
+    if (line->kind == EVENT_LOG && (what == LOGGED_TWO_ACT || what == LOGGED_TWO_MAY) &&
+        line->t_us - line->earliest_us < MOMENT_US)
+        shown.t_us = line->earliest_us;
+    logged_add_time(logs, &shown, out);
+}
+
+/* Does this step only infer that the node which the step before has elected can act at once? */
+static bool is_ready_at_once(const struct event *line, const struct event *before) {
+    return line->kind == EVENT_LOG && line->logged.what == LOGGED_READY && line->logged.inferred &&
+           before->kind == EVENT_LOG && before->logged.what == LOGGED_ELECTED &&
+           before->node == line->node && line->t_us - before->t_us < MOMENT_US;
+}
+
 /* Adds the row for a step of logs, with the line that it comes from. */
 static void add_logged_step(struct document *document, const struct run_record *record,
                             const struct record_step *step) {
@@ -306,7 +348,7 @@ static void add_logged_step(struct document *document, const struct run_record *
     struct names names;
     if (!logs_same_day(logs, 0, record->timeline.end_us))
         logs_add_date(logs, step->line.t_us, &time);
-    logged_add_time(logs, &step->line, &time);
+    add_logged_time(logs, &step->line, &time);
 
     names_fit(&names, &record->header, NAME_BYTES);
     logged_describe(&record->header, &names, &step->line, false, &words);
@@ -340,7 +382,8 @@ void sections_add_story(struct document *document, const struct run_record *reco
         struct text words = text_local(200);
         add_gap(document, &record->steps, i);
         if (of_logs) {
-            add_logged_step(document, record, &step[i]);
+            if (i == 0 || !is_ready_at_once(&step[i].line, &step[i - 1].line))
+                add_logged_step(document, record, &step[i]);
             continue;
         }
 
@@ -375,10 +418,20 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 
 /* ---- settings ---- */
 
+/* Adds a row for each NAME=VALUE that the file of a real system has stated. */
+static void add_configuration(struct document *document, const struct programs *programs) {
+    const char *meaning = "This and the following are the system's own settings, as they were in "
+                          "this test. Others had their defaults, unless an option changed them.";
+    for (const char *rest = programs->configuration; *rest != '\0'; meaning = "") {
+        const int length = (int)strcspn(rest, " "), name = (int)strcspn(rest, "= ");
+        const int value = name < length ? name + 1 : length;
+        document_add(document, BLOCK_ROW, "%.*s\t%.*s\t%s", name, rest, length - value,
+                     rest + value, meaning);
+        rest += length + strspn(rest + length, " ");
+    }
+}
+
 void sections_add_settings_table(struct document *document, const struct trace_header *header) {
-#define X(symbol, member, type, word, letter, argument, help) help,
-    static const char *const meanings[SETTING_COUNT] = { SETTINGS(X) };
-#undef X
     struct settings settings;
     settings_of_run(header, &settings);
 
@@ -389,15 +442,18 @@ void sections_add_settings_table(struct document *document, const struct trace_h
 
     for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
         struct text line = text_local(4 * PROGRAM_BYTES);
-        if (!settings_have(&settings, setting))
+        const char *meaning = explain_setting(setting, header);
+        if (!settings_have(&settings, setting) || meaning == NULL)
             continue;
 
         /* A setting is printed as its word and its value, which a flag does not have. */
         setting_print(&settings, setting, &line);
         const char *blank = strchr(line.data, ' ');
         document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting),
-                     blank != NULL ? blank + 1 : "yes", meanings[setting]);
+                     blank != NULL ? blank + 1 : "yes", meaning);
     }
+
+    add_configuration(document, &header->programs);
 }
 
 void sections_add_settings(struct document *document, const struct trace_header *header) {

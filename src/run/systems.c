@@ -36,6 +36,7 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -53,7 +54,7 @@
 #define FAILOVER_US (3 * US_PER_S) /* how long a failover may take, unless that is given */
 #define OVERLAP_US (2 * US_PER_S)  /* two may seem to lead so long: far above polling's delay */
 #define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
-enum { NODES_DEFAULT = 3 };
+enum { NODES_DEFAULT = 3, VARIABLES_BYTES = 80 };
 
 /* ---- the file --------------------------------------------------------------------------- */
 
@@ -180,18 +181,63 @@ static enum err write_call(const struct system_file *file, const char *command, 
 
 /* ---- is it installed? ------------------------------------------------------------------- */
 
-/* Calls the file with `version`, and puts the first line of its output into programs->system.
- * If that fails, the system is taken not to be installed, and the result is ERR_USAGE. */
-static enum err find_version(const struct system_file *file, struct programs *programs,
-                             struct err_info *info) {
-    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
+/* Do the user's options mention this name as a whole word, perhaps after dashes or a dot? */
+static bool is_overridden(const struct system_file *file, const char *name) {
+    for (const char *at = file->options; (at = strstr(at, name)) != NULL; at++) {
+        const char *before = at;
+        while (before > file->options && before[-1] == '-')
+            before--;
+
+        /* strchr() also finds the NUL at the end of the options. */
+        if ((before == file->options || strchr(" '.=", before[-1]) != NULL) &&
+            strchr(" '=", at[strlen(name)]) != NULL)
+            return true;
+    }
+
+    return false;
+}
+
+/* Adds a line NAME=VALUE of the output of `version` to the configuration.  A value that an option
+ * replaces is left out, and so is a line that does not fit whole. */
+static void add_setting(const struct system_file *file, const char *line, size_t length,
+                        struct text *configuration) {
+    struct text setting = text_local(PROGRAM_BYTES), name = text_local(PROGRAM_BYTES);
+    text_addf(&setting, "%.*s", (int)length, line);
+    text_add_n(&name, setting.data, strcspn(setting.data, "="));
+    if (name.length == 0 || name.length == setting.length || is_overridden(file, name.data) ||
+        configuration->length + setting.length + 2 > configuration->bytes)
+        return;
+
+    text_add(configuration, configuration->length > 0 ? " " : "");
+    text_add(configuration, setting.data);
+}
+
+/* Adds the variables that `version` gets besides PATH, each after a NUL. */
+static void add_variables(const struct programs *programs, uint8_t nodes, char *out, size_t bytes) {
+    struct text timeouts = text_in(out, bytes / 2);
+    text_addf(&timeouts, "TIMEOUTS=%s", programs->timeouts);
+
+    struct text names = text_in(out + timeouts.length + 1, bytes / 2 - 1);
+    text_add(&names, "NODES=");
+    for (uint8_t node = 0; node < nodes; node++)
+        text_addf(&names, "%s%s", node > 0 ? " " : "", node_name(node));
+}
+
+/* Calls the file with `version`, and puts the first line of its output into programs->system, and
+ * the others into programs->configuration.  If that fails, the system is taken not to be installed,
+ * and the result is ERR_USAGE. */
+static enum err find_version(const struct system_file *file, uint8_t nodes,
+                             struct programs *programs, struct err_info *info) {
+    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES + VARIABLES_BYTES] = "";
 
     /* `variables` is a list of NAME=value for the environment, which ends with a second NUL.
      * The process has no pipes (-1) until it is started. */
-    struct text path = text_in(variables, sizeof variables - 1), output = text_local(150);
+    struct text path = text_in(variables, SYSTEM_PATH_BYTES), output = text_local(150);
+    struct text configuration = text_in(programs->configuration, sizeof programs->configuration);
     struct process process = { .in = -1, .out = -1, .variables = variables };
     text_add(&path, "PATH=");
     add_path(file, &path);
+    add_variables(programs, nodes, variables + path.length + 1, VARIABLES_BYTES);
     enum err err = programs_open(info);
     if (err == ERR_NONE)
         err = write_call(file, programs->command, "version", call, info);
@@ -209,12 +255,15 @@ static enum err find_version(const struct system_file *file, struct programs *pr
         got = process_read_line(&process, &line, &length);
         if (got == PROCESS_LINE && output.length == 0)
             text_add_n(&output, line, length);
+        else if (got == PROCESS_LINE)
+            add_setting(file, line, length, &configuration);
         if (got == PROCESS_NOTHING)
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
     if (got == PROCESS_ENDED && process.status == 0 && output.length > 0) {
         text_copy(programs->system, sizeof programs->system, output.data);
+        text_copy(programs->title, sizeof programs->title, value_of(file, "system").data);
         process_close(&process);
         return ERR_NONE;
     }
@@ -242,7 +291,7 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 
     /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
     (void)find_file(name, &file);
-    (void)find_version(&file, &programs, &info);
+    (void)find_version(&file, NODES_DEFAULT, &programs, &info);
     text_add(version, programs.system);
     text_add(install, value_of(&file, "install").data);
 }
@@ -320,7 +369,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     if (!shipped)
         text_copy(programs->timeouts, sizeof programs->timeouts, "short");
 
-    return has_file ? find_version(&file, programs, info) : ERR_NONE;
+    return has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;
 }
 
 /* ---- running it ------------------------------------------------------------------------- */

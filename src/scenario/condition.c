@@ -367,7 +367,9 @@ static struct node_set resolve(const struct condition *self, int list,
         return set_all(state->elect.nodes);
 
     /* `leader` means whoever leads now; `next`, `others` and the like refer to the pinned one. */
-    const struct who_context context = { &state->elect, state_leader(state, now_us), watch->first };
+    const uint8_t leader = state_leader(state, now_us);
+    const struct who_context context = { &state->elect, leader, watch->first,
+                                         who_followers(state, leader) };
     return set_or(list == WHO ? self->who : self->among,
                   who_nodes(&context, self->words.who[list]));
 }

@@ -79,7 +79,8 @@ static int64_t due_us(const struct player *self) {
  * if it cannot be resolved yet. */
 static int commands_of(const struct player *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const struct who_context context = { &self->state->elect, leader, self->watch.first };
+    const struct who_context context = { &self->state->elect, leader, self->watch.first,
+                                         who_followers(self->state, leader) };
     return statement_commands(current(self), &context, out);
 }
 

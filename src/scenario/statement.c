@@ -34,7 +34,9 @@
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "trace/command.h"
+#include "trace/cuts.h"
 #include "trace/header.h"
+#include "trace/state.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 
@@ -293,6 +295,24 @@ static bool has(uint8_t words, enum who who) {
     return (words >> who & 1u) != 0;
 }
 
+struct node_set who_followers(const struct state *state, uint8_t leader) {
+    if (leader == NODE_NONE)
+        return SET_EMPTY;
+    return set_without(set_and(state_awake(state), cuts_mutual(&state->cuts, leader)), leader);
+}
+
+/* Returns the first of the followers after the leader in the ring, as a set that may be empty. */
+static struct node_set first_follower(const struct who_context *self) {
+    uint8_t node = self->leader;
+    for (int place = 0; place < self->elect->nodes && node != NODE_NONE; place++) {
+        if (set_has(self->followers, node))
+            return set_of(node);
+        node = self->elect->next[node];
+    }
+
+    return SET_EMPTY;
+}
+
 /* Returns the nodes that the words stand for.  It walks the ring from self->first, the leader at
  * place 0.  The minority is the first (nodes - 1) / 2 places, and the majority is the rest.
  * This counts all nodes as voters, whatever the quorum policy, the membership or their health. */
@@ -301,6 +321,8 @@ struct node_set who_nodes(const struct who_context *self, uint8_t words) {
     struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
     if (has(words, WHO_LEADER) && self->leader != NODE_NONE)
         found = set_with(found, self->leader);
+    if (has(words, WHO_FOLLOWER))
+        found = set_or(found, first_follower(self));
 
     uint8_t node = self->first;
     for (int place = 0; place < nodes && node != NODE_NONE; place++) {
@@ -358,7 +380,10 @@ int statement_commands(const struct statement *self, const struct who_context *c
 
     for (int i = 0; i < NODES_MAX; i++) {
         /* `next`, `others`, `minority` and `majority` are relative to context->first. */
-        const bool pinned = (words[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
+        const bool pinned =
+            (words[i] & ~(1u << WHO_LEADER | 1u << WHO_FOLLOWER | 1u << WHO_ALL)) != 0;
+        if (has(words[i], WHO_FOLLOWER) && set_is_empty(first_follower(context)))
+            return 0;
         if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE)
             return 0;
         if (pinned && context->first == NODE_NONE)
@@ -429,10 +454,10 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         if (is_command)
             named = set_or(self->command.who, self->command.group[i]);
 
-        /* A list can be empty only if it has neither a name nor `leader`.  Of the other words,
+        /* A list can be empty only if it has no name, `leader` or `follower`.  Of the other words,
          * only `minority` can mean nobody: in a ring of two. */
-        const bool only_words =
-            words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named);
+        const bool only_words = words->who[i] != 0 && !has(words->who[i], WHO_LEADER) &&
+                                !has(words->who[i], WHO_FOLLOWER) && set_is_empty(named);
         if (only_words && set_is_empty(meant))
             return statement_fail(error, 1, "`minority` is nobody in a ring of %u nodes", nodes);
         if (only_words && set_is_empty(set_minus(meant, taken)))

@@ -171,6 +171,8 @@ static const struct json_field header_fields[] = {
     TIME("recover_us", programs.recover_us, SET),
     TIME("max_outage_us", max_outage_us, SET),
     FIELD("system", TEXT, programs.system, SET),
+    FIELD("system_title", TEXT, programs.title, SET),
+    FIELD("configuration", TEXT, programs.configuration, SET),
     FIELD("timeouts", TEXT, programs.timeouts, SET),
     FIELD("clients", BOOL, has_clients, SET),
     NUMBER("max_lost", programs.max_lost, SET),

@@ -13,7 +13,7 @@ import time
 
 verb, options = sys.argv[1], sys.argv[2:]
 if verb == "version":
-    sys.exit(print("Notebook 1.0"))
+    sys.exit(print("Notebook 1.0", "pages=1", sep="\n"))
 path, link = os.environ["SHARED_DIR"] + "/notes", socket.socket(type=socket.SOCK_DGRAM)
 leads = os.environ["NODE"] == "A"
 

@@ -119,7 +119,7 @@ TEST(blanks_comments_and_order_do_not_matter) {
 #define ALL_WORDS                                                                                  \
     COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
                   "end"
-#define NODE_WORDS "a node (A to E), leader, next, others, minority, majority"
+#define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority"
 #define WHO "one of " NODE_WORDS " or all"
 #define CONDITION_LIST "leader, no leader, agreement, stable, role, term, lease, violation"
 #define ENDS "the line ends here, but expected "
@@ -172,8 +172,9 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
           "partition A B | => 16: " ENDS WHO "\n"
           "partition A | | B => 15: expected " WHO ", not `|`\n"
           "partition A | A => 15: `A` is named twice\n"
-          "partition A B C D E | => 22: " ENDS "one of leader, next, others, [...] or all\n"
-          "partition leader | B leader => 22: [...] E), next, [...], | or [...], not `leader`\n"
+          "partition A B C D E | => 22: " ENDS
+          "one of leader, follower, next, others, [...] or all\n"
+          "partition leader | B leader => 22: [...] E), follower, [...], | or [...], not `leader`\n"
           "heal A => 7: " ENDS WHO "\n"
           "heal A > B => 8: expected " WHO ", not `>`\n"
           "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
@@ -328,6 +329,15 @@ static void resolve(const char *line, struct text *out) {
     }
 }
 
+TEST(follower_is_the_first_node_after_the_present_leader_that_can_follow_it) {
+    context.followers = set_with(set_of(1), 2);
+    STORY(resolve, "ring ABCDE\nleader D first A\n"
+                   "kill follower => kill B\n"
+                   "partition leader follower => partition B D\n");
+    context.followers = SET_EMPTY;
+    STORY(resolve, "kill follower => nothing\n");
+}
+
 TEST(words_for_nodes_depend_on_the_leader_and_the_order_of_the_ring) {
     STORY(resolve, "ring ABCDE\nleader D\n"
                    "kill leader        => kill D\n"
@@ -396,17 +406,18 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
           "riddle,stop-clock,slow,end\n"
           "d_                     => delay,duplicate,drift,disk\n"
           "kill_                  => kill\n"
-          "kill _                 => A,B,C,leader,next,others,minority,majority,all\n"
-          "kill A _               => B,C,leader,next,others,minority,majority,all,mid-answer\n"
-          "kill A B C _           => leader,next,others,minority,majority,all,mid-answer\n"
+          "kill _                 => A,B,C,leader,follower,next,others,minority,majority,all\n"
+          "kill A _               => "
+          "B,C,leader,follower,next,others,minority,majority,all,mid-answer\n"
+          "kill A B C _           => leader,follower,next,others,minority,majority,all,mid-answer\n"
           "kill m_                => minority,majority\n"
           "pause A be_            => before-write\n"
-          "partition minority _   => A,B,C,leader,next,others,majority,all,|\n"
-          "partition A |_         => B,C,leader,next,others,minority,majority,all\n"
-          "cut A _                => >,B,C,leader,next,others,minority,majority,all\n"
+          "partition minority _   => A,B,C,leader,follower,next,others,majority,all,|\n"
+          "partition A |_         => B,C,leader,follower,next,others,minority,majority,all\n"
+          "cut A _                => >,B,C,leader,follower,next,others,minority,majority,all\n"
           "cut others > l_        => leader\n"
-          "heal _                 => A,B,C,leader,next,others,minority,majority,all\n"
-          "loss 5 _               => A,B,C,leader,next,others,minority,majority,all\n"
+          "heal _                 => A,B,C,leader,follower,next,others,minority,majority,all\n"
+          "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,all\n"
           "ask kill l_            => leader\n"
           "wait _                 => key,leader,no leader,agreement,[...],violation,write refused\n"
           "wait role A p_         => pre-candidate,paused\n"
@@ -415,7 +426,8 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
           "expect n_              => no leader,never leader,nothing lost\n"
           "expect no _            => leader\n"
           "expect leader i_       => in\n"
-          "expect leader A in A _ => B,C,leader,next,others,minority,majority,all,within,for\n"
+          "expect leader A in A _ => "
+          "B,C,leader,follower,next,others,minority,majority,all,within,for\n"
           "expect violation L_    => L1,L2,L3\n"
           "expect stable _        => for\n");
     FOR_EACH (no_offer, "loss _", "kill A # _", "xyzzy _", "kill A A _", "kill \xFF _", "end _")
@@ -425,7 +437,8 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
 TEST(completion_ignores_what_follows_the_cursor_and_describes_what_it_cannot_offer) {
     STORY(complete, "kill le_ everything => leader");
     assert_int_equal(offered.start, strlen("kill "));
-    EXPECT_TEXT(offered.hint, "one of a node (A to C), leader, next, others, [...] or all");
+    EXPECT_TEXT(offered.hint,
+                "one of a node (A to C), leader, follower, next, others, [...] or all");
     STORY(complete, "delay _");
     EXPECT_TEXT(offered.hint, "a duration such as 200ms or 1.5s");
 }

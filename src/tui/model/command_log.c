@@ -27,6 +27,7 @@
 #include "election/timers.h"
 #include "io/print.h"
 #include "ring/ring.h"
+#include "scenario/roles.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
@@ -135,11 +136,14 @@ void command_log_event(struct command_log *self, const struct event *event,
         self->digest = command_log_digest_add(command_log_digest_add(self->digest, event->t_us),
                                               (int64_t)event->kind * 256 + event->node);
 
+    const struct roles roles = role_tracker_event(&self->tracker, event, state);
     if (event->kind == EVENT_COMMAND) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
         self->commanded_us = event->t_us;
-        if (!self->cut)
+        if (!self->cut) {
             self->row[self->count - 1].command = event->command;
+            self->row[self->count - 1].roles = roles;
+        }
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
@@ -460,11 +464,12 @@ void command_log_write(const struct command_log *self, const struct state *state
         const int64_t t_us = scenario_us(state, header, row->t_us);
         struct text text = text_local(500);
         if (row->kind == RECORDED_COMMAND)
-            command_print(&row->command, &text);
+            roles_print(&row->roles, &row->command, header, &text);
         else
             text_add(&text, row->text);
 
         ENSURE(!text.cut);
+        print_lines(out, roles_warning(&row->roles, header));
         print(out, "%s%s %s\n", comment(row), short_duration(t_us).data, text.data);
     }
 

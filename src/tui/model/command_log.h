@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "base/node.h"
+#include "scenario/roles.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -23,6 +24,7 @@ struct command_log {
     uint32_t broken;      /* a bit for each property that was ever violated */
     int64_t commanded_us; /* of the last command */
     uint32_t digest;      /* of what happened when and to which node */
+    struct role_tracker tracker;
     struct recorded {
         int64_t t_us;
         enum recorded_kind {
@@ -34,6 +36,7 @@ struct command_log {
         } kind;
         enum property property;
         struct command command;
+        struct roles roles; /* of the nodes of `command` */
         char text[120];
     } row[RECORDED_MAX];
 };

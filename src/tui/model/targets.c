@@ -79,7 +79,7 @@ struct node_set targets_minority(const struct dashboard *d) {
     const uint8_t first = leader != NODE_NONE ? leader : d->selected;
 
     /* The nodes that the word `minority` would mean in a scenario, starting from `first`. */
-    const struct who_context whom = { elect, leader, first };
+    const struct who_context whom = { .elect = elect, .leader = leader, .first = first };
     const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
     const struct node_set live = state_live(state);
     struct node_set side = set_of(first);

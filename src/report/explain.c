@@ -1,0 +1,193 @@
+/* The sentences of a report about what was done to a cluster, and about how it was set up. */
+#include "report/explain.h"
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/subject.h"
+
+/* ---- commands ---- */
+
+/* Adds the names of some nodes, and marks the leader: "A (the leader) and C". */
+static void add_nodes(struct node_set nodes, struct node_set leader, struct text *out) {
+    int done = 0;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(nodes, node))
+            continue;
+
+        text_add_separator(out, done++, set_count(nodes), " and ");
+        text_addf(out, "%s%s", node_name(node), set_has(leader, node) ? " (the leader)" : "");
+    }
+}
+
+static void explain_partition(const struct command *command, struct node_set leader,
+                              struct node_set rest, struct text *out) {
+    text_add(out, "The network was split into sides that could not reach each other: ");
+    for (int i = 0; i < command->group_count; i++) {
+        text_add(out, i > 0 ? "; " : "");
+        add_nodes(command->group[i], leader, out);
+        rest = set_minus(rest, command->group[i]);
+    }
+
+    text_add(out, set_is_empty(rest) ? "" : "; ");
+    add_nodes(rest, leader, out);
+}
+
+/* Explains a command about one link, or about all of them. */
+static void explain_links(const struct command *command, struct node_set leader, struct text *out) {
+    const bool both_ways =
+        command->kind == COMMAND_HEAL || (command->kind == COMMAND_CUT && !command->one_way);
+    if (command->from == NODE_NONE || command->to == NODE_NONE) {
+        text_add(out, "Between all nodes");
+    } else {
+        text_add(out, both_ways ? "Between " : "From ");
+        add_nodes(set_of(command->from), leader, out);
+        text_add(out, both_ways ? " and " : " to ");
+        add_nodes(set_of(command->to), leader, out);
+    }
+
+    const char *fate = command->kind == COMMAND_LOSS        ? "dropped"
+                       : command->kind == COMMAND_DUPLICATE ? "delivered twice"
+                                                            : "delivered out of order";
+    if (command->kind == COMMAND_HEAL)
+        text_add(out, ", messages got through again");
+    else if (command->kind == COMMAND_CUT)
+        text_add(out, ", all messages were dropped");
+    else if (command->kind == COMMAND_DELAY && command->delay_us == 0)
+        text_add(out, ", messages were no longer delayed");
+    else if (command->kind == COMMAND_DELAY)
+        text_addf(out, ", messages took %s longer", short_time(command->delay_us).data);
+    else
+        text_addf(out, ", %s of the messages were %s",
+                  short_decimal(command->ppm, PPM_PER_ONE / 100).data, fate);
+}
+
+static const char *effect_on_disk(const struct command *command) {
+    if (command->fails)
+        return "could no longer sync to disk";
+    if (command->hangs)
+        return "had to wait without end for each write to disk";
+    if (command->delay_us > 0)
+        return text_temp("had to wait %s for each sync to disk",
+                         short_time(command->delay_us).data);
+    return "could write to disk as usual again";
+}
+
+/* Returns what a command did to its nodes, in words that follow the names of one or of many. */
+static const char *effect_on_nodes(const struct command *command) {
+    switch (command->kind) {
+    case COMMAND_KILL:
+        return command->mid_answer ? "lost power in the middle of the next answer"
+                                   : "stopped at once, as in a power loss";
+    case COMMAND_REVIVE:
+        return "started again if down, with the data on disk";
+    case COMMAND_STALL:
+        return command->mid_write ? "paused between the next check of the lease and the write"
+                                  : "paused, like a suspended virtual machine";
+    case COMMAND_WAKE:
+        return "continued after a pause";
+    case COMMAND_RESIGN:
+        return "received the request to give up the leadership";
+    case COMMAND_TELL:
+        return "received this message from the test bench";
+    case COMMAND_ISOLATE:
+        return "could no longer reach any other node, but kept running";
+    case COMMAND_DRIFT:
+        return command->drift_ppm == 0  ? "kept the right time again"
+               : command->drift_ppm > 0 ? "got a clock that ran fast by so many parts per million"
+                                        : "got a clock that ran slow by so many parts per million";
+    case COMMAND_DISK:
+        return effect_on_disk(command);
+    case COMMAND_SHUTDOWN:
+        return "received SIGTERM, for a graceful shutdown";
+    default:
+        return "suffered this fault";
+    }
+}
+
+void explain_command(const struct command *command, struct node_set leader,
+                     const struct trace_header *header, struct text *out) {
+    if (command->kind == COMMAND_NOTE)
+        return;
+
+    if (command->kind == COMMAND_READ) {
+        text_add(out, "The clients were told to read back all acknowledged writes");
+    } else if (command->kind == COMMAND_PARTITION) {
+        explain_partition(command, leader, set_all(header->elect.nodes), out);
+    } else if (command_affects_links(command->kind)) {
+        explain_links(command, leader, out);
+    } else if (command->kind == COMMAND_REVIVE && set_count(command->who) == header->elect.nodes) {
+        text_add(out, "Every node that was down started again, with the data on its disk");
+    } else {
+        add_nodes(command->who, leader, out);
+        text_addf(out, " %s", effect_on_nodes(command));
+    }
+
+    text_add_char(out, '.');
+}
+
+/* ---- settings ---- */
+
+static const char *explain_quorum(enum quorum_policy policy) {
+    if (policy == QUORUM_NONE)
+        return "A node could lead without any votes.";
+    return policy == QUORUM_ACTIVE ? "A leader needed the votes of most of the live nodes."
+                                   : "A leader needed the votes of most of all nodes.";
+}
+
+const char *explain_setting(enum setting setting, const struct trace_header *header) {
+    static const char *const meanings[SETTING_COUNT] = {
+        [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
+        [SETTING_SEED] = "All random choices of the test bench follow from this number.",
+        [SETTING_HOP] = "The time that a message took from one node to another.",
+        [SETTING_HEARTBEAT] = "The time between two heartbeats of the leader.",
+        [SETTING_LEASE] = "How long a leader could act without new votes.",
+        [SETTING_PROMISE] = "How long a node that had voted would vote for no other.",
+        [SETTING_PRE_VOTE_INTERVAL] = "The time between a node's attempts to become the leader.",
+        [SETTING_HOP_TIMEOUT] = "How long a node waited for its neighbour before it skipped it.",
+        [SETTING_DRIFT] = "The error of the clocks that was allowed for, in parts per million.",
+        [SETTING_BREAK] = "These rules of the election were switched off on purpose.",
+        [SETTING_RING] = "The order in which messages went round the ring.",
+        [SETTING_UNSAFE] = "The timers did not fit each other, on purpose.",
+        [SETTING_PROGRAM] = "The command that each node ran.",
+        [SETTING_NAMES] = "What the program calls node A.",
+        [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
+        [SETTING_OVERLAP] = "The test fails if two nodes claim to lead for longer than this.",
+        [SETTING_RECOVER] = "The test fails if no node leads this long after the last fault.",
+        [SETTING_MAX_OUTAGE] = "The test fails if an outage lasts longer than this.",
+        [SETTING_STATE] = "The command that asked each node for its role.",
+        [SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.",
+        [SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.",
+    };
+    const bool is_system = header->subject == SUBJECT_SYSTEM;
+
+    switch (setting) {
+    case SETTING_QUORUM:
+        return explain_quorum(header->elect.policy);
+    case SETTING_RING:
+        return subject_info[header->subject].has_known_rules ? meanings[setting] : NULL;
+    case SETTING_SEED:
+        return is_system ? NULL : meanings[setting];
+    case SETTING_HOP:
+        return is_system ? "The delay that the test bench added to each packet."
+                         : meanings[setting];
+    case SETTING_PROGRAM:
+        return header->programs.system[0] != '\0'
+                   ? "The name of the setup, and after it any options that the tester gave."
+                   : meanings[setting];
+    case SETTING_TIMEOUTS:
+        return text_equal(header->programs.timeouts, "short")
+                   ? "Long timeouts were shortened where possible, to make the test quick. With "
+                     "the default ones, the times and the losses can be much larger."
+                   : "The system ran with its default timeouts, unless an option changed them.";
+    default:
+        return meanings[setting];
+    }
+}

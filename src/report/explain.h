@@ -1,0 +1,16 @@
+/* Explains commands and settings to a reader who does not know ringleader.  The help of the
+ * options says what one may give; these words say what was the case in one run. */
+#pragma once
+
+#include "base/node.h"
+#include "base/text.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/header.h"
+
+/* Adds a sentence about what a command did.  `leader` has the node that led then, if one did. */
+void explain_command(const struct command *command, struct node_set leader,
+                     const struct trace_header *header, struct text *out);
+
+/* Returns what a setting meant for this run, or NULL if it does not matter to its result. */
+const char *explain_setting(enum setting setting, const struct trace_header *header);

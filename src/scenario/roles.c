@@ -1,0 +1,177 @@
+/* Finds the words, such as `leader` and `follower`, that stand for the nodes of a command.  It
+ * tries them with who_nodes(), which also resolves them when the script is played. */
+#include "scenario/roles.h"
+
+#include <stddef.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+
+#define WORD(who) (1u << WHO_##who)
+
+/* Returns the nodes that a repair has something to do for: those that are down for `revive`, and
+ * so on.  For any other command it returns none. */
+static struct node_set in_need_of(const struct command *command, const struct state *state) {
+    const struct node_set live = state_live(state);
+    if (command->kind == COMMAND_REVIVE)
+        return set_minus(set_all(state->elect.nodes), live);
+    if (command->kind == COMMAND_WAKE)
+        return set_minus(live, state_awake(state));
+    return SET_EMPTY;
+}
+
+/* Does the command repair all the nodes that need it?  Then `all` says the same, whichever nodes
+ * the faults before it have struck. */
+static bool repairs_all(const struct command *command, const struct state *state) {
+    if (command->kind == COMMAND_DISK)
+        return !command->fails && !command->hangs && command->delay_us == 0 &&
+               set_is_empty(state->hung_disks);
+
+    const struct node_set in_need = in_need_of(command, state);
+    return !set_is_empty(in_need) && set_is_empty(set_minus(in_need, command->who));
+}
+
+/* Returns the words that stand for these nodes, or 0 if there are none. */
+static uint8_t words_for(const struct role_tracker *self, const struct state *state,
+                         struct node_set nodes) {
+    static const uint8_t choices[] = {
+        WORD(ALL),    WORD(LEADER),   WORD(FOLLOWER), WORD(LEADER) | WORD(FOLLOWER),
+        WORD(OTHERS), WORD(MINORITY), WORD(MAJORITY),
+    };
+    if (set_is_empty(self->leader))
+        return set_equal(nodes, set_all(state->elect.nodes)) ? WORD(ALL) : 0;
+
+    /* `others` and the like refer to the first leader, so they serve only while that one leads. */
+    const uint8_t leader = set_first(self->leader);
+    const bool first_leads = set_is_empty(self->first) || set_equal(self->first, self->leader);
+    struct who_context context = { &state->elect, leader, first_leads ? leader : NODE_NONE,
+                                   self->followers };
+
+    /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
+     * good as another, so `follower` may stand for any. */
+    if (!subject_info[state->subject].has_known_rules)
+        context.followers = set_and(self->followers, nodes);
+
+    for (size_t i = 0; i < COUNT_OF(choices); i++) {
+        if (set_equal(who_nodes(&context, choices[i]), nodes))
+            return choices[i];
+    }
+
+    return 0;
+}
+
+/* Stores the lists of nodes that a command names, and returns their number. */
+static int lists_of(const struct command *command, struct node_set out[NODES_MAX]) {
+    if (command_affects_links(command->kind)) {
+        if (command->from == NODE_NONE || command->to == NODE_NONE)
+            return 0;
+
+        out[0] = set_of(command->from);
+        out[1] = set_of(command->to);
+        return 2;
+    }
+
+    out[0] = command->who;
+    for (int i = 0; i < command->group_count; i++)
+        out[i] = command->group[i];
+    return command->group_count > 0 ? command->group_count : !set_is_empty(command->who);
+}
+
+/* Returns the group of a partition that is best left unnamed, counted from 1, or 0.  The nodes
+ * that a partition does not name form one more group.  That is the largest without the leader. */
+static uint8_t find_rest(const struct command *command, struct node_set leader, uint8_t nodes) {
+    struct node_set named = SET_EMPTY;
+    uint8_t rest = 0;
+    for (uint8_t i = 0; i < command->group_count; i++) {
+        const struct node_set group = command->group[i];
+        named = set_or(named, group);
+        if (rest == 0 || set_count(group) > set_count(command->group[rest - 1]) ||
+            (set_count(group) == set_count(command->group[rest - 1]) &&
+             set_is_empty(set_and(group, leader))))
+            rest = i + 1;
+    }
+
+    return command->group_count > 1 && set_equal(named, set_all(nodes)) ? rest : 0;
+}
+
+static struct roles find_roles(struct role_tracker *self, const struct command *command,
+                               const struct state *state) {
+    struct roles roles = { .leader = self->leader };
+    struct node_set list[NODES_MAX];
+    const int count = lists_of(command, list);
+    if (repairs_all(command, state)) {
+        roles.who[0] = WORD(ALL);
+        return roles;
+    }
+
+    uint8_t used = 0;
+    roles.rest = find_rest(command, self->leader, state->elect.nodes);
+    for (int i = 0; i < count; i++) {
+        if (i + 1 == roles.rest)
+            continue;
+
+        /* `follower` is one node, so it cannot stand for two different ones. */
+        roles.who[i] = words_for(self, state, list[i]);
+        if (roles.who[i] == 0 || (roles.who[i] & used & WORD(FOLLOWER)) != 0)
+            return (struct roles){ .leader = self->leader, .is_approximate = true };
+        used |= roles.who[i];
+    }
+
+    if ((used & ~WORD(ALL)) != 0 && set_is_empty(self->first))
+        self->first = self->leader;
+    return roles;
+}
+
+struct roles role_tracker_event(struct role_tracker *self, const struct event *event,
+                                const struct state *after) {
+    struct roles roles = { .rest = 0 };
+    if (event->kind == EVENT_COMMAND)
+        roles = find_roles(self, &event->command, after);
+
+    const uint8_t leader = state_leader(after, event->t_us);
+    self->leader = leader != NODE_NONE ? set_of(leader) : SET_EMPTY;
+    self->followers = who_followers(after, leader);
+    return roles;
+}
+
+void roles_print(const struct roles *self, const struct command *command,
+                 const struct trace_header *header, struct text *out) {
+    struct command nameless = *command;
+    struct unresolved words = { .who = { 0 } };
+    int count = 0;
+    for (int i = 0; i < NODES_MAX; i++) {
+        if (self->who[i] != 0)
+            words.who[count++] = self->who[i];
+    }
+
+    /* A command is retold as a whole or not at all, so no name is left beside the words. */
+    if (count > 0 && header->engine != ENGINE_SIM) {
+        nameless.who = SET_EMPTY;
+        nameless.from = nameless.to = NODE_NONE;
+        nameless.group_count = command->group_count > 0 ? (uint8_t)count : 0;
+        for (int i = 0; i < NODES_MAX; i++)
+            nameless.group[i] = SET_EMPTY;
+        command_print_unresolved(&nameless, &words, out);
+    } else {
+        command_print(command, out);
+    }
+}
+
+const char *roles_warning(const struct roles *self, const struct trace_header *header) {
+    /* The built-in election prefers its nodes in a fixed order, so its names mostly stay right. */
+    if (!self->is_approximate || header->engine == ENGINE_SIM ||
+        subject_info[header->subject].has_known_rules)
+        return "";
+
+    if (set_is_empty(self->leader))
+        return "# No node led here. In another run, these names may have other roles.\n";
+    return text_temp("# %s led here. In another run, these names may have other roles.\n",
+                     node_name(set_first(self->leader)));
+}
