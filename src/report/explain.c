@@ -87,7 +87,7 @@ static const char *effect_on_nodes(const struct command *command) {
         return command->mid_answer ? "lost power in the middle of the next answer"
                                    : "stopped at once, as in a power loss";
     case COMMAND_REVIVE:
-        return "started again if down, with the data on disk";
+        return "started again, with the data on disk";
     case COMMAND_STALL:
         return command->mid_write ? "paused between the next check of the lease and the write"
                                   : "paused, like a suspended virtual machine";

@@ -110,6 +110,11 @@ TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
                 "    After the fault, no durable write was acknowledged for 3.7 s.\n[...]");
 }
 
+TEST(a_case_of_junit_that_passes_with_lost_writes_mentions_strict) {
+    record(TIME_NEVER);
+    EXPECT_TEXT(printed(SURVEY_JUNIT, false), "[...]with --strict, this test case fails.[...]");
+}
+
 TEST(verbose_tells_the_time_of_the_fault_from_the_time_after_it) {
     record(TIME_NEVER);
     EXPECT_TEXT(printed(SURVEY_TEXT, true),
