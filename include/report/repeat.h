@@ -18,8 +18,9 @@ void repeat_add_command(struct document *document, const char *command,
 /* Likewise, for the lines of a scenario, each of which ends with a newline. */
 void repeat_add_command_with_lines(struct document *document, const char *command,
                                    const char *lines);
-/* Adds the lines of a scenario as code, without the texts of a lesson. */
-void repeat_add_scenario(struct document *document, const struct scenario *scenario);
+/* Adds a table of the steps of a scenario that a run with this header plays, with real times. */
+void repeat_add_steps(struct document *document, const struct scenario *scenario,
+                      const struct trace_header *header);
 /* Adds a remark on how exactly a run with this header can be repeated. */
 void repeat_add_remark(struct document *document, const struct trace_header *header);
 

@@ -42,7 +42,8 @@ void sections_add_numbers_line(struct document *document, const struct summary *
 void sections_add_numbers_head(struct document *document, const char *first, const char *last);
 void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
                               const struct summary *summary, const char *last);
-/* The legend of such a table: the definitions, and the words that stand in place of a number. */
+/* The legend of the table that was just added: the definitions, and the words that it has in place
+ * of a number. */
 void sections_add_definitions(struct document *document, const struct trace_header *header);
 
 /* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */

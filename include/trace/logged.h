@@ -20,7 +20,7 @@ enum logged_weight {
 
 /* symbol, JSON name, glyph, weight, sentence, short sentence ("": the same).  In a sentence @ is
  * the member, $ the other member, # the message, % the duration and * ", term 3"; a part in []
- * needs another member. */
+ * needs another member, and one in {} a duration. */
 #define LOGGED_KINDS(X)                                                                            \
     X(BEGIN, "begin", "·", DETAIL, "the logs begin", "")                                           \
     X(END, "end", "·", DETAIL, "the logs end", "")                                                 \
@@ -31,7 +31,7 @@ enum logged_weight {
     X(STOPPING, "stopping", "·", STORY, "@ begins a graceful shutdown", "")                        \
     X(STOPS, "stops", "✖", MARK, "@ shuts down", "")                                               \
     X(PAUSES, "pauses", "‖", MARK, "@ is paused, as it logs later", "@ is paused")                 \
-    X(WOKE, "woke", "▸", STORY, "@ logs that it was paused", "@ was paused")                       \
+    X(WOKE, "woke", "▸", STORY, "@ logs that it was delayed{ by %}", "@ was delayed")              \
     X(WARNS, "warns", "!", STORY, "@ warns of #", "@ warns")                                       \
     X(LEADS, "leads", "★", MARK, "@ leads*", "@ leads")                                            \
     X(ELECTED, "elected", "★", MARK, "@ becomes the leader*", "@ takes over")                      \
@@ -40,7 +40,7 @@ enum logged_weight {
     X(LEADS_ON, "leads-on", "★", MARK, "@ leads again*", "@ leads again")                          \
     X(HEARSAY, "hearsay", "★", MARK, "@ probably leads*: others say so", "@ probably leads")       \
     X(CLAIMS, "claims", "·", DETAIL, "@ says that it leads*", "")                                  \
-    X(GIVES_WAY, "gives-way", "☆", MARK, "@ gives way[ to $]", "@ gives way")                      \
+    X(GIVES_WAY, "gives-way", "☆", MARK, "@ steps down[ because of $]", "@ steps down")            \
     X(STEPS_DOWN, "steps-down", "☆", MARK, "@ steps down", "")                                     \
     X(GIVES_UP, "gives-up", "☆", MARK, "@ steps down: it has lost contact", "@ steps down")        \
     X(DIES, "dies", "✖", MARK, "@ probably died", "")                                              \

@@ -862,22 +862,6 @@ static int exit_code_of(const struct sweep_totals *sum, const struct options *op
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
-/* Fills the report, whose verdict is the last line of the text. */
-static void make_report(struct report_job *report, const struct sweep_totals *sum,
-                        const struct sweep_examples *examples, int code) {
-    char verdict[4096] = "";
-    FILE *line = fmemopen(verdict, sizeof verdict - 1, "w");
-    if (line == NULL) {
-        report->document.lacks_memory = true;
-        return;
-    }
-
-    put_verdict(&(struct writer){ .out = line }, sum);
-    fclose(line);
-    verdict[strcspn(verdict, "\n")] = '\0';
-    sweep_report(report, sum, examples, verdict, code);
-}
-
 /* Runs or merges a sweep and prints its sum.  Returns the exit code. */
 static int sweep_main(const struct options *options) {
     static struct sweep_totals sum; /* large, both */
@@ -912,7 +896,7 @@ static int sweep_main(const struct options *options) {
     if (has_result)
         code = exit_code_of(&sum, options, code);
     if (has_result && report_is_wanted(options))
-        make_report(&report, &sum, &examples, code);
+        sweep_report(&report, &sum, &examples, code);
 
     free(sum.failures);
     return report_job_close(&report, code);

@@ -172,11 +172,11 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
         settings_print_program(&scenario->header, &command);
 
     add_whole(&self->document, &command, is_named ? NULL : scenario);
-    if (!is_named)
+    if (!is_named || seeded == NULL)
         return;
 
-    document_add(&self->document, BLOCK_FOLD, "The statements of the scenario");
-    repeat_add_scenario(&self->document, scenario);
+    document_add(&self->document, BLOCK_FOLD, "The steps of the scenario");
+    repeat_add_steps(&self->document, scenario, seeded);
     document_add(&self->document, BLOCK_FOLD_END, "%s", "");
 }
 

@@ -39,7 +39,8 @@ struct run_record *report_job_record(struct report_job *self, const struct trace
 void report_job_discard(struct report_job *self, struct run_record *record);
 
 /* Adds the command that repeats a run or a comparison of one scenario, from the file `source`.
- * With a header, which may be NULL, the command gets its seed. */
+ * With a header, which may be NULL, the command gets its seed, and a scenario that it only names
+ * is followed by its steps. */
 void report_job_add_scenario_command(struct report_job *self, const char *source,
                                      const struct scenario *scenario,
                                      const struct trace_header *seeded);

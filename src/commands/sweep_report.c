@@ -9,6 +9,7 @@
 #include "base/time.h"
 #include "commands/options.h"
 #include "commands/report_job.h"
+#include "election/quorum.h"
 #include "io/version.h"
 #include "report/document.h"
 #include "report/repeat.h"
@@ -22,12 +23,47 @@
 #include "trace/summary.h"
 #include "trace/writes.h"
 
+/* Adds the verdict, which names the first failure, and how far the sweep has come. */
+static void add_verdict(struct document *document, const struct sweep_totals *sum, int exit) {
+    const struct sweep_request *request = &sum->request;
+    const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
+    struct text reason = text_local(2 * EVENT_TEXT_BYTES), extent = text_local(2000);
+    text_addf(&reason, "%s of %s run%s failed.",
+              sum->counts.failed > 0 ? short_count(sum->counts.failed).data : "None",
+              short_count(runs).data, plural(runs));
+    if (sum->described > 0)
+        text_addf(&reason, " Seed %" PRIu64 " violated %s", sum->failures[0].seed,
+                  sum->failures[0].detail);
+    sections_add_verdict(document, exit, reason.data);
+
+    text_addf(&extent, "The sweep has one run of %d", request->plan.nodes_min);
+    if (request->plan.nodes_max > request->plan.nodes_min)
+        text_addf(&extent, " to %d", request->plan.nodes_max);
+    text_add(&extent, " nodes");
+    if (request->plan.programs == NULL)
+        text_addf(&extent, " with quorum %s", quorum_table[request->plan.policy].name);
+    text_addf(&extent, " for each seed from %" PRIu64 " to %" PRIu64 ".", request->first_seed,
+              request->last_seed);
+    if (request->shards > 1)
+        text_addf(&extent, " This is its shard %" PRIu64 "/%" PRIu64 ".", request->shard,
+                  request->shards);
+    if (runs < seeds)
+        text_addf(&extent, " It stopped after %" PRIu64 " of %" PRIu64 " seeds.", runs, seeds);
+    if (sum->missing[0] != '\0')
+        text_addf(&extent, " Still to run: --shard %s.", sum->missing);
+
+    document_add(document, BLOCK_PARAGRAPH, "%s", extent.data);
+    sections_add_unjudged(document, &sum->counts.unjudged);
+}
+
 /* Adds the row of one of the three times.  A single run has no percentiles. */
 static void add_spread(struct document *document, const struct sweep_totals *sum,
                        enum summary_number number) {
     const uint64_t measured = sum->counts.measured[number];
     const struct sweep_worst worst = sum->counts.worst[number];
     struct short_text cell[] = { { "-" }, { "-" }, { "-" }, { "" } };
+    if (measured == 1)
+        cell[0] = cell[1] = short_format("too few runs");
     if (measured > 1) {
         cell[0] = summary_time(histogram_percentile_us(sum->histogram[number], 50));
         cell[1] = summary_time(histogram_percentile_us(sum->histogram[number], 99));
@@ -44,12 +80,21 @@ static void add_spread(struct document *document, const struct sweep_totals *sum
 }
 
 static void add_numbers(struct document *document, const struct sweep_totals *sum) {
+    if (sum->described > 0 && !sum->request.as_found)
+        document_add(document, BLOCK_PARAGRAPH,
+                     "A run that fails is shrunk: faults and nodes are taken away for as long as "
+                     "it still violates the same property. The following table is about the "
+                     "original runs. What is said about a single seed is about its shrunk run, "
+                     "which is another run with other times.");
+
     document_add(document, BLOCK_TABLE,
-                 "In one run\t>p50\t>p99\t>Worst\t>Seed of the worst\t>Runs that have it");
+                 "In one run\t>p50\t>p99\t>Worst\t>Seed of the worst\t>Runs measured");
     for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
         add_spread(document, sum, number);
 
     /* A simulation has no clients, whatever its nodes are. */
+    document_add(document, BLOCK_ROW, "%s\t-\t-\t-\t\t0",
+                 sections_number_title(SUMMARY_LOST_WRITES));
     sections_add_definitions(document, &(struct trace_header){ .has_clients = false });
 }
 
@@ -121,16 +166,19 @@ static void add_example(struct report_job *job, const struct fault_plan *plan) {
 static void add_failure(struct report_job *job, const struct sweep_totals *sum,
                         const struct sweep_failure *failure, const struct fault_plan *plan) {
     struct document *document = &job->document;
-    document_add(document, BLOCK_HEADING, "Seed %" PRIu64, failure->seed);
+    const bool is_shrunk = !sum->request.as_found;
+    document_add(document, BLOCK_HEADING, "Seed %" PRIu64 "%s", failure->seed,
+                 is_shrunk ? ", shrunk" : "");
     sections_add_verdict(document, EXIT_VIOLATED, failure->detail);
     document_add(document, BLOCK_PARAGRAPH,
-                 "The run %s %" PRIu64 " fault%s on %" PRIu64 " nodes, and fails at %s.",
-                 sum->request.as_found ? "has" : "was shrunk to", failure->faults,
-                 plural(failure->faults), failure->nodes, short_time((int64_t)failure->t_us).data);
+                 "The %s has %" PRIu64 " fault%s on %" PRIu64 " nodes, and fails at %s.",
+                 is_shrunk ? "shrunk run" : "run", failure->faults, plural(failure->faults),
+                 failure->nodes, short_time((int64_t)failure->t_us).data);
     if (plan != NULL)
         add_example(job, plan);
 
-    document_add(document, BLOCK_PARAGRAPH, "This runs the seed again:");
+    document_add(document, BLOCK_PARAGRAPH,
+                 "This repeats the original run%s:", is_shrunk ? ", and shrinks it again" : "");
     repeat_add_command(document, failure->replay, NULL);
 }
 
@@ -169,7 +217,7 @@ static void add_merged_command(struct document *document, const struct sweep_req
 }
 
 void sweep_report(struct report_job *job, const struct sweep_totals *sum,
-                  const struct sweep_examples *examples, const char *verdict, int exit) {
+                  const struct sweep_examples *examples, int exit) {
     struct document *document = &job->document;
     const struct programs *programs = sum->request.plan.programs;
     const bool is_merged = options_has(job->options, "merge");
@@ -180,7 +228,7 @@ void sweep_report(struct report_job *job, const struct sweep_totals *sum,
         text_addf(&title, " of %s", programs != NULL ? programs->command : "the built-in election");
 
     sections_add_title(document, title.data, "");
-    sections_add_verdict(document, exit, verdict);
+    add_verdict(document, sum, exit);
     add_numbers(document, sum);
     add_failures(job, sum, examples);
     add_what_was_tried(document, sum);

@@ -4,7 +4,7 @@
 #include "commands/report_job.h"
 #include "run/sweep.h"
 
-/* Fills the job's document.  `verdict` is the last line of the text, and `exit` the exit code.  The
- * examples are run once more for their timelines; merged shards have none. */
+/* Fills the job's document.  `exit` is the exit code.  The examples are run once more for their
+ * timelines; merged shards have none. */
 void sweep_report(struct report_job *job, const struct sweep_totals *sum,
-                  const struct sweep_examples *examples, const char *verdict, int exit);
+                  const struct sweep_examples *examples, int exit);

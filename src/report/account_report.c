@@ -88,6 +88,11 @@ void account_report(struct document *document, const struct account *account,
         /* The commands of a run have a section of their own. */
         if (i != ACCOUNT_FAULTS || record->actions.items.data == NULL)
             add_table(document, &account->table[i]);
+        if (i == ACCOUNT_OUTAGES && account_rows(&account->table[i]) > 1 &&
+            summary->is_range[SUMMARY_DOWNTIME])
+            document_add(document, BLOCK_REMARK,
+                         "Each range is rounded outward, so the rows need not add up exactly to "
+                         "the total downtime.");
     }
 
     add_each(document, BLOCK_PARAGRAPH, &account->notes);

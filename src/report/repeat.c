@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "base/time.h"
+#include "election/timers.h"
 #include "io/print.h"
 #include "report/document.h"
 #include "report/run_record.h"
@@ -62,14 +63,26 @@ static void print_settings(FILE *out, const struct settings *settings) {
     print_lines(out, lines.data);
 }
 
-/* Does the line matter when nobody reads along?  Any line that takes time does. */
+/* Does the line do something when nobody reads along?  The others only take their time. */
 static bool is_played(const struct scenario_line *line) {
     const enum statement_kind kind = line->statement.kind;
     return kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_ASK ||
-           kind == STATEMENT_WAIT || kind == STATEMENT_END || !line->relative ||
-           line->time.amount != 0;
+           kind == STATEMENT_WAIT || kind == STATEMENT_END;
 }
 
+static bool takes_time(const struct scenario_line *line) {
+    return !line->relative || line->time.amount != 0;
+}
+
+/* Adds the statement of a line that is played.  Without a reader, `ask` is a plain command. */
+static void add_statement(const struct scenario_line *line, struct text *out) {
+    struct statement statement = line->statement;
+    if (statement.kind == STATEMENT_ASK)
+        statement.kind = STATEMENT_COMMAND;
+    statement_print(&statement, out);
+}
+
+/* Prints a scenario that plays like this one, without the texts of a lesson. */
 static void print_scenario(FILE *out, const struct scenario *scenario) {
     /* A name that was taken from the name of a file need not be one word. */
     struct settings settings = scenario->header;
@@ -80,10 +93,13 @@ static void print_scenario(FILE *out, const struct scenario *scenario) {
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         struct text statement = text_local(600);
-        if (!is_played(line))
+        if (is_played(line))
+            add_statement(line, &statement);
+        else if (takes_time(line))
+            text_add(&statement, "say # This line only lets the time pass.");
+        else
             continue;
 
-        statement_print(&line->statement, &statement);
         print(out, "%s%s %s%s\n", line->relative ? "+" : "", short_counted(line->time).data,
               line->built_in ? "built-in " : "", statement.data);
     }
@@ -117,13 +133,59 @@ void repeat_add_command_with_lines(struct document *document, const char *comman
     code_close(&code, document);
 }
 
-void repeat_add_scenario(struct document *document, const struct scenario *scenario) {
-    struct code code;
-    if (!code_open(&code, document))
-        return;
+/* When the next statement is due, by the lines since the last one that was played. */
+struct due {
+    int64_t at_us;    /* not before this time of the scenario */
+    int64_t later_us; /* and then so much later */
+};
 
-    print_scenario(code.out, scenario);
-    code_close(&code, document);
+static void add_step(struct document *document, struct due due, const char *statement) {
+    struct text when = text_local(100);
+    if (due.at_us > 0)
+        text_addf(&when, "at %s", short_time(time_plus(due.at_us, due.later_us)).data);
+    else if (due.later_us > 0)
+        text_addf(&when, "after %s", short_time(due.later_us).data);
+    else
+        text_add(&when, "at once");
+
+    document_add(document, BLOCK_ROW, "%s\t%s", when.data, statement);
+}
+
+void repeat_add_steps(struct document *document, const struct scenario *scenario,
+                      const struct trace_header *header) {
+    const struct timers *timers = &header->elect.timers;
+    struct due due = { 0 };
+    document_add(document, BLOCK_PARAGRAPH, "Each step begins when the one before it is done.");
+    document_add(document, BLOCK_LOG, "When\tStep");
+
+    for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
+         line++) {
+        struct text written = text_local(600), statement = text_local(600);
+        const bool is_skipped = line->built_in && !subject_info[header->subject].has_known_rules;
+        int64_t us = timers_duration_us(timers, line->time);
+
+        /* As in scenario/player.c, only a real system waits for a line that it skips, and then
+         * for a failover more. */
+        if (is_skipped && (!subject_info[header->subject].runs_in_real_time || !takes_time(line)))
+            continue;
+        if (is_skipped)
+            us = time_plus(us, timers->promise_us);
+
+        if (line->relative)
+            due.later_us = time_plus(due.later_us, us);
+        else if (us > time_plus(due.at_us, due.later_us))
+            due = (struct due){ .at_us = us };
+        if (is_skipped || !is_played(line))
+            continue;
+
+        add_statement(line, &written);
+        event_add_statement(written.data, timers, &statement);
+        add_step(document, due, statement.data);
+        due = (struct due){ 0 };
+    }
+
+    if (due.at_us > 0 || due.later_us > 0)
+        add_step(document, due, "end");
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {

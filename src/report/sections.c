@@ -207,13 +207,33 @@ void sections_add_numbers_row(struct document *document, enum tone tone, const c
                        summary_cell(summary, SUMMARY_LOST_WRITES).data, last);
 }
 
+/* Has the table that was added last a cell that is just this word? */
+static bool last_table_has(const struct document *document, const char *word) {
+    bool found = false;
+    for (const struct block *block = document->first; block != NULL; block = block->next) {
+        if (block->kind == BLOCK_TABLE)
+            found = false;
+        for (int i = 1; i < block->cell_count && block->kind == BLOCK_ROW; i++)
+            found |= text_equal(block->cell[i], word);
+        if (block == document->last)
+            break;
+    }
+
+    return found;
+}
+
 void sections_add_definitions(struct document *document, const struct trace_header *header) {
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         document_add(document, BLOCK_TERM, "%s\t%s", sections_number_title(number),
                      definition(number, header));
-    document_add(document, BLOCK_TERM,
-                 "In place of a number\tA dash means not measured, none that the leader stayed, "
-                 "and never that nobody took over.");
+
+    if (last_table_has(document, "-"))
+        document_add(document, BLOCK_TERM, "\"-\"\tThis was not measured.");
+    if (last_table_has(document, "none"))
+        document_add(document, BLOCK_TERM, "\"none\"\tThere was no failover: the leader stayed.");
+    if (last_table_has(document, "never"))
+        document_add(document, BLOCK_TERM,
+                     "\"never\"\tThe leader was lost, and no node took over.");
 }
 
 /* ---- the course of a run ---- */
@@ -353,7 +373,7 @@ static void add_logged_step(struct document *document, const struct run_record *
     names_fit(&names, &record->header, NAME_BYTES);
     logged_describe(&record->header, &names, &step->line, false, &words);
     if (step->step.times > 1)
-        text_addf(&words, " (%" PRIu32 " times)", step->step.times);
+        text_addf(&words, " (the first of %" PRIu32 " such lines)", step->step.times);
 
     if (line->file[0] != '\0')
         text_addf(&source, "%s%s:%" PRIu32 ": %s", line->inferred ? "inferred from " : "",

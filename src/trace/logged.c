@@ -282,7 +282,8 @@ void duration_range_describe(struct duration_range range, struct text *out) {
  *   #     the message, or what is warned of
  *   %     the duration
  *   *     ", term 3", in the system's own word for a term
- *   [..]  only if the line names another member */
+ *   [..]  only if the line names another member
+ *   {..}  only if the duration is known */
 void logged_describe(const struct trace_header *header, const struct names *names,
                      const struct event *event, bool brief, struct text *out) {
     if (event->kind != EVENT_LOG) {
@@ -306,6 +307,8 @@ void logged_describe(const struct trace_header *header, const struct names *name
         if (*at == '[' && !named) {
             /* Skip the optional part.  Every "[" in the table has its "]". */
             at = strchr(at, ']');
+        } else if (*at == '{' && event->most_us == 0) {
+            at = strchr(at, '}');
         } else if (*at == '@') {
             text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "some node");
             /* A line that a watcher wrote tells what the watcher did, not the member itself. */
@@ -319,7 +322,7 @@ void logged_describe(const struct trace_header *header, const struct names *name
             duration_range_describe(logged_duration(event), out);
         } else if (*at == '*' && event->term != TERM_NONE) {
             text_addf(out, ", %s %u", header->logs.term, event->term);
-        } else if (*at != '*' && *at != '[' && *at != ']') {
+        } else if (strchr("*[]{}", *at) == NULL) {
             text_add_char(out, *at);
         }
     }

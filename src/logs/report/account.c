@@ -510,6 +510,8 @@ static void file_outage(struct wording *self, size_t item, struct account_texts 
         SAY(self, "not over when the %s", chronicle->of_logs ? "logs end" : "run ends");
     else if (vacancy->before == NODE_NONE && chronicle->of_logs)
         SAY(self, "it began then or earlier");
+    else if (vacancy->length.least_us <= 0)
+        SAY(self, "not certain");
     wording_file(self, cells);
 }
 
@@ -737,8 +739,8 @@ static void list_unknowns_of_logs(struct wording *self) {
     if (chronicle->summary.is_range[SUMMARY_SPLIT_BRAIN])
         file_unknown(self, "whether clients used both leaders, and lost writes: see their logs");
     else if (chronicle->needs_majority)
-        file_unknown(self, "whether there was a split brain: they show none, and a leader of this "
-                           "system needs a majority to act");
+        file_unknown(self, "whether there was a split brain: they show none, and it is unlikely, "
+                           "because a leader of this system needs a majority to act");
     else
         file_unknown(self, "whether there was a split brain: they show none, but a leader of this "
                            "system can act without a majority");

@@ -310,7 +310,7 @@ void evidence_notes(struct wording *self) {
         wording_file(self, &account->notes);
     }
 
-    SAY(self, "Lines read: %lu. About this election: %lu. Without a time stamp: %lu.",
+    SAY(self, "Lines read: %lu. Relevant to who leads: %lu. Without a time stamp: %lu.",
         (unsigned long)facts->lines, (unsigned long)analysis_lines(analysis),
         (unsigned long)facts->unstamped);
     wording_file(self, &account->details);

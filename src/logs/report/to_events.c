@@ -86,6 +86,10 @@
  * Case: etcd, tests/logs/cases/etcd-9668. */
 enum { TOGETHER_US = 2000000 };
 
+/* A member that has stopped leading in order to shut down may write lines for this long.
+ * Case: etcd, tests/logs/series/etcd. */
+enum { LAST_LINES_US = 2000000 };
+
 /* The events begin at most this long before the first line.
  * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only B". */
 #define BEFORE_LOGS_US HOUR_US
@@ -124,7 +128,7 @@ struct item {
     const struct entry *entry;    /* or NULL */
     const struct tenure *tenure;  /* UNTIL, CLAIMED, FROM, READY */
     bool has_sequel;              /* FROM: a READY follows; UNTIL: it still claims to lead */
-    struct duration_range length; /* GAP, OVERLAP; most_us TIME_NEVER: it is open-ended */
+    struct duration_range length; /* GAP, OVERLAP, a delay; most_us TIME_NEVER: open-ended */
 };
 
 /* The moments chosen for a tenure, in ascending order; TIME_NEVER: not in these logs. */
@@ -142,6 +146,7 @@ struct member_state {
     enum member_status role;   /* by its own lines */
     enum member_status tenure; /* by its tenure; UNKNOWN: it has none */
     enum member_status absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is present */
+    int64_t stopped_us;        /* when its role last became STOPPED */
     bool cut_off;
     bool runs_on; /* a later line shows that it ran after its tenure */
     uint8_t follows;
@@ -397,6 +402,9 @@ static void add_lines(struct log_player *self) {
         item->other = entry_is_of(entry, entry->who) ? NODE_NONE : entry->who;
         item->entry = entry;
         item->is_line = true;
+        if (what == LOGGED_WOKE)
+            item->length.least_us = item->length.most_us = entry->fact->long_us;
+
         /* A line of the very moment at which a tenure began comes after that beginning. */
         if (item->t_us == tenure_us)
             item->rank = ITEM_LATE;
@@ -698,7 +706,7 @@ static uint32_t term_of(uint32_t term) {
 }
 
 /* Updates a member's state by one of its own lines.  Whether it leads is left to the tenures. */
-static void apply_line(struct member_state *state, const struct entry *entry) {
+static void apply_line(struct member_state *state, const struct entry *entry, int64_t t_us) {
     const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
     /* A watcher's line shows nothing about the member, not even that it runs. */
     if (state->role == MEMBER_WATCHER || entry->watcher)
@@ -716,9 +724,11 @@ static void apply_line(struct member_state *state, const struct entry *entry) {
     if (!entry_means(entry, MEANS_CAMPAIGN | yields))
         return;
 
-    /* A member that is shutting down may still log changes of its role.
+    /* A member that is shutting down may still log changes of its role.  Only if it follows a
+     * leader well after that, it has been started again.
      * Case: Consul, Nomad or Vault, tests/logs/series/nomad. */
-    if (state->role == MEMBER_STOPPED && !entry_means(entry, MEANS(FOLLOWS)))
+    if (state->role == MEMBER_STOPPED &&
+        (!entry_means(entry, MEANS(FOLLOWS)) || t_us - state->stopped_us < LAST_LINES_US))
         return;
 
     state->role = entry_means(entry, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
@@ -764,9 +774,16 @@ static bool apply_absence(struct member_state *state, enum logged_kind what) {
 static bool apply_item(struct member_state *state, const struct item *item) {
     const struct member_state before = *state;
 
+    if (item->what == LOGGED_STOPS)
+        state->stopped_us = item->t_us;
     if (item->is_line)
-        apply_line(state, item->entry);
+        apply_line(state, item->entry, item->t_us);
+
     switch (item->kind) {
+    case ITEM_LINE:
+        /* A member that is shown as shut down is not said to follow anybody. */
+        return item->what != LOGGED_FOLLOWS || state->role != MEMBER_STOPPED ||
+               item->entry->watcher;
     case ITEM_FROM:
         /* A new tenure clears all that was known.  Without a READY to come, it acts at once. */
         *state = (struct member_state){ .tenure = MEMBER_ELECTED,
