@@ -692,9 +692,10 @@ static bool tells_of_as_many(struct story *self, enum story_kind kind, struct no
 
 /* Adds that these nodes claim to lead at once, or that they are in a split brain, unless the story
  * already tells of as many.  More leaders at nearly the same time join that step; later ones get a
- * step of their own.  With clients, only their writes show a split brain: see on_acknowledged(). */
+ * step of their own.  With clients, only their writes show a split brain: see on_acknowledged().
+ * The step is dated back to since_us, when that began, but not to before the previous step. */
 static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
-                            int64_t now_us) {
+                            int64_t since_us, int64_t now_us) {
     if (tells_of_as_many(self, STORY_SPLIT_BRAIN, leaders))
         return;
 
@@ -705,11 +706,13 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
     if (tells_of_as_many(self, kind, who))
         return;
 
-    struct story_step *step = joinable(self, state, kind, now_us);
+    const int64_t previous_us = self->count > 0 ? self->step[self->count - 1].t_us : since_us;
+    const int64_t t_us = time_min(time_max(since_us, previous_us), now_us);
+    struct story_step *step = joinable(self, state, kind, t_us);
     if (step != NULL)
-        join(step, state, who, now_us);
+        join(step, state, who, t_us);
     else
-        step = story_add(self, state, kind, now_us, NODE_NONE);
+        step = story_add(self, state, kind, t_us, NODE_NONE);
     step->who = who;
 }
 
@@ -737,7 +740,7 @@ static void on_violation(struct story *self, const struct state *before,
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
         return;
     if (property == PROPERTY_S2 && leaders_conflict(leaders))
-        add_two_leaders(self, before, leaders, event->t_us);
+        add_two_leaders(self, before, leaders, event->t_us, event->t_us);
     else
         add_damage(self, before, event, STORY_VIOLATION);
 }
@@ -854,8 +857,10 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
     const bool lasts = leaders_conflict(state->availability.leaders) &&
                        now_us - state->availability.since_us > POLL_US;
-    if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
-        add_two_leaders(self, state, leaders, now_us);
+    const bool is_polled = subject_info[state->subject].is_polled;
+    if (leaders_conflict(leaders) && (lasts || !is_polled))
+        add_two_leaders(self, state, leaders, is_polled ? state->availability.since_us : now_us,
+                        now_us);
     if (self->over)
         return;
     if (count == 0)

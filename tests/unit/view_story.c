@@ -154,14 +154,14 @@ TEST(with_clients_a_split_brain_begins_when_both_leaders_acknowledge_writes) {
     STORY(tell, "1000 isolate A\n"
                 "1300 B leads term 2\n");
     acknowledge(A, 20, 2000);
-    STORY(tell, "story => [...] 2100 A and B claim to lead\n");
+    STORY(tell, "story => [...] 1300 A and B claim to lead\n");
 
     acknowledge(B, 2400, 3000);
-    STORY(tell, "story => [...] 2100 A and B claim to lead\n");
+    STORY(tell, "story => [...] 1300 A and B claim to lead\n");
 
     acknowledge(A, 2100, 3100);
     acknowledge(B, 3100, 4000);
-    STORY(tell, "story => [...] 2100 A and B claim to lead; 2400 split brain: A and B lead\n");
+    STORY(tell, "story => [...] 1300 A and B claim to lead; 2400 split brain: A and B lead\n");
 }
 
 TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
