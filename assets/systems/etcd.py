@@ -2,6 +2,7 @@
 # system: etcd
 # install: sudo apt install etcd-server python3
 # failover: 3s 3s
+# timeouts: default
 # ports: 2380=etcd 2379=http
 """etcd. Its default timeouts are already short. Each node reserves 128 MB of disk for its log.
 

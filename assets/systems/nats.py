@@ -3,6 +3,7 @@
 # install: sudo apt install nats-server python3
 # nodes: 3
 # failover: 10s 10s
+# timeouts: default
 # ports: 4222=nats 6222=nats
 """NATS JetStream with one stream, in files on up to five servers. Its election timeout is fixed.
 

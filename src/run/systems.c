@@ -324,7 +324,9 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     struct programs *programs = &settings->programs;
     struct system_file file;
     const bool has_file = find_file(programs->command, &file);
-    const bool shipped = text_equal(programs->timeouts, "shipped");
+    /* With the line "# timeouts: default", a file says that it shortens nothing. */
+    const bool shipped = text_equal(programs->timeouts, "shipped") ||
+                         text_equal(value_of(&file, "timeouts").data, "default");
 
     /* There are clients if --client names one, or else if a system's file supplies them. */
     *has_clients = programs->client[0] != '\0' ? !text_equal(programs->client, "none") : has_file;
@@ -366,8 +368,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
         programs->failover_us = own.programs.failover_us;
     if (programs->overlap_us == 0)
         programs->overlap_us = own.programs.overlap_us;
-    if (!shipped)
-        text_copy(programs->timeouts, sizeof programs->timeouts, "short");
+    text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : "short");
 
     return has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;
 }
