@@ -19,6 +19,8 @@ void sections_name_subject(const struct trace_header *header, struct text *out);
 void sections_name_setup(const struct trace_header *header, struct text *out);
 /* Adds a sentence that says what ran, on how many nodes, and in which kind of time. */
 void sections_describe_run(const struct trace_header *header, struct text *out);
+/* Adds a blank and a sentence on what the clients did, if there were any. */
+void sections_describe_load(const struct trace_header *header, struct text *out);
 
 /* The title, and below it a sentence about the report, which may be "", and when it was written. */
 void sections_add_title(struct document *document, const char *title, const char *about);
@@ -38,7 +40,8 @@ void sections_add_numbers(struct document *document, const struct summary *summa
                           const struct trace_header *header);
 /* The four numbers in one line, for one of several runs. */
 void sections_add_numbers_line(struct document *document, const struct summary *summary);
-/* The head and a row of a table with a column for each number, between two other columns. */
+/* The head and a row of a table with a column for each number, between two other columns.
+ * If `last` is NULL, there is no last one. */
 void sections_add_numbers_head(struct document *document, const char *first, const char *last);
 void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
                               const struct summary *summary, const char *last);
@@ -62,3 +65,6 @@ void sections_add_story(struct document *document, const struct run_record *reco
 void sections_add_settings_table(struct document *document, const struct trace_header *header);
 /* The same with a heading. */
 void sections_add_settings(struct document *document, const struct trace_header *header);
+/* With a heading: the settings in which `count` configurations differ, if there are any. */
+void sections_add_differences(struct document *document, const char *const labels[],
+                              const struct trace_header *const headers[], int count);

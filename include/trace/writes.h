@@ -90,7 +90,7 @@ void writes_tell_past(const struct writes *self, int64_t until_us,
 
 /* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s" */
 void writes_describe(const struct writes *self, struct text *out);
-/* "1,616 acknowledged writes lost so far, written to A from 16.0 s to 51.2 s".  It is for the
+/* "1,616 acknowledged writes found lost, written to A from 16.0 s to 51.2 s".  It is for the
  * middle of a run, where a total of all writes would differ from that in the verdict. */
 void writes_describe_loss(const struct writes *self, struct text *out);
 /* Returns a number with a comma between thousands: "6,665". */

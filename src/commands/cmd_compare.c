@@ -512,19 +512,41 @@ static void add_row(struct document *document, const struct comparison *self,
     document_add_text(document, BLOCK_ROW, fails ? TONE_BAD : TONE_PLAIN, row.data);
 }
 
+static void add_differences(struct document *document, const struct comparison *self) {
+    const char *labels[OPTIONS_REPEATED_MAX] = { NULL };
+    const struct trace_header *headers[OPTIONS_REPEATED_MAX] = { NULL };
+    for (int i = 0; i < self->world_count; i++) {
+        labels[i] = self->world[i].label;
+        headers[i] = &self->world[i].header;
+    }
+
+    sections_add_differences(document, labels, headers, self->world_count);
+}
+
 /* Adds the title, how many configurations pass, and the table. */
 static void add_overview(struct document *document, const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
+    struct text about = text_local(4 * PROGRAM_BYTES), usual = text_local(2 * PROGRAM_BYTES);
     int passing = 0, complete = 0;
+    bool is_alike = true;
+    sections_describe_run(&first->header, &usual);
     for (const struct variant *world = first; world < end; world++) {
         passing += passes(self, world);
         complete += world->played == self->run_count;
+
+        struct text own = text_local(2 * PROGRAM_BYTES);
+        sections_describe_run(&world->header, &own);
+        is_alike &= text_equal(own.data, usual.data);
     }
+
+    if (is_alike)
+        text_addf(&about, "%s ", usual.data);
+    text_add(&about, "Each configuration played the same scenario on a cluster of its own.");
 
     sections_add_title(document,
                        text_temp("%s in %d configuration%s", first->header.scenario,
                                  self->world_count, plural((uint64_t)self->world_count)),
-                       "Each configuration played the same scenario on a cluster of its own.");
+                       about.data);
     const enum tone tone = complete < self->world_count ? TONE_OPEN : TONE_GOOD;
     document_add_toned(document, BLOCK_VERDICT, passing < complete ? TONE_BAD : tone,
                        "\t%d of %d configurations passed%s.", passing, self->world_count,
@@ -547,6 +569,7 @@ static void add_overview(struct document *document, const struct comparison *sel
     }
 
     sections_add_definitions(document, &first->header);
+    add_differences(document, self);
 }
 
 /* Adds the section of a configuration, with a timeline that reaches to until_us. */

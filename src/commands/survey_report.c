@@ -27,6 +27,7 @@ static void add_head(struct document *document, const struct survey *survey, int
     sections_name_setup(&survey->header, &title);
 
     survey_describe_method(survey, &method);
+    sections_describe_load(&survey->header, &method);
     survey_conclude(survey, &conclusion);
     sections_add_title(document, title.data, method.data);
 
@@ -40,15 +41,22 @@ static void add_head(struct document *document, const struct survey *survey, int
 }
 
 static void add_table(struct document *document, const struct survey *survey) {
-    sections_add_numbers_head(document, "Fault", "~Remark");
+    bool has_remarks = false;
+    for (int i = 0; i < survey->row_count; i++)
+        has_remarks |= survey->row[i].status == SURVEY_NOT_RUN || survey->row[i].remark[0] != '\0';
+
+    sections_add_numbers_head(document, "Fault", has_remarks ? "~Remark" : NULL);
     for (const struct survey_row *row = survey->row; row < survey->row + survey->row_count; row++) {
         const struct summary summary =
             row->status == SURVEY_MEASURED ? row->summary : summary_unmeasured();
         struct text remark = text_local(SURVEY_WORDS_BYTES);
-        survey_describe_remark(row, &remark);
+        if (row->status == SURVEY_NOT_RUN)
+            text_add(&remark, "It was not run.");
+        else
+            survey_describe_remark(row, &remark);
+
         sections_add_numbers_row(document, has_damage(row) ? TONE_BAD : TONE_PLAIN,
-                                 row->fault->name, &summary,
-                                 row->status == SURVEY_NOT_RUN ? "It was not run." : remark.data);
+                                 row->fault->name, &summary, has_remarks ? remark.data : NULL);
     }
 
     const struct survey_legend legend = survey_legend(survey);

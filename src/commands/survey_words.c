@@ -73,6 +73,10 @@ static void describe_detail(const struct survey_detail *detail, struct text *out
         text_add_separator(out, i, count, ", and ");
         text_addf(out, "%s for %s", all[shown[i]].words, summary_time(all[shown[i]].us).data);
     }
+
+    if (detail->two_leaders_us != TIME_NEVER && detail->two_leaders_us > 0 &&
+        detail->two_writers_us == 0)
+        text_add(out, ", but were not both seen to acknowledge writes");
 }
 
 /* Returns a time as summary_time() shows it from one second on: to the nearest tenth. */
@@ -130,7 +134,7 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
         text_add(out, "At the end, ");
         describe_end(row, out);
     } else {
-        text_addf(out, "%s the fault, ", phase == SURVEY_DURING ? "During" : "After");
+        text_add(out, phase == SURVEY_DURING ? "During the fault, " : "After the repair, ");
         const struct survey_detail detail = detail_to_show(row, phase);
         describe_detail(&detail, out);
     }

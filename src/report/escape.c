@@ -21,13 +21,14 @@ void escape_html(FILE *out, const char *string) {
     }
 }
 
-/* Returns the length of a word such as `kill-all` with its backticks, or 0 if none begins at `at`.
- * Our own sentences quote names so, and nothing in such a word can be markup. */
+/* Returns the length of a name such as `kill-all` or `python3 node.py` with its backticks, or 0 if
+ * none begins at `at`.  Our own sentences quote names so, and nothing in them can be markup. */
 static size_t quoted_word_bytes(const char *line, const char *at) {
-    if (*at != '`' || (at > line && at[-1] != ' '))
+    if (*at != '`' || at[1] == ' ' || (at > line && at[-1] != ' '))
         return 0;
 
-    const size_t letters = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz-");
+    const size_t letters = strspn(at + 1, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                          "0123456789-_./= ");
     return letters > 0 && at[letters + 1] == '`' && at[letters + 2] != '`' ? letters + 2 : 0;
 }
 

@@ -12,6 +12,7 @@
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "view/story.h"
 
 /* ---- commands ---- */
 
@@ -112,6 +113,19 @@ static const char *effect_on_nodes(const struct command *command) {
     }
 }
 
+static bool is_for_all(const struct command *command, const struct trace_header *header) {
+    return command_info[command->kind].shape == SHAPE_WHO &&
+           set_equal(command->who, set_all(header->elect.nodes));
+}
+
+void explain_name_command(const struct command *command, const struct trace_header *header,
+                          struct text *out) {
+    if (is_for_all(command, header))
+        text_addf(out, "%s all", command_word(command->kind));
+    else
+        command_print(command, out);
+}
+
 void explain_command(const struct command *command, struct node_set leader,
                      const struct trace_header *header, struct text *out) {
     if (command->kind == COMMAND_NOTE)
@@ -123,8 +137,10 @@ void explain_command(const struct command *command, struct node_set leader,
         explain_partition(command, leader, set_all(header->elect.nodes), out);
     } else if (command_affects_links(command->kind)) {
         explain_links(command, leader, out);
-    } else if (command->kind == COMMAND_REVIVE && set_count(command->who) == header->elect.nodes) {
+    } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
         text_add(out, "Every node that was down started again, with the data on its disk");
+    } else if (command->kind == COMMAND_WAKE && is_for_all(command, header)) {
+        text_add(out, "Every node that was paused continued");
     } else {
         add_nodes(command->who, leader, out);
         text_addf(out, " %s", effect_on_nodes(command));
@@ -133,13 +149,23 @@ void explain_command(const struct command *command, struct node_set leader,
     text_add_char(out, '.');
 }
 
+/* ---- the story ---- */
+
+const char *explain_step(const struct story_step *step, const struct trace_header *header) {
+    if (step->kind == STORY_SPLIT_BRAIN && header->has_clients)
+        return ", and acknowledge writes at the same time";
+    if (step->kind == STORY_REFUSED)
+        return " (the resource is a simulated store to which each leader writes)";
+    return "";
+}
+
 /* ---- settings ---- */
 
 static const char *explain_quorum(enum quorum_policy policy) {
     if (policy == QUORUM_NONE)
         return "A node could lead without any votes.";
-    return policy == QUORUM_ACTIVE ? "A leader needed the votes of most of the live nodes."
-                                   : "A leader needed the votes of most of all nodes.";
+    return policy == QUORUM_ACTIVE ? "A leader needed the votes of a majority of the live nodes."
+                                   : "A leader needed the votes of a majority of all nodes.";
 }
 
 const char *explain_setting(enum setting setting, const struct trace_header *header) {

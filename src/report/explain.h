@@ -7,6 +7,13 @@
 #include "scenario/setting.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "view/story.h"
+
+/* Adds a command as a scenario has it, with `all` in place of the names of all nodes. */
+void explain_name_command(const struct command *command, const struct trace_header *header,
+                          struct text *out);
+/* Returns what a report adds to the sentence of a step, which is short for the screen; or "". */
+const char *explain_step(const struct story_step *step, const struct trace_header *header);
 
 /* Adds a sentence about what a command did.  `leader` has the node that led then, if one did. */
 void explain_command(const struct command *command, struct node_set leader,

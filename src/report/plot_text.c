@@ -157,10 +157,9 @@ void plot_text_block(FILE *out, struct timeline_window window) {
     const double highest = window.timeline->acknowledged > 0 ? add_writes(&self) : 0;
     add_axis(&self);
 
-    /* The lanes of downtime and split brain have their names in front of them. */
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
         const struct lane_state_info *info = &lane_state_info[state];
-        if (self.drawn[state] && state != LANE_DOWNTIME && state != LANE_SPLIT_BRAIN)
+        if (self.drawn[state])
             add_entry(&legend, text_temp("%s %s", info->glyph, info->words));
     }
 

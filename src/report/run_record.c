@@ -10,6 +10,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "report/explain.h"
 #include "report/timeline.h"
 #include "scenario/roles.h"
 #include "threads/buffer.h"
@@ -285,12 +286,7 @@ static void take_action(struct run_record *self, const struct event *event,
     add_item(self, &self->roles, roles, sizeof *roles);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
-        const struct command *command = &event->command;
-        if (command_info[command->kind].shape == SHAPE_WHO &&
-            set_equal(command->who, set_all(self->header.elect.nodes)))
-            text_addf(&label, "%s all", command_word(command->kind));
-        else
-            command_print(command, &label);
+        explain_name_command(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");

@@ -77,9 +77,13 @@ void sections_describe_run(const struct trace_header *header, struct text *out) 
     if (!is_of_logs(header))
         text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time"
                                                        : " in a simulation");
-    if (header->has_clients)
-        text_add(out, ", while a client at each node kept writing");
     text_add_char(out, '.');
+    sections_describe_load(header, out);
+}
+
+void sections_describe_load(const struct trace_header *header, struct text *out) {
+    if (header->has_clients)
+        text_add(out, " A client beside each node wrote up to ten times a second.");
 }
 
 void sections_add_title(struct document *document, const char *title, const char *about) {
@@ -192,19 +196,24 @@ void sections_add_numbers_line(struct document *document, const struct summary *
 }
 
 void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
-    document_add(document, BLOCK_TABLE, "%s\t>%s\t>%s\t>%s\t>%s\t%s", first,
-                 sections_number_title(SUMMARY_FAILOVER), sections_number_title(SUMMARY_DOWNTIME),
-                 sections_number_title(SUMMARY_SPLIT_BRAIN),
-                 sections_number_title(SUMMARY_LOST_WRITES), last);
+    struct text cells = text_local(400);
+    text_addf(&cells, "%s", first);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        text_addf(&cells, "\t>%s", sections_number_title(number));
+    if (last != NULL)
+        text_addf(&cells, "\t%s", last);
+    document_add_text(document, BLOCK_TABLE, TONE_PLAIN, cells.data);
 }
 
 void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
                               const struct summary *summary, const char *last) {
-    document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s\t%s\t%s\t%s", first,
-                       summary_cell(summary, SUMMARY_FAILOVER).data,
-                       summary_cell(summary, SUMMARY_DOWNTIME).data,
-                       summary_cell(summary, SUMMARY_SPLIT_BRAIN).data,
-                       summary_cell(summary, SUMMARY_LOST_WRITES).data, last);
+    struct text cells = text_local(8192);
+    text_addf(&cells, "%s", first);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        text_addf(&cells, "\t%s", summary_cell(summary, number).data);
+    if (last != NULL)
+        text_addf(&cells, "\t%s", last);
+    document_add_text(document, BLOCK_ROW, tone, cells.data);
 }
 
 /* Has the table that was added last a cell that is just this word? */
@@ -308,7 +317,7 @@ static void add_actions(struct document *document, const struct run_record *reco
         enum tone tone = run_record_is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
 
         if (action[i].kind == EVENT_COMMAND) {
-            command_print(command, &words);
+            explain_name_command(command, &record->header, &words);
             tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
             explain_command(command, run_record_roles(record, i)->leader, &record->header, &effect);
         } else if (action[i].kind == EVENT_EXPECT) {
@@ -317,6 +326,10 @@ static void add_actions(struct document *document, const struct run_record *reco
         } else {
             event_describe(&action[i], &words);
         }
+
+        if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
+            text_addf(&effect, "%s is the check that %s.", property_name(action[i].property),
+                      property_info[action[i].property].help);
 
         add_gap(document, &record->actions, i);
         document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s",
@@ -399,7 +412,7 @@ void sections_add_story(struct document *document, const struct run_record *reco
     document_add_text(document, BLOCK_LOG, TONE_PLAIN,
                       of_logs ? ">Time\tWhat happened\t`Line of the log" : ">Time\tWhat happened");
     for (int i = 0; i < count; i++) {
-        struct text words = text_local(200);
+        struct text words = text_local(400);
         add_gap(document, &record->steps, i);
         if (of_logs) {
             if (i == 0 || !is_ready_at_once(&step[i].line, &step[i - 1].line))
@@ -408,6 +421,7 @@ void sections_add_story(struct document *document, const struct run_record *reco
         }
 
         story_step_describe(&step[i].step, false, &words);
+        text_add(&words, explain_step(&step[i].step, &record->header));
         document_add_toned(document, BLOCK_ROW, step_tone(&step[i].step), "%s\t%s",
                            words_moment(step[i].step.t_us).data, words.data);
     }
@@ -451,29 +465,88 @@ static void add_configuration(struct document *document, const struct programs *
     }
 }
 
-void sections_add_settings_table(struct document *document, const struct trace_header *header) {
+/* Adds the value of a setting in a run, or nothing if the run does not have it. */
+static void add_value(const struct trace_header *header, enum setting setting, struct text *out) {
+    struct text line = text_local(4 * PROGRAM_BYTES);
     struct settings settings;
     settings_of_run(header, &settings);
+    if (!settings_have(&settings, setting) || explain_setting(setting, header) == NULL)
+        return;
 
+    /* A setting is printed as its word and its value, which a flag does not have. */
+    setting_print(&settings, setting, &line);
+    const char *blank = strchr(line.data, ' ');
+    const char *value = blank != NULL ? blank + 1 : "yes";
+
+    /* A number of microseconds is easier to read with a point before its last three digits. */
+    const int digits = (int)strspn(value, "0123456789");
+    if (digits > 3 && text_equal(value + digits, "us"))
+        text_addf(out, "%.*s.%.3sms", digits - 3, value, value + digits - 3);
+    else
+        text_addf(out, "%s", value);
+}
+
+void sections_add_settings_table(struct document *document, const struct trace_header *header) {
     document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
     document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
     if (header->programs.system[0] != '\0')
         document_add(document, BLOCK_ROW, "system\t%s", header->programs.system);
 
     for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
-        struct text line = text_local(4 * PROGRAM_BYTES);
-        const char *meaning = explain_setting(setting, header);
-        if (!settings_have(&settings, setting) || meaning == NULL)
-            continue;
-
-        /* A setting is printed as its word and its value, which a flag does not have. */
-        setting_print(&settings, setting, &line);
-        const char *blank = strchr(line.data, ' ');
-        document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting),
-                     blank != NULL ? blank + 1 : "yes", meaning);
+        struct text value = text_local(4 * PROGRAM_BYTES);
+        add_value(header, setting, &value);
+        if (value.length > 0)
+            document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting), value.data,
+                         explain_setting(setting, header));
     }
 
     add_configuration(document, &header->programs);
+}
+
+static bool setting_differs(const struct trace_header *const headers[], int count,
+                            enum setting setting) {
+    struct text first = text_local(4 * PROGRAM_BYTES);
+    add_value(headers[0], setting, &first);
+    for (int i = 1; i < count; i++) {
+        struct text other = text_local(4 * PROGRAM_BYTES);
+        add_value(headers[i], setting, &other);
+        if (!text_equal(first.data, other.data))
+            return true;
+    }
+
+    return false;
+}
+
+void sections_add_differences(struct document *document, const char *const labels[],
+                              const struct trace_header *const headers[], int count) {
+    bool has_table = false, timers_differ = false;
+    for (int i = 0; i < count; i++) {
+        const char *label = labels[i];
+        timers_differ |= headers[i]->elect.timers.promise_us != headers[0]->elect.timers.promise_us;
+
+        for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
+            struct text value = text_local(4 * PROGRAM_BYTES);
+            add_value(headers[i], setting, &value);
+            if (value.length == 0 || !setting_differs(headers, count, setting))
+                continue;
+
+            if (!has_table) {
+                document_add(document, BLOCK_SUBHEADING, "How the configurations differ");
+                document_add(document, BLOCK_TABLE, "Configuration\tSetting\tValue\t~Meaning");
+            }
+
+            document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", label, setting_word(setting),
+                         value.data, explain_setting(setting, headers[i]));
+            has_table = true;
+            label = "";
+        }
+    }
+
+    if (timers_differ)
+        document_add(document, BLOCK_PARAGRAPH,
+                     "The timers differ between the configurations, and shorter timers give a "
+                     "shorter failover. A scenario may also count its times in timers, or wait for "
+                     "the cluster, so a fault need not last equally long in each configuration.");
 }
 
 void sections_add_settings(struct document *document, const struct trace_header *header) {

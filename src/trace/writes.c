@@ -377,7 +377,7 @@ void writes_describe(const struct writes *self, struct text *out) {
 }
 
 void writes_describe_loss(const struct writes *self, struct text *out) {
-    text_addf(out, "%s acknowledged write%s lost so far", short_count(self->lost).data,
+    text_addf(out, "%s acknowledged write%s found lost", short_count(self->lost).data,
               plural(self->lost));
     describe_lost_spans(self, out);
 }

@@ -107,7 +107,7 @@ TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
     EXPECT_TEXT(printed(SURVEY_TEXT, true),
                 "[...] 6.0 s [...]\n"
                 "    During the fault, no durable write was acknowledged for 2.3 s.\n"
-                "    After the fault, no durable write was acknowledged for 3.7 s.\n[...]");
+                "    After the repair, no durable write was acknowledged for 3.7 s.\n[...]");
 }
 
 TEST(a_case_of_junit_that_passes_with_lost_writes_mentions_strict) {
@@ -121,7 +121,7 @@ TEST(verbose_tells_the_time_of_the_fault_from_the_time_after_it) {
                 "[...] 197\n"
                 "    During the fault, no durable write was acknowledged for 3.3 s, two nodes\n"
                 "    claimed to lead for 6.5 s, and two leaders acknowledged writes for 5.7 s.\n"
-                "    After the fault, two nodes claimed to lead for 10.8 s, and two leaders\n"
+                "    After the repair, two nodes claimed to lead for 10.8 s, and two leaders\n"
                 "    acknowledged writes for 10.6 s.\n"
                 "    At the end, the new leader B led (197 of 704 acknowledged writes lost).\n"
                 "\n"

@@ -105,12 +105,13 @@ enum item_kind {
     ITEM_GAP,      /* begins */
     ITEM_BACK,     /* an absence ends */
     ITEM_GAP_END,
-    ITEM_FROM,    /* of a tenure */
-    ITEM_READY,   /* of a tenure, if that is later */
-    ITEM_OVERLAP, /* begins */
-    ITEM_LATE,    /* only a rank: after the beginning of a tenure */
-    ITEM_UNKNOWN, /* nothing more is known about a member */
-    ITEM_LAST,    /* the logs end */
+    ITEM_FROM,     /* of a tenure */
+    ITEM_READY,    /* of a tenure, if that is later */
+    ITEM_OVERLAP,  /* begins */
+    ITEM_LATE,     /* only a rank: after the beginning of a tenure */
+    ITEM_SHUTDOWN, /* is over, though no line says so */
+    ITEM_UNKNOWN,  /* nothing more is known about a member */
+    ITEM_LAST,     /* the logs end */
 };
 
 /* Something that becomes one event: a log line, or a conclusion of the analysis. */
@@ -413,6 +414,37 @@ static void add_lines(struct log_player *self) {
     }
 }
 
+/* Adds that a member has shut down, if `stopping` announces that and its log then falls silent
+ * until it starts again.  Not every system logs the end of a shutdown.
+ * Case: etcd, tests/transcripts/reports.txt "A follower that". */
+static void add_shutdown(struct log_player *self, const struct entry *stopping) {
+    const struct entry *end = self->analysis->entries.data + self->analysis->entries.count;
+    const struct entry *last = stopping;
+    struct span at = { stopping->at.from_us, stopping->at.to_us + LAST_LINES_US };
+
+    for (const struct entry *entry = stopping + 1; entry < end; entry++) {
+        if (!entry_is_of(entry, stopping->member))
+            continue;
+        if (entry_means(entry, MEANS(START))) {
+            at.to_us = time_min(at.to_us, line_of(self, entry)->t_us);
+            break;
+        }
+
+        if (entry_means(entry, MEANS(STOP) | MEANS(STOPPING)) || entry->at.from_us > at.to_us)
+            return;
+        last = entry;
+    }
+
+    const int64_t t_us = line_of(self, last)->t_us;
+    if (t_us >= at.to_us)
+        return;
+
+    struct item *item = add(self, ITEM_SHUTDOWN, LOGGED_STOPS, stopping->member, at);
+    item->t_us = t_us;
+    item->inferred = true;
+    item->entry = stopping;
+}
+
 /* Gives an item its evidence, which may be NULL.  The item replaces that line if it is the member's
  * own and of the same time. */
 static void set_evidence(struct log_player *self, struct item *item, const struct entry *entry) {
@@ -664,6 +696,12 @@ static void make_items(struct log_player *self, bool live) {
     }
 
     add_lines(self);
+    for (size_t i = 0; i < analysis->entries.count; i++) {
+        const struct entry *entry = &analysis->entries.data[i];
+        if (entry_means(entry, MEANS(STOPPING)) && !entry->watcher)
+            add_shutdown(self, entry);
+    }
+
     for (size_t i = 0; i < analysis->absences.count; i++)
         add_absence(self, &analysis->absences.data[i]);
     for (size_t i = 0; i < analysis->gaps.count; i++)
@@ -813,6 +851,14 @@ static bool apply_item(struct member_state *state, const struct item *item) {
         state->cut_off = false;
         /* The return of a dead member makes no event: its line that it starts does. */
         return before.cut_off || (before.absent != MEMBER_UNKNOWN && before.absent != MEMBER_DEAD);
+    case ITEM_SHUTDOWN:
+        /* The shutdown of a leader is told by the end of its tenure. */
+        if (state->role == MEMBER_STOPPED || state->role == MEMBER_WATCHER ||
+            state->tenure != MEMBER_UNKNOWN)
+            return false;
+        state->role = MEMBER_STOPPED;
+        state->follows = NODE_NONE;
+        return true;
     case ITEM_UNKNOWN:
         /* Only a status that rests on its own lines becomes unknown. */
         if (state->role == MEMBER_STOPPED || status_of(state) != state->role)
@@ -1019,9 +1065,9 @@ static void make_header(const struct log_player *self, struct trace_header *out)
 /* Makes all items of the analysis, and the header.  If the logs are `live`, still growing, no
  * events mark their end. */
 enum err to_events_open(struct log_events *self, const struct analysis *analysis, bool live) {
-    /* The most items there can be: the logs' two ends, two for each member, absence and gap, five
-     * for a tenure, and one for each entry, overlap and span of activity. */
-    size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
+    /* The most items there can be: the logs' two ends, two for each member, entry, absence and gap,
+     * five for a tenure, and one for each overlap and span of activity. */
+    size_t most = 2 + 2 * NODES_MAX + 2 * analysis->entries.count + 5 * analysis->tenures.count +
                   2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
     for (uint8_t i = 0; i < analysis->members; i++)
         most += analysis->member[i].activity.count;
