@@ -1,6 +1,6 @@
 # The leader is killed, and another takes over and stays the leader
 
-say The leader is about to be killed, and nobody will tell the other nodes.
+say The leader is about to be killed. The others will miss its heartbeats.
 say Watch how long their votes for it stay valid.
 +0s  kill leader
 

@@ -88,6 +88,9 @@ struct logged {
 };
 _Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs must not make every event longer");
 
+/* The role of a real system's node that gave no answer when it was asked for it. */
+#define ROLE_NAME_UNKNOWN "unknown"
+
 /* Something that happened.  The comment at each member begins with the kinds of event that have it,
  * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
  * so look at `kind` before reading one, and initialise only one of them.

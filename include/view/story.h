@@ -28,6 +28,7 @@
     X(CUT, "✂", CUT, true, "", "")                                                                 \
     X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
     X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
+    X(JOIN, "·", WARN, true, "@ {joins|join}", "@ joins, so the quorum is larger")                 \
     X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
     X(LAPSE, "☆", WARN, false, "$'s lease expires", "")                                            \
     X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the first vote for $ expires")            \
@@ -43,6 +44,7 @@
     X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */              \
     X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")        \
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
+    X(SILENT, "☆", WARN, false, "$ stops answering", "") /* a leader that is polled */             \
     X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
     X(LOST, "✗", BAD, false, "", "") /* of acknowledged writes */                                  \

@@ -87,7 +87,7 @@ static bool read_bytes(struct option_value *value) {
 }
 
 /* Parses value->text into the member of *value for the row's type, and returns whether it is
- * valid.  value->word_bits comes in with the bits of earlier occurrences of the option. */
+ * valid. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const struct option_synonym *synonym = option_row_synonym(row, value->text);
     const char *text = synonym != NULL && synonym->is_accepted ? synonym->meant : value->text;
@@ -185,6 +185,22 @@ static enum err refuse_value(const struct option_row *row, const char *text,
                         expected.data, hint);
 }
 
+/* Adds the bit of each word in value->text, where commas separate them, to value->word_bits. */
+static enum err take_list(const struct option_row *row, struct option_value *value,
+                          struct err_info *info) {
+    for (const char *at = value->text;; at++) {
+        const int length = (int)strcspn(at, ",");
+        struct option_value word = { .text = text_temp("%.*s", length, at) };
+        if (!read_value(row, &word))
+            return refuse_value(row, word.text, info);
+
+        value->word_bits |= word.word_bits;
+        at += length;
+        if (*at == '\0')
+            return ERR_NONE;
+    }
+}
+
 /* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,
  * repeatable options accumulate, and of others the last one counts.  Returns ERR_USAGE if the
  * value is not valid. */
@@ -198,7 +214,8 @@ static enum err take_option(struct options *self, const struct option_row *row, 
         (struct option_given){ row->name, text, row->argument[0] != '\0' };
 
     /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
-    if (row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES)
+    const bool is_list = row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
+    if (is_list)
         value.word_bits = options_word_bits(self, row->name, 0);
 
     struct statement_error error;
@@ -217,8 +234,13 @@ static enum err take_option(struct options *self, const struct option_row *row, 
         self->repeated[self->repeated_count++] = text;
     }
 
-    if (!read_value(row, &value))
+    if (is_list) {
+        const enum err err = take_list(row, &value, info);
+        if (err != ERR_NONE)
+            return err;
+    } else if (!read_value(row, &value)) {
         return refuse_value(row, text, info);
+    }
 
     /* A flag counts how often it is given, as in -vv. */
     if (row->argument[0] == '\0')
@@ -494,7 +516,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
 
     /* getopt also takes an abbreviation, but only the whole word changes the command. */
     if (command == &cmd_tui && options_has(self, "headless"))
-        return err_describe(info, ERR_USAGE, "--headless cannot be abbreviated");
+        return err_describe(info, ERR_USAGE, "did you mean --headless? It must be written in full");
     if (headless && self->operand_count == 0)
         options_choose_demo(self);
 

@@ -130,6 +130,27 @@ static enum err check_file(const char *path, struct err_info *info) {
                         path, path);
 }
 
+/* Refuses the bare name of a database's server.  It may be installed, but without a configuration
+ * it forms no cluster, so the built-in system was meant. */
+static enum err refuse_bare_server(const char *command, struct err_info *info) {
+    static const struct {
+        const char *server, *system;
+    } servers[] = { { "postgres", "patroni" },
+                    { "redis-server", "redis" },
+                    { "mongod", "mongodb" },
+                    { "nats-server", "nats" },
+                    { "rabbitmq-server", "rabbitmq" } };
+
+    for (size_t i = 0; i < COUNT_OF(servers); i++) {
+        if (text_equal(command, servers[i].server))
+            return err_describe(info, ERR_USAGE,
+                                "`%s` alone forms no cluster; did you mean `-- %s`?", command,
+                                servers[i].system);
+    }
+
+    return ERR_NONE;
+}
+
 /* Checks that the command can be started, as far as its first words show.  A mistake gives
  * ERR_USAGE and, if possible, a guess at what was meant. */
 enum err programs_find(const char *command, struct err_info *info) {
@@ -143,6 +164,8 @@ enum err programs_find(const char *command, struct err_info *info) {
                             tool);
     }
 
+    if (refuse_bare_server(command, info) != ERR_NONE)
+        return ERR_USAGE;
     if (!program_name(command, word))
         return ERR_NONE;
     if (strchr(word, '/') != NULL)

@@ -298,7 +298,7 @@ static void end_job(struct member_process *self, enum member_job which) {
     (void)kill(-job->pid, SIGKILL);
     /* A state command may print once and exit; only one that has printed nothing has failed. */
     if (which == JOB_STATE && !job->has_output)
-        set_state(self, "unknown");
+        set_state(self, ROLE_NAME_UNKNOWN);
     if (which == JOB_WRITE)
         answer_write(self, "unknown");
     if (which == JOB_READ)
@@ -502,7 +502,7 @@ static _Noreturn void serve(struct member_process *self) {
 
         /* States are passed on at most once in TICK_US. */
         if (!self->frozen && self->now_us > self->unknown_us)
-            set_state(self, "unknown");
+            set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
             report("state ", self->state);
             self->state[0] = '\0';

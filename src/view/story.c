@@ -575,8 +575,13 @@ static bool still_holds(const struct story_step *step, const struct state *state
 static void on_program_role(struct story *self, const struct state *before,
                             const struct event *event) {
     const uint8_t node = event->node;
-    if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over)
-        story_add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
+    if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over) {
+        const bool is_silent = subject_info[before->subject].is_polled &&
+                               text_equal(event->role_name, ROLE_NAME_UNKNOWN);
+        story_add(self, before, is_silent ? STORY_SILENT : STORY_STEP_DOWN, event->t_us, node)
+            ->term = event->term;
+    }
+
     if (event->role != ROLE_CANDIDATE)
         return;
 
@@ -728,6 +733,20 @@ static void on_acknowledged(struct story *self, const struct state *before,
 
     const int64_t t_us = time_max(overlap.from_us, self->step[self->count - 1].t_us);
     append(self, new_step(before, STORY_SPLIT_BRAIN, t_us, NODE_NONE))->who = overlap.nodes;
+}
+
+/* Adds that a revived node becomes a member, if that costs the leader its quorum: nothing else
+ * would explain why it falls. */
+static void on_membership(struct story *self, const struct state *before,
+                          const struct event *event) {
+    const struct elect_config *elect = &before->elect;
+    const struct node_set joined = set_minus(event->members, before->members);
+    const uint8_t leader = state_leader(before, event->t_us);
+    if (leader == NODE_NONE || set_count(joined) != 1 || !state_reaches_quorum(before, leader))
+        return;
+
+    if (!quorum_holds(elect->policy, elect->nodes, event->members, state_component(before, leader)))
+        story_add(self, before, STORY_JOIN, event->t_us, set_first(joined))->who = joined;
 }
 
 /* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead. */
@@ -933,6 +952,8 @@ void story_event(struct story *self, const struct state *before, const struct ev
         on_drop(self, before, event);
     if (event->kind == EVENT_VIOLATION)
         on_violation(self, before, event);
+    if (event->kind == EVENT_MEMBERSHIP)
+        on_membership(self, before, event);
     /* The remaining events matter only if they belong to a node. */
     if (event->node >= before->elect.nodes)
         return;
@@ -1110,7 +1131,7 @@ static void describe_details(const struct story_step *step, struct text *out) {
         if (step->need > 1)
             text_addf(out, ": it needs %u of %u", step->need, step->voters);
         else if (step->need == 1)
-            text_add(out, " that it leads");
+            text_add(out, " as the leader");
         else if (step->term != TERM_NONE && count == 1)
             expand(step->times > 1 ? ", from* on" : " in*", step, false, out);
         break;
@@ -1143,7 +1164,7 @@ void story_step_describe(const struct story_step *step, bool brief, struct text 
         break;
     case STORY_ASK:
         if (step->need > 0)
-            expand(step->need > 1 ? "$ requests votes" : "$ tells the others", step, brief, out);
+            expand(step->need > 1 ? "$ requests votes" : "$ announces itself", step, brief, out);
         else if (brief && count > 3)
             text_addf(out, "%u candidates", count);
         else

@@ -300,6 +300,8 @@ static void note_report(struct view *self, const struct event *event) {
         report->error_us = TIME_PAST;
         break;
     case EVENT_ROLE:
+        if (!text_equal(report->role, event->role_name))
+            report->role_us = event->t_us;
         text_copy(report->role, sizeof report->role, event->role_name);
         text_copy(report->why, sizeof report->why, event->explanation);
         break;

@@ -16,7 +16,7 @@
  *     the set has more than one.  state_acknowledged(): the leader that a node is or follows, if
  *     any.
  *   - state_voters(): the nodes whose votes count.  state_votes(): how many of a set are voters.
- *     state_connected(): the largest component.  state->leaving: dead nodes that are still
+ *     state_connected(): the one with most votes.  state->leaving: dead nodes that are still
  *     voters.
  *   - A node's lease_us and promise_us are when these end; lease_term is the term in which it
  *     got the lease.  A program may report no term (TERM_NONE) and no lease (TIME_NEVER).
@@ -153,12 +153,17 @@ struct node_set situation_joining(const struct state *state) {
 }
 
 bool situation_quorum_is_coming(const struct state *state) {
-    const struct node_set connected = state_connected(state);
-    if (state->elect.policy != QUORUM_ACTIVE || state_is_quorum(state, connected))
+    if (state->elect.policy != QUORUM_ACTIVE || state_is_quorum(state, state_connected(state)))
         return false;
 
     /* In the end, the members will be the live nodes. */
-    return 2 * set_count(connected) > set_count(state_live(state));
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(state_awake(state), node) &&
+            2 * set_count(state_component(state, node)) > set_count(state_live(state)))
+            return true;
+    }
+
+    return false;
 }
 
 /* ---- the status line: these return its sentence, and set tone and remedy ---- */
@@ -560,15 +565,14 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
         if (situation_quorum_is_coming(state))
-            return why_phrase(
-                "the membership is changing, one node at a time, until it is the live nodes");
+            return why_phrase("the quorum is being adjusted to the live nodes, one node at a time");
 
         out->remedy = remedy_for_quorum(state);
         if (set_is_empty(voters))
             return why_phrase("the membership is empty until a revived node has joined");
 
-        return why_phrase("no quorum: only %s votes are reachable, and %u are needed",
-                          words_votes(state, connected).data, needed);
+        return why_phrase("no quorum: only %s votes %s reachable, and %u are needed",
+                          words_votes(state, connected).data, together == 1 ? "is" : "are", needed);
     }
 
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);

@@ -205,11 +205,11 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
 
     /* state_next_pre_vote_us() is when it tries again if nothing happens.  It then asks directly
      * if an earlier try round the ring has brought no leader. */
-    why_if(out, "%s %s %s in %s",
+    why_if(out, "%s %s tries again in %s%s",
            can_win ? "unless the pre-vote succeeds," : "the pre-vote cannot find a quorum, so",
            node_name(node),
-           state_pre_votes_directly(state, node) ? "asks the others directly" : "tries again",
-           short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data);
+           short_time(time_minus(state_next_pre_vote_us(state, node), now_us)).data,
+           state_pre_votes_directly(state, node) ? ", with direct messages" : "");
 }
 
 /* Explains a follower by the first reason that keeps it from seeking election: a promise to the
@@ -328,7 +328,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     if (report->role[0] != '\0')
         /* The role is in the program's own word, and ended when the node went down. */
         why_fact(out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
-                 words_moment(node_state->changed_us).data);
+                 words_moment(node_state->live ? report->role_us : node_state->changed_us).data);
     if (report->why[0] != '\0')
         why_fact(out, "why", "%s", report->why);
     if (report->follows_us != TIME_PAST && node_state->live)

@@ -137,8 +137,8 @@ TEST(a_split_brain_heals) {
     a_second_of(5, QUORUM_NONE);
     STORY(then,
           "2000 partition A B | C D E => partition AB|CDE; votes for A expire; pre-vote by CDE; "
-          "C tells the others; C leads term 2; split brain; resource refuses A ...\n"
-          "2000 heal => partition AB|CDE; votes for A expire; pre-vote by CDE; C tells the others; "
+          "C announces itself; C leads term 2; split brain; resource refuses A ...\n"
+          "2000 heal => partition AB|CDE; votes for A expire; pre-vote by CDE; C announces itself; "
           "C leads term 2; split brain; resource refuses A; links are healed; "
           "CDE follow A\n");
 }

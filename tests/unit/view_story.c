@@ -164,6 +164,14 @@ TEST(with_clients_a_split_brain_begins_when_both_leaders_acknowledge_writes) {
     STORY(tell, "story => [...] 1300 A and B claim to lead; 2400 split brain: A and B lead\n");
 }
 
+TEST(a_leader_that_does_not_answer_is_not_said_to_step_down) {
+    a_leads();
+    seen.subject = SUBJECT_SYSTEM;
+    STORY(tell, "1000 isolate A\n"
+                "4000 A is unknown\n"
+                "story => 1000 partition: A | BC; 4000 A stops answering\n");
+}
+
 TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
     a_leads();
     STORY(tell, "900 A leads term 1 until 99000\n"

@@ -342,7 +342,7 @@ TEST(a_program_answers_why_in_its_own_words) {
     why_node(&view, C, MS(1222), &why);
     EXPECT_TEXT(why.line[0].text, "C follows A");
     EXPECT_TEXT(why.line[1].label, "role");
-    EXPECT_TEXT(why.line[1].text, "looking since 0.000 s");
+    EXPECT_TEXT(why.line[1].text, "looking since 1.210 s");
     EXPECT_TEXT(why.line[2].text, "too quiet here");
     EXPECT_TEXT(why.line[why.count - 1].text, "[1,\"A\"], 12 ms ago");
 }

@@ -41,16 +41,31 @@ static bool has_news(const struct scene *self, const struct summary *summary) {
     return has_had_command(self->d);
 }
 
+/* Writes one of the numbers.  With `explains` it says if the failover is the longest of several,
+ * and if the downtime can still rise, as it does when writes turn out to be lost. */
+static void describe(const struct summary *summary, enum summary_number number, bool explains,
+                     struct text *out) {
+    if (explains && number == SUMMARY_FAILOVER && summary->failovers > 1)
+        text_add(out, "longest ");
+
+    summary_describe_number(summary, number, out);
+
+    const bool is_unread = summary->has_clients && summary->lost_writes == SUMMARY_UNMEASURED;
+    if (explains && number == SUMMARY_DOWNTIME && is_unread && summary->downtime_us >= 0)
+        text_add(out, " so far");
+}
+
 /* Lays the numbers out from left to right, and wraps between two of them.  Draws them unless
  * `cells` is NULL.  Returns the number of rows that they take. */
-static int lay_out(const struct summary *summary, struct rect rect, struct cells *cells) {
+static int lay_out(const struct summary *summary, bool explains, struct rect rect,
+                   struct cells *cells) {
     const enum summary_number end = summary->has_clients ? SUMMARY_NUMBERS : SUMMARY_TIMES;
     const int gap = text_columns(SEPARATOR);
     int row = 0, col = 0;
 
     for (enum summary_number number = 0; number < end; number++) {
         struct text words = text_local(64);
-        summary_describe_number(summary, number, &words);
+        describe(summary, number, explains, &words);
         const int cols = text_columns(words.data);
         if (col > 0 && col + gap + cols > rect.cols) {
             row++;
@@ -75,8 +90,10 @@ void main_numbers_draw(const struct scene *self, struct rect rect) {
     if (rect.rows <= 0 || !has_news(self, &summary))
         return;
 
-    if (lay_out(&summary, rect, NULL) <= rect.rows) {
-        lay_out(&summary, rect, self->cells);
+    /* The explanations are left out where they would cost a row. */
+    const int rows = lay_out(&summary, false, rect, NULL);
+    if (rows <= rect.rows) {
+        lay_out(&summary, lay_out(&summary, true, rect, NULL) == rows, rect, self->cells);
         return;
     }
 

@@ -297,8 +297,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return brief ? "\"I lead!\"" : "\"I am the leader!\"";
     if (panel->status == STATUS_CANDIDATE)
         return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
-    /* "unknown" is the role recorded for a node that gave no answer when asked. */
-    if (is_polled && text_equal(panel->report->role, "unknown"))
+    if (is_polled && text_equal(panel->report->role, ROLE_NAME_UNKNOWN))
         return "does not answer";
     /* `silent`: its reports never name a leader. */
     if (is_polled && panel->state->silent)

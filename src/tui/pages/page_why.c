@@ -133,15 +133,19 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
  * selected node.  Returns true: the sheet always opens. */
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
+    const struct node_set electors = state_connected(d->view->state);
     state.shows_rule = false;
 
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
 
-    /* why a dead node does not lead is obvious; the question is why its successor does */
+    /* It is obvious why a node that is down does not lead.  The question is why its successor
+     * does, or why the node that is most likely to be next does not yet. */
     else if (set_count(leaders) == 1 && !dashboard_selected(d)->live)
         ask_node(d, set_first(leaders));
+    else if (!set_is_empty(electors) && !dashboard_selected(d)->live)
+        ask_node(d, set_first(electors));
     else
         ask_node(d, d->selected);
     return true;

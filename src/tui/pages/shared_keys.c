@@ -55,7 +55,7 @@ const struct key shared_keys_full[] = {
       "kill the leader; during an election, wait for the next one and kill it", .rank = 1, KEY_ACTS,
       IF_LEADER },
     { "i", key_isolate, "isolate", "isolate the selected node from all others, or reconnect it",
-      .rank = 2, KEY_ACTS },
+      .rank = 3, KEY_ACTS },
     { "o", key_page, "log", .rank = 2, .when = IF_SYSTEM },
     { ",", key_jump, "back", "step back in time by one event", .rank = 2, .when = IF_PRESENT },
     { "L", menu_library, "library", "open the library of lessons and failure scenarios", "P",

@@ -221,6 +221,9 @@ static void add_quorum(const struct state *state, struct strip *strip) {
 
     if (!set_is_empty(joining))
         strip_add(strip, 9, STYLE_PLAIN, "%s joining", short_letters(joining).data);
+    else if (state->elect.policy == QUORUM_ACTIVE && !set_is_empty(state->leaving))
+        strip_add(strip, 9, STYLE_PLAIN, "%s down but still counted",
+                  short_letters(state->leaving).data);
     else if (set_count(voters) < state->elect.nodes && set_equal(voters, state_live(state)))
         strip_add(strip, 9, STYLE_PLAIN, "quorum of live nodes");
 }

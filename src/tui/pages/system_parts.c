@@ -108,7 +108,11 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
     const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
     int row = 0;
     if (rect.rows > self->view->nodes) {
-        int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM, "writes of the last minute:");
+        const struct writes *writes = &self->state->writes;
+        const bool by_leader = writes->span_count > 0 && writes->span[0].by_leader;
+        int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM,
+                             by_leader ? "writes to each node, last minute:"
+                                       : "writes of each client, last minute:");
         col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ acknowledged");
         cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ lost");
     }
