@@ -73,10 +73,6 @@ static void describe_detail(const struct survey_detail *detail, struct text *out
         text_add_separator(out, i, count, ", and ");
         text_addf(out, "%s for %s", all[shown[i]].words, summary_time(all[shown[i]].us).data);
     }
-
-    if (detail->two_leaders_us != TIME_NEVER && detail->two_leaders_us > 0 &&
-        detail->two_writers_us == 0)
-        text_add(out, ", but were not both seen to acknowledge writes");
 }
 
 /* Returns a time as summary_time() shows it from one second on: to the nearest tenth. */
@@ -137,6 +133,11 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
         text_add(out, phase == SURVEY_DURING ? "During the fault, " : "After the repair, ");
         const struct survey_detail detail = detail_to_show(row, phase);
         describe_detail(&detail, out);
+
+        const bool two_claimed = detail.two_leaders_us != TIME_NEVER && detail.two_leaders_us > 0;
+        const bool two_wrote = detail.two_writers_us != TIME_NEVER && detail.two_writers_us > 0;
+        if (two_claimed && !two_wrote && row->summary.has_clients)
+            text_add(out, ", but were not both seen to acknowledge writes");
     }
 
     text_add_char(out, '.');

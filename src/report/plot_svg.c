@@ -131,7 +131,7 @@ static void place_label(const struct drawing *self, const struct timeline_mark *
 
     text_add(&label->text, first->label);
     if (others > 0)
-        text_addf(&label->text, " and %" PRIu64 " other event%s", others, plural(others));
+        text_addf(&label->text, " (and %" PRIu64 " more event%s)", others, plural(others));
 
     const int width = text_width(label->text.data) + 6;
     label->x = self->left + column;

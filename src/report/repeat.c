@@ -156,7 +156,7 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
     const struct timers *timers = &header->elect.timers;
     struct due due = { 0 };
     document_add(document, BLOCK_PARAGRAPH, "Each step begins when the one before it is done.");
-    document_add(document, BLOCK_LOG, "When\tStep");
+    document_add(document, BLOCK_LOG, ">When\tStep");
 
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {

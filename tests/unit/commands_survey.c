@@ -110,6 +110,14 @@ TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
                 "    After the repair, no durable write was acknowledged for 3.7 s.\n[...]");
 }
 
+TEST(two_claims_to_lead_are_told_from_a_split_brain) {
+    record(TIME_NEVER);
+    survey.row[0].after =
+        (struct survey_detail){ .two_leaders_us = 213 * US_PER_MS, .two_writers_us = TIME_NEVER };
+    EXPECT_TEXT(printed(SURVEY_TEXT, true),
+                "[...]After the repair, two nodes claimed to lead for 213 ms, but were not[...]");
+}
+
 TEST(a_case_of_junit_that_passes_with_lost_writes_mentions_strict) {
     record(TIME_NEVER);
     EXPECT_TEXT(printed(SURVEY_JUNIT, false), "[...]with --strict, this test case fails.[...]");
